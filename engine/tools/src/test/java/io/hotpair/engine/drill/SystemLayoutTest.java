@@ -21,6 +21,7 @@ class SystemLayoutTest {
   @TempDir private Path directory;
   private SystemSettings system;
   private SystemLayout layout;
+  private DrillSite site;
   private SystemSettings drilled;
 
   @BeforeEach
@@ -40,7 +41,7 @@ class SystemLayoutTest {
     system = SystemSettings.load(file);
     layout = SystemLayout.of(file, system.with(Setting.RING_SIZE, 8192));
     Optional<Path> home = Optional.of(directory.resolve("drill"));
-    DrillSite.ofSystem(layout, home, layout.common(), Placement.HERE);
+    site = DrillSite.ofSystem(layout, home, layout.common(), Placement.HERE);
     drilled = SystemSettings.load(home.get().resolve("system.properties"));
   }
 
@@ -73,7 +74,7 @@ class SystemLayoutTest {
 
   @Test
   void shouldStartAProcessForEachHostAndServeTheFirstComponentsClients() {
-    assertEquals(List.of("watchdog", "north", "south", "west"), layout.processes());
+    assertEquals(List.of("watchdog", "north", "south", "west"), site.processes());
     assertEquals(ServiceKind.ORDERBOOK, layout.entry());
   }
 }

@@ -49,11 +49,18 @@ class WatchdogNoticesTest {
     WatchdogNotices watchdog = startWith(View.NONE);
     watchdog.onWaiting(List.of(1), "it may hold answers");
     assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
-    watchdog.onRefused("this is not the newest register");
+    watchdog.onRefused("this is not the newest register", false);
     assertEquals(List.of("decision"), keysAfter(0));
     String text = notices.current().get(0).text();
     assertTrue(text.endsWith("this is not the newest register"), text);
     watchdog.onResumed();
     assertEquals(List.of(), keysAfter(0));
+  }
+
+  @Test
+  void shouldLeaveANewPairTimeToBeginBeforeItMissesARegister() {
+    startWith(View.NONE).onRefused("the register is missing", true);
+    assertEquals(List.of(), keysAfter(0));
+    assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
   }
 }
