@@ -140,7 +140,13 @@ final class OperatorDecisions {
               + " good, and clients that saw those answers are not told. A node that comes back"
               + " later has its journal cut to this node's. What may be lost is in the event log,"
               + " as 'forced'.";
-      case ACCEPT -> "accepted: the process that waits as node " + decision.nodeId();
+      case ACCEPT ->
+          "accepted: the process that waits as node "
+              + decision.nodeId()
+              + " counts as the one that served in view "
+              + view.version()
+              + ". The pair goes on with what its members' directories hold: of copies, without what"
+              + " was answered after they were made";
       case ACCEPT_REGISTER ->
           "accepted: this register, at version "
               + view.version()

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people do to a pair's processes and directories, done to real ones. */
 @Timeout(180)
@@ -101,6 +103,41 @@ class WhoIsWhoIT {
     assertServes();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldGoOnByOneCommandWhenTheWholePairIsRestored(boolean hasRegister)
+      throws IOException, InterruptedException {
+    assertServes();
+    stop(pair.fleet().process(WATCHDOG));
+    kill(A);
+    kill(B);
+    final long version = lastGrant().number("version");
+    for (String name : List.of(WATCHDOG, A, B)) {
+      Path former = Files.move(pair.directoryOf(name), directory.resolve("former-" + name));
+      copyInUse(former, pair.directoryOf(name));
+    }
+    if (!hasRegister) {
+      Files.delete(pair.directoryOf(WATCHDOG).resolve("register"));
+    }
+    observer = new PairObserver(site.pair());
+    pair.fleet().start(A);
+    pair.fleet().start(B);
+    String options = "--accept 0@" + version + " --accept 1@" + version;
+    ChildProcess waiting = startWith(WATCHDOG);
+    await("it names the command", () -> said(waiting).contains(options));
+    stop(waiting);
+
+    ProcessPair.Check isAdmitted = since("granted", "ADMITTED");
+    ChildProcess told = startWith(WATCHDOG, options.split(" "));
+    await("both are members again", isAdmitted);
+    assertTrue(said(told).contains("node 1 counts as the one that served"), said(told));
+    assertServes();
+
+    stop(told);
+    ChildProcess again = startWith(WATCHDOG, options.split(" "));
+    await("it counts once", () -> said(again).contains("1@" + version + " does nothing"));
+  }
+
   private boolean isPrimary(int nodeId) {
     return observer.role(nodeId).equals("primary");
   }
@@ -181,7 +218,13 @@ class WhoIsWhoIT {
   }
 
   private void await(String what, ProcessPair.Check check) throws IOException {
-    pair.await(what, check, () -> {});
+    pair.await(
+        what,
+        () -> {
+          observer.poll();
+          return check.holds();
+        },
+        () -> {});
   }
 
   /** As an operator does it while the node runs: files that go meanwhile are left out. */

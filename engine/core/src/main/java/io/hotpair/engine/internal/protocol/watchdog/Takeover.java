@@ -41,9 +41,9 @@ final class Takeover {
       "they are members of the last view, and must say first that they follow this watchdog alone";
 
   private static final String MOVED =
-      "; some are heard in other places than those that served: if these have their directories,"
-          + " and nothing runs any more where they were, start this watchdog again with --accept"
-          + " NODE@%d for each";
+      "; nodes %s are heard in other places than those that served, as when a pair is moved or restored:"
+          + " if they have their directories, and nothing runs any more where they were, start this"
+          + " watchdog again with %s";
 
   private final Register register;
   private final ViewSender sender;
@@ -264,11 +264,16 @@ final class Takeover {
     if (missing.isEmpty()) {
       return Verdict.NOT_YET;
     }
-    long version = last().view().version();
-    boolean isThere = missing.stream().anyMatch(nodeId -> isThere(nodeId, askedAtNs));
-    String why = isThere && asked == 0 ? WHY + String.format(Locale.ROOT, MOVED, version) : WHY;
+    List<Integer> moved = missing.stream().filter(nodeId -> isThere(nodeId, askedAtNs)).toList();
+    String why = moved.isEmpty() || asked != 0 ? WHY : WHY + wayOut(moved);
     boolean isSame = verdict.waitingFor().equals(missing) && verdict.why().equals(why);
     return isSame ? verdict : Verdict.waitFor(missing, why);
+  }
+
+  private String wayOut(List<Integer> moved) {
+    long version = last().view().version();
+    List<String> options = moved.stream().map(id -> "--accept " + id + '@' + version).toList();
+    return String.format(Locale.ROOT, MOVED, moved, String.join(" ", options));
   }
 
   /** Whether it would promise, as far as this watchdog knows. */

@@ -42,6 +42,7 @@ public final class WatchdogProtocol {
   private final Strangers strangers;
   private View view;
   private long unchangedSince;
+  private OperatorDecision begun;
   private long grantedAtNs = NodeWatch.NEVER;
   private Verdict verdict = Verdict.NOT_YET;
 
@@ -224,7 +225,9 @@ public final class WatchdogProtocol {
     if (takeover.isStandingBy()) {
       Takeover.Found found = takeover.onTick(nowNs);
       note(takeover.isDecidedElsewhere() ? Verdict.KEEP : takeover.verdict(), nowNs);
-      view = takeover.newest(view);
+      View newest = takeover.newest(view);
+      unchangedSince = newest == view ? unchangedSince : newest.version();
+      view = newest;
       if (found != null) {
         goOn(found, GrantReason.TAKEN_OVER, nowNs);
       }
@@ -247,10 +250,20 @@ public final class WatchdogProtocol {
    */
   public void carryOut(OperatorDecision decision, long nowNs) {
     takeover.checkThatNobodyElseDecides(decision, nowNs);
+    if (takeover.isStandingBy() && decision.version() > view.version()) {
+      throw new IllegalStateException(
+          "no node that is heard has kept version "
+              + decision.version()
+              + ": start the nodes, or give the version that this watchdog names");
+    }
     boolean isServed = isServed(nowNs);
     boolean isWaiting =
         verdict.kind() == Verdict.Kind.WAIT || verdict.kind() == Verdict.Kind.REFUSE;
-    DecisionRule.check(decision, unchangedSince, view, register.ledger(), isServed, isWaiting);
+    // To force a node that nobody has let in takes two steps, with an empty register between them.
+    if (view.version() > 0 || !decision.equals(begun)) {
+      DecisionRule.check(decision, unchangedSince, view, register.ledger(), isServed, isWaiting);
+    }
+    begun = decision;
     switch (decision.kind()) {
       case ACCEPT -> {
         if (takeover.isStandingBy()) {

@@ -75,13 +75,15 @@ class TakeoverTest {
 
   @Test
   void shouldForceANodeWhereAMemberIsGoneForGoodAsWell() {
-    FakeSite site = FakeSite.whole(2);
+    assertForcedWithoutRegister(FakeSite.whole(2), OperatorDecision.UNNAMED);
+  }
+
+  private static void assertForcedWithoutRegister(FakeSite site, long version) {
     site.killAll();
     loseRegister(site);
     site.start(1);
     site.run(SECOND);
-    OperatorDecision force =
-        new OperatorDecision(OperatorDecision.Kind.FORCE, 1, OperatorDecision.UNNAMED);
+    OperatorDecision force = new OperatorDecision(OperatorDecision.Kind.FORCE, 1, version);
     for (int i = 0; i < 100 && !site.node(1).isPrimary(); i++) {
       try {
         site.watchdog.carryOut(force, site.nowNs);
@@ -135,5 +137,35 @@ class TakeoverTest {
     assertTrue(site.isWhole(), site.events.toString());
     OperatorDecision again = new OperatorDecision(OperatorDecision.Kind.ACCEPT, 0, version);
     assertThrows(SpentDecisionException.class, () -> site.watchdog.carryOut(again, site.nowNs));
+  }
+
+  @Test
+  void shouldGoByTheVersionThatTheNodesKeepWhereTheRegisterIsLost() {
+    FakeSite site = FakeSite.whole(2);
+    long version = site.view().version();
+    site.kill(0);
+    loseRegister(site);
+    OperatorDecision present = new OperatorDecision(OperatorDecision.Kind.FORCE, 1, version);
+    OperatorDecision leftInAScript =
+        new OperatorDecision(OperatorDecision.Kind.FORCE, 1, version - 1);
+
+    assertThrows(
+        IllegalStateException.class,
+        () -> site.watchdog.carryOut(present, site.nowNs),
+        "to be said again once the nodes have answered");
+    site.run(SECOND);
+    assertThrows(
+        SpentDecisionException.class, () -> site.watchdog.carryOut(leftInAScript, site.nowNs));
+    site.watchdog.carryOut(present, site.nowNs);
+    site.run(SECOND);
+
+    assertTrue(site.node(1).isPrimary(), site.events.toString());
+  }
+
+  @Test
+  void shouldForceANodeThatNobodyHasLetInForTheVersionThatItKeeps() {
+    FakeSite site = FakeSite.whole(2);
+    long version = site.view().version();
+    assertForcedWithoutRegister(site, version);
   }
 }
