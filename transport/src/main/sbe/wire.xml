@@ -109,7 +109,7 @@
     <field name="isForced" id="7" type="uint8" description="1 if an operator forced the primary of this epoch"/>
     <field name="registerId" id="8" type="int64" description="of the register that the view is from"/>
     <field name="hostTimeNs" id="9" type="int64" description="the watchdog's wall clock, since 1970-01-01T00:00Z"/>
-    <field name="edition" id="10" type="int32" description="another one whenever what the register has beside the view is another; the least int32: the watchdog ends"/>
+    <field name="edition" id="10" type="int32" description="0 or more, another one whenever what the register has beside the view is another; the least int32: the watchdog ends; one more: a member passes the view on"/>
     <field name="forcedNodeId" id="11" type="int32" description="that an operator last forced without naming a version; -1 for none"/>
     <group name="members" id="20" dimensionType="groupSizeEncoding">
       <field name="memberId" id="21" type="int32"/>

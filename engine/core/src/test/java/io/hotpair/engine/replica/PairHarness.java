@@ -185,7 +185,7 @@ public final class PairHarness implements AutoCloseable {
     launch(nodeId, new ReplicaContext().settings(settings(nodeId)).roleListener(listener));
   }
 
-  private void launch(int nodeId, ReplicaContext context) {
+  void launch(int nodeId, ReplicaContext context) {
     failures.set(nodeId, null);
     replicas[nodeId] =
         Replica.launch(

@@ -39,6 +39,8 @@ interface Message {
     }
   }
 
+  record ViewPassedOn(KeptView kept, long targetIncarnation) implements Message {}
+
   /** A watchdog asks what nodes keep, or, with an id, that they follow it alone. */
   record Asked(long registerId) implements Message {}
 

@@ -40,6 +40,11 @@ final class NodeInbox {
       onAck(ack);
     } else if (message instanceof Message.ViewTold told) {
       onView(told);
+    } else if (message instanceof Message.ViewPassedOn passed) {
+      if (node.entry().hears(passed.kept().registerId())
+          && passed.targetIncarnation() == node.incarnation()) {
+        pipeline.onViewPassedOn(passed.kept());
+      }
     } else if (message instanceof Message.Welcomed welcomed) {
       node.entry().onWelcome(welcomed);
     } else if (message instanceof Message.Asked asked) {
@@ -92,8 +97,8 @@ final class NodeInbox {
     } else {
       pipeline.onHeard(fromId, incarnation, node.monotonicNs());
     }
+    pipeline.onBeat(fromId, incarnation, said.beat(), said.version(), node.monotonicNs());
     PeerTable heard = pipeline.protocol().peers();
-    heard.onBeat(fromId, incarnation, said.beat(), said.version());
     RuleVersions rules = heartbeat.applicable();
     heard.onRules(fromId, incarnation, rules.hotpair(), rules.service());
     if (heard.incarnation(fromId) == incarnation && said.role() != NodeRole.OBSERVER) {

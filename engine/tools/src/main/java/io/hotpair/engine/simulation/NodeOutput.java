@@ -2,6 +2,7 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.node.PeerOutput;
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
@@ -106,6 +107,11 @@ final class NodeOutput implements PeerOutput {
     } else {
       send(StreamType.CONTROL, message.toId(), new Message.OfPeer(message));
     }
+  }
+
+  @Override
+  public void passOn(KeptView view, Member to) {
+    send(StreamType.CONTROL, to.nodeId(), new Message.ViewPassedOn(view, to.incarnation()));
   }
 
   @Override

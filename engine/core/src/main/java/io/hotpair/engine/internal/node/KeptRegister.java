@@ -11,6 +11,9 @@ import io.hotpair.engine.protocol.Member;
  * Sequencing thread.
  */
 public final class KeptRegister implements AutoCloseable {
+  /** So that the next word of the register counts as news of what it has beside the view. */
+  private static final int UNKNOWN_EDITION = -1;
+
   private final FollowedRegister followed;
   private final Store store;
   private KeptView kept;
@@ -78,6 +81,15 @@ public final class KeptRegister implements AutoCloseable {
   public void onTold(KeptView told, int toldEdition) {
     onTold(told);
     edition = toldEdition;
+  }
+
+  /** Keeps what another member has passed on, if it is a newer view; returns whether it is. */
+  boolean onPassedOn(KeptView passed) {
+    boolean isNews = passed.view().version() > kept.view().version();
+    if (isNews) {
+      onTold(passed, UNKNOWN_EDITION);
+    }
+    return isNews;
   }
 
   /** To be answered soon, by whoever can say more of this process. */

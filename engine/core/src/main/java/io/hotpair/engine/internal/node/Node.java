@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.output.OutputSender;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
@@ -76,6 +77,7 @@ public final class Node implements AutoCloseable {
   private OutputSender outputs;
   private OutputTransfer outputTransfer;
   private KeptRegister register;
+  private ViewRelay relay;
   private volatile long heldFrom = Long.MAX_VALUE;
   private long sequencingEpoch;
   private long firstSequenced;
@@ -176,6 +178,7 @@ public final class Node implements AutoCloseable {
   /** Keeps what another watchdog needs to take over. */
   public void keep(KeptRegister kept) {
     register = kept;
+    relay = new ViewRelay(kept, output::passOn);
     protocol.noteIn(kept);
   }
 
@@ -287,6 +290,15 @@ public final class Node implements AutoCloseable {
     } else if (view.primaryId() == nodeId) {
       output.send(new PeerMessage.Ready(nodeId, present.primaryId(), view.epoch()));
       output.flush();
+    }
+  }
+
+  /**
+   * Another member passes on a view of the register that this node follows: no sign of its life.
+   */
+  public void onViewPassedOn(KeptView passed) {
+    if (register.onPassedOn(passed)) {
+      onView(passed.view());
     }
   }
 
@@ -535,6 +547,14 @@ public final class Node implements AutoCloseable {
   public void onHeard(int fromId, long fromIncarnation, long nowNs) {
     if (NodeIds.isValid(fromId)) {
       protocol.peers().onHeard(fromId, fromIncarnation, nowNs);
+    }
+  }
+
+  /** What was heard of a node was a heartbeat, with the version of the view that it has adopted. */
+  public void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
+    protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
+    if (relay != null && !protocol.isOutside()) {
+      relay.onHeartbeat(fromId, fromIncarnation, version, nowNs);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.protocol.Member;
@@ -36,6 +37,9 @@ public interface PeerOutput {
 
   /** Says something that is rare. */
   void send(PeerMessage message);
+
+  /** Tells a member the view that the watchdog has told this node. */
+  default void passOn(KeptView view, Member to) {}
 
   /** Puts what was said on its way at once, as somebody waits for it. */
   default void flush() {}

@@ -59,9 +59,15 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     if (!register.hears(view.registerId())) {
       return;
     }
-    hostClocks.onHeard(Topology.WATCHDOG_ID, view.hostTimeNs());
     int targetId = view.targetId();
     long targetIncarnation = view.targetIncarnation();
+    if (view.edition() == ViewFrame.PASSED_ON) {
+      if (isForThis(targetId, targetIncarnation)) {
+        pipeline.onViewPassedOn(ViewFrame.decodeKept(view));
+      }
+      return;
+    }
+    hostClocks.onHeard(Topology.WATCHDOG_ID, view.hostTimeNs());
     boolean isNews =
         pipeline.isViewNews(targetId, targetIncarnation, view.version(), clock.nanoTime());
     if (view.edition() == ViewFrame.LAST_WORD) {
@@ -108,8 +114,8 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     } else {
       pipeline.onHeard(fromId, fromIncarnation, nowNs);
     }
+    pipeline.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version(), nowNs);
     PeerTable heard = pipeline.protocol().peers();
-    heard.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version());
     heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());
     if (heard.incarnation(fromId) == fromIncarnation && heartbeat.role() != WireRole.OBSERVER) {
       hostClocks.onHeard(fromId, heartbeat.hostTimeNs());

@@ -3,9 +3,11 @@ package io.hotpair.engine.internal.replica;
 import io.hotpair.engine.internal.node.PeerOutput;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.transport.NodeTransport;
@@ -78,6 +80,12 @@ final class TransportPeerOutput implements PeerOutput {
   @Override
   public void send(PeerMessage message) {
     transport.control().send(frame, PeerFrame.encode(message, frame));
+  }
+
+  @Override
+  public void passOn(KeptView view, Member to) {
+    ViewFrame.encode(transport.control().beginView(), view, to, ViewFrame.PASSED_ON, 0, 0);
+    transport.control().send();
   }
 
   @Override

@@ -78,7 +78,7 @@ final class ViewWriter implements ViewSender {
         || ledger != register.ledger()) {
       ledger = register.ledger();
       kept = register.kept(view);
-      edition = Objects.hash(kept.former(), kept.seats(), kept.forcedNodeId());
+      edition = Objects.hash(kept.former(), kept.seats(), kept.forcedNodeId()) & Integer.MAX_VALUE;
     }
   }
 

@@ -16,6 +16,9 @@ public final class ViewFrame {
   /** In place of an edition: the watchdog ends in order. */
   public static final int LAST_WORD = Integer.MIN_VALUE;
 
+  /** In place of an edition: not the watchdog tells it, but another member. */
+  public static final int PASSED_ON = LAST_WORD + 1;
+
   private static final int MEMBER = 0;
   private static final int FORMER = 1;
   private static final int LET_IN = 2;

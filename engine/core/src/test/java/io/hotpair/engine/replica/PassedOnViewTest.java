@@ -1,0 +1,47 @@
+package io.hotpair.engine.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.samples.TallyService;
+import io.hotpair.transport.Topology;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PassedOnViewTest {
+  @TempDir private Path directory;
+
+  @Test
+  void shouldMoveThePrimaryToANodeThatHearsOfItFromItsPeerOnly() {
+    TallyLoad load = new TallyLoad();
+    // So patient that it is not the watchdog which ends the standstill.
+    long patienceNs = TimeUnit.SECONDS.toNanos(30);
+    try (PairHarness pair =
+            new PairHarness(
+                directory, "multicast", 2, TallyService::new, patienceNs, settings -> settings);
+        ReplicaHost host = ReplicaHost.launch(pair.settings(1), 1);
+        HotpairClient client = pair.connect(load)) {
+      pair.start(0);
+      pair.launch(1, new ReplicaContext().settings(pair.settings(1)).host(host));
+      try {
+        client.awaitOpen(10_000);
+        PairHarness.await("both nodes in their places", client, pair::isWhole);
+        assertEquals(0, pair.primary());
+        int port = Host.of(pair.settings(1)).topology().feedPort(Topology.WATCHDOG_ID);
+        host.process().call(Executors.callable(() -> host.process().driver().cut(port, true)));
+
+        pair.move(client);
+
+        PairHarness.await("node 1 is primary", client, () -> pair.primary() == 1 && pair.isWhole());
+        load.offer(client, 100);
+        load.awaitAnswers(client);
+      } finally {
+        pair.stop(1);
+      }
+    }
+  }
+}
