@@ -18,7 +18,12 @@ final class DonePages {
   /** They stay: Chronicle comes back to them. */
   private static final long FIRST_BYTES = 1 << 20;
 
-  private long doneTo = FIRST_BYTES;
+  private volatile long doneTo = FIRST_BYTES;
+
+  /** Up to where pages were taken out; everywhere while nobody does that. Any thread. */
+  long doneTo() {
+    return doneTo == FIRST_BYTES ? Long.MAX_VALUE : doneTo;
+  }
 
   /** Takes out what is before a position; the block must stay mapped meanwhile. */
   void leave(BytesStore<?, ?> block, long position) {

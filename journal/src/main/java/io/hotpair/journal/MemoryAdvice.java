@@ -5,6 +5,7 @@ import com.sun.jna.Platform;
 
 /** madvise(2), which Java has no words for. 64-bit Linux; elsewhere it refuses. Any thread. */
 final class MemoryAdvice {
+  private static final int NORMAL = 0;
   private static final int RANDOM = 1;
   private static final int NOT_NEEDED = 4;
 
@@ -24,10 +25,10 @@ final class MemoryAdvice {
 
   private static native int madvise(long address, long length, int advice);
 
-  /** A page fault there brings one page, not as many around it as a disk likes to read at once. */
-  static void expectRandomAccess(long address, long length) {
+  /** Whether a page fault there brings as many pages as a disk likes to read at once, or one. */
+  static void readAhead(long address, long length, boolean isWanted) {
     if (IS_LINUX) {
-      madvise(address, length, RANDOM);
+      madvise(address, length, isWanted ? NORMAL : RANDOM);
     }
   }
 

@@ -29,15 +29,23 @@ public final class PageToucher implements Agent {
    */
   private static final long STEP_BYTES = 32 << 10;
 
+  /**
+   * From so much ahead on, some 12 MB a second, it counts more what pages cost than for how long a
+   * step keeps the core: read ahead they come in large folios, at a fifth of the price.
+   */
+  private static final long BULK_BYTES = 512 << 10;
+
   private final Supplier<SegmentAppender> current;
   private final FreeSpace space;
   private SegmentAppender segment;
   private long lastPosition;
   private long readyTo;
+  private long wanted;
   private int idleTurns;
   private long advisedFrom;
   private long advisedTo;
   private boolean isRefused;
+  private boolean isBulk;
 
   PageToucher(Supplier<SegmentAppender> current, FreeSpace space) {
     this.current = current;
@@ -82,7 +90,8 @@ public final class PageToucher implements Agent {
     if (idleTurns > 1) {
       return 0; // a page that a force protects meanwhile costs the next record some microseconds
     }
-    long wanted = (position - lastPosition) * TURNS_AHEAD;
+    // It falls slowly: a turn in which the appending thread had no core says little.
+    wanted = Math.max((position - lastPosition) * TURNS_AHEAD, wanted - wanted / 4);
     lastPosition = position;
     long ahead = Math.max(MIN_AHEAD_BYTES, Math.min(MAX_AHEAD_BYTES, wanted));
     return makeReady(appender, position, address, ahead);
@@ -93,7 +102,7 @@ public final class PageToucher implements Agent {
     long start = address / PAGE_BYTES * PAGE_BYTES;
     long mappedEnd = address + appender.mappedBehind(position);
     long end = Math.min(address + ahead, mappedEnd);
-    advise(start, mappedEnd);
+    advise(start, mappedEnd, ahead >= BULK_BYTES);
     try {
       if (!space.has(end - start)) {
         return 0;
@@ -101,11 +110,12 @@ public final class PageToucher implements Agent {
     } catch (IOException e) {
       return 0; // the appending thread meets the same trouble, and reports it
     }
-    for (long from = start; from < end; from += STEP_BYTES) {
-      if (from > start) {
+    long stepBytes = isBulk ? BULK_BYTES : STEP_BYTES;
+    for (long from = start; from < end; from += stepBytes) {
+      if (from > start && !isBulk) {
         Thread.yield();
       }
-      if (!MemoryAdvice.populateForWriting(from, Math.min(STEP_BYTES, end - from))) {
+      if (!MemoryAdvice.populateForWriting(from, Math.min(stepBytes, end - from))) {
         isRefused = MemoryAdvice.isUnknown();
         return 0;
       }
@@ -120,9 +130,10 @@ public final class PageToucher implements Agent {
    * A fault in a part of the file that is not in memory yet reads around: read_ahead_kb of the disk,
    * megabytes as a rule, all zeros here, in one go that no other thread of the core interrupts.
    */
-  private void advise(long start, long mappedEnd) {
-    if (start < advisedFrom || start >= advisedTo) {
-      MemoryAdvice.expectRandomAccess(start, mappedEnd - start);
+  private void advise(long start, long mappedEnd, boolean isFast) {
+    if (start < advisedFrom || start >= advisedTo || isFast != isBulk) {
+      isBulk = isFast;
+      MemoryAdvice.readAhead(start, mappedEnd - start, isBulk);
       advisedFrom = start;
       advisedTo = mappedEnd;
     }

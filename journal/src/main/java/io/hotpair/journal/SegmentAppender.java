@@ -172,6 +172,11 @@ final class SegmentAppender implements AutoCloseable {
     }
   }
 
+  /** As {@link DonePages#doneTo}. Any thread. */
+  long leftTo() {
+    return donePages.doneTo();
+  }
+
   /** The data file as the disk has it. Any thread. */
   SegmentFile file() {
     return file;

@@ -57,8 +57,8 @@ public final class WriteBehind implements Agent {
     if (appender != segment) {
       follow(appender);
     }
-    boolean isFull = appender.position() - DISTANCE_BYTES - writtenTo >= pieceBytes;
-    if (!isFull) {
+    long end = Math.min(appender.position() - DISTANCE_BYTES, appender.leftTo());
+    if (end - writtenTo < pieceBytes) {
       return 0;
     }
     try {

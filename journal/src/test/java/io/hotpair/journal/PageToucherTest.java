@@ -117,6 +117,25 @@ class PageToucherTest {
   }
 
   @Test
+  void shouldHavePagesReadAheadOnlyWhileRecordsComeFast() throws IOException {
+    requireLinuxThatMakesPagesReady();
+    segments.append(record, 0, record.capacity());
+    toucher.doWork();
+    for (int i = 0; i < 10_000; i++) {
+      segments.append(record, 0, record.capacity());
+    }
+    toucher.doWork();
+    assertFalse(flags(segments.appender().address()).contains("rr"));
+    assertTrue(areReady(segments.appender().address() + (3 << 20)));
+
+    for (int i = 0; i < 10; i++) {
+      segments.append(record, 0, record.capacity());
+      toucher.doWork();
+    }
+    assertTrue(flags(segments.appender().address()).contains("rr"));
+  }
+
+  @Test
   void shouldKnowHowFarTheFileIsMapped() throws IOException {
     for (int i = 0; i < 1_000; i++) {
       segments.append(record, 0, record.capacity());

@@ -75,6 +75,19 @@ class WriteBehindTest {
   }
 
   @Test
+  void shouldWaitForPagesThatAreAboutToLeaveThisProcess() throws IOException {
+    begin();
+    append(2 << 20);
+    segments.appender().leaveFullPages();
+    append(2 << 20);
+    writeAll();
+
+    segments.appender().leaveFullPages();
+
+    assertTrue(writeAll() >= 1 << 20);
+  }
+
+  @Test
   void shouldGoOnAtOnceAsLongAsPiecesAreFull() throws IOException {
     append(1);
     assertEquals(0, writer.doWork(), "it begins here");
