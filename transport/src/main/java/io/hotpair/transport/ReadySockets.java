@@ -9,6 +9,7 @@ import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.collections.IntHashSet;
 
@@ -37,6 +38,14 @@ final class ReadySockets implements AutoCloseable {
 
   private static final long QUIET_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /** Only who waits is worth a system call, and only one for all that comes meanwhile. */
+  private enum Waiter {
+    AWAKE,
+    WAITING,
+    WOKEN
+  }
+
+  private final AtomicReference<Waiter> waiter = new AtomicReference<>(Waiter.AWAKE);
   private final Selector urgent;
   private final Selector quiet;
   private final List<ReadySocket> opened = new ArrayList<>();
@@ -167,7 +176,8 @@ final class ReadySockets implements AutoCloseable {
    * @param mostMs for how long, in ms, the unit in which a selector waits.
    */
   void await(long mostMs) {
-    select(urgent, mostMs);
+    select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? mostMs : 0);
+    waiter.getAndSet(Waiter.AWAKE); // reads, so that it sees what was done before it was woken
     lookAtQuiet();
     isTold = true;
   }
@@ -194,7 +204,9 @@ final class ReadySockets implements AutoCloseable {
 
   /** Ends a wait, or the next one if there is none now. Any thread. */
   void wake() {
-    urgent.wakeup();
+    if (waiter.getAndSet(Waiter.WOKEN) == Waiter.WAITING) {
+      urgent.wakeup();
+    }
   }
 
   @Override
