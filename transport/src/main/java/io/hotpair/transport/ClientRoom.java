@@ -56,6 +56,7 @@ final class ClientRoom {
   private long coveredNs = nextLookNs;
   private final IntHashSet known = new IntHashSet();
   private volatile int countersLeft = Integer.MAX_VALUE;
+  private volatile int clients;
   private volatile String lack;
 
   /**
@@ -83,11 +84,17 @@ final class ClientRoom {
     }
     nextLookNs = nowNs + LOOK_INTERVAL_NS;
     countersLeft = freeCounters(counters, clock.time());
+    clients = (counters.maxCounterId() - countersLeft) / COUNTERS_OF_CLIENT;
     String now = lack(countersLeft, nowNs);
     if (!Objects.equals(now, lack)) {
       lack = now;
       told.onError(new ClientRoomEvent(now));
     }
+  }
+
+  /** About how many there are, followers included. */
+  int clients() {
+    return clients;
   }
 
   /**

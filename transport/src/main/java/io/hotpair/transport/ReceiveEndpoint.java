@@ -139,7 +139,8 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       InetSocketAddress source,
       int transportIndex) {
     int bytes = super.onDataPacket(header, buffer, length, source, transportIndex);
-    for (int i = 1; i < MOST_IN_TURN && datagram != null; i++) {
+    int most = Math.max(MOST_IN_TURN, room == null ? 0 : room.clients());
+    for (int i = 1; i < most && datagram != null; i++) {
       InetSocketAddress next = receive(datagram);
       if (next == null) {
         break;
