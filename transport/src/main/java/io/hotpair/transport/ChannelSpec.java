@@ -28,6 +28,10 @@ public record ChannelSpec(String purpose, String channel, int streamId, List<Str
   ChannelSpec withTerms(int length) {
     ChannelUri uri = ChannelUri.parse(channel);
     uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(length));
+    int mtuLength = Integer.parseInt(uri.get(CommonContext.MTU_LENGTH_PARAM_NAME));
+    uri.put(
+        CommonContext.MTU_LENGTH_PARAM_NAME,
+        Integer.toString(DriverSettings.mtuLength(mtuLength, length)));
     return new ChannelSpec(purpose, uri.toString(), streamId, destinations);
   }
 }

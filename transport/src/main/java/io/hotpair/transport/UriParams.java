@@ -38,10 +38,11 @@ final class UriParams {
   }
 
   private String common(StreamKind kind) {
+    int termLength = DriverSettings.termLength(kind, longestOperation);
     return "term-length="
-        + DriverSettings.termLength(kind, longestOperation)
+        + termLength
         + "|mtu="
-        + mtuLength
+        + DriverSettings.mtuLength(mtuLength, termLength)
         + "|sparse=true";
   }
 }

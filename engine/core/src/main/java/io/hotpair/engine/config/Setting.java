@@ -100,7 +100,7 @@ public enum Setting {
       "hotpair.mtu",
       "1408",
       "most bytes of a datagram, 512 to 65504, a multiple of 32: 1408 fits any Ethernet"
-          + " frame, 8192 a jumbo frame",
+          + " frame, 8192 a jumbo frame; where it is not set and all is on loopback, 32768",
       "the network takes jumbo frames, which carry more operations each"),
   AERON_DIR(
       Task.NETWORK,

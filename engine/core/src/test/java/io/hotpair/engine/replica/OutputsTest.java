@@ -9,6 +9,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.StreamFollower;
+import io.hotpair.engine.config.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,31 @@ class OutputsTest implements AnswerListener {
       offer(other, OPERATIONS);
       await(follower, heard, 2 * OPERATIONS);
       PairHarness.await("the owner is told", owner, () -> told.number == 2 * OPERATIONS);
+    }
+  }
+
+  @Test
+  void shouldReachAFollowerWithTheLongestDatagramsThatMayBeSet() {
+    Taker heard = new Taker(0);
+    try (PairHarness pair =
+            new PairHarness(
+                    directory,
+                    "multicast",
+                    2,
+                    CrierService::new,
+                    500_000_000,
+                    settings -> settings.with(Setting.MTU, 65_504))
+                .startAll();
+        HotpairClient client = pair.connect(this);
+        StreamFollower follower =
+            StreamFollower.follow(
+                new FollowerContext()
+                    .streamName(CrierService.STREAM)
+                    .settings(pair.settings(0))
+                    .listener(heard))) {
+      client.awaitOpen(10_000);
+      offer(client, OPERATIONS);
+      await(follower, heard, OPERATIONS);
     }
   }
 

@@ -6,11 +6,16 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.transport.Topology;
 import io.hotpair.transport.TopologyBuilder;
 import io.hotpair.transport.TransportException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What the settings say about who is where, and over which channels they talk. */
 public final class TopologySettings {
+  /** Half of what the loopback interface carries. */
+  private static final int LOOPBACK_MTU = 32 << 10;
+
   private TopologySettings() {}
 
   /**
@@ -48,12 +53,24 @@ public final class TopologySettings {
   }
 
   private static int mtuOf(Settings settings) {
+    if (!settings.isGiven(Setting.MTU) && isOnLoopback(settings)) {
+      return LOOPBACK_MTU;
+    }
     int length = settings.getInt(Setting.MTU, 512, 65_504);
     if (length % FrameDescriptor.FRAME_ALIGNMENT != 0) {
       throw settings.refuse(
           Setting.MTU, "must be a multiple of " + FrameDescriptor.FRAME_ALIGNMENT);
     }
     return length;
+  }
+
+  /** By addresses only: a name may come to mean another host. */
+  private static boolean isOnLoopback(Settings settings) {
+    List<String> hosts = new ArrayList<>(nodesOf(settings).values());
+    hosts.addAll(observersOf(settings).values());
+    WatchdogHosts.of(settings).forEach(watchdog -> hosts.add(watchdog.getHostString()));
+    hosts.add(settings.get(Setting.INTERFACE));
+    return hosts.stream().allMatch(host -> host.matches("127\\.[0-9./]+"));
   }
 
   /**
