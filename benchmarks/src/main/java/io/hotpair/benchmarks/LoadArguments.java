@@ -7,6 +7,7 @@ import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RatisSystem;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.transport.DriverSettings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,10 +77,8 @@ final class LoadArguments {
       names = "--mtu",
       paramLabel = "BYTES",
       description =
-          "Most bytes of a datagram of Hotpair and Aeron Cluster, whose default it is, too."
-              + " Default: ${DEFAULT-VALUE}.",
-      defaultValue = "1408")
-  private int mtu;
+          "Most bytes of a datagram. Default: Hotpair's own; beside Aeron Cluster 1408 for both.")
+  private Integer mtu;
 
   @Option(
       names = "--set",
@@ -126,16 +125,24 @@ final class LoadArguments {
   }
 
   HotpairSystem hotpair() {
+    return hotpair(mtu);
+  }
+
+  private HotpairSystem hotpair(Integer mtuLength) {
     Map<String, String> settings = new LinkedHashMap<>(overrides);
-    settings.putIfAbsent(Setting.MTU.key(), Integer.toString(mtu));
+    if (mtuLength != null) {
+      settings.putIfAbsent(Setting.MTU.key(), mtuLength.toString());
+    }
     return HotpairSystem.of(size, cores, settings);
   }
 
   /** Hotpair, and what it is compared with. */
   List<BenchSystem> hotpairAnd(Peer peer) {
+    int both = mtu == null ? DriverSettings.MTU_LENGTH : mtu;
     return switch (peer) {
       case AERON_CLUSTER ->
-          List.of(hotpair(), new AeronClusterSystem(size, peerTimeoutMs, peerIdle, mtu, cores));
+          List.of(
+              hotpair(both), new AeronClusterSystem(size, peerTimeoutMs, peerIdle, both, cores));
       case RATIS -> List.of(hotpair(), new RatisSystem(size));
       case FLOOR -> List.of(hotpair(), hotpair().floor(3), hotpair().floor(4));
     };

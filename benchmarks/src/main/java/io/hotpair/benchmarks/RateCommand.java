@@ -2,6 +2,7 @@ package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.LatencyRig;
 import io.hotpair.benchmarks.rig.LoadOptions;
+import io.hotpair.benchmarks.system.BarePart;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.CountingService;
 import io.hotpair.benchmarks.system.HotpairSystem;
@@ -143,17 +144,20 @@ abstract class RateCommand implements Callable<Integer> {
       description = {
         "An engine with its gateway and the primary in one process: latency at given rates, from"
             + " intended times, and then as many operations as it takes (answers/s).",
-        "As a pair, and alone: with the other node dead."
+        "As a pair, and alone: with the other node dead. Beside them a Chronicle Queue that is"
+            + " only appended to, and a Disruptor ring."
       })
   static final class Embedded extends RateCommand {
-    /** More than any machine takes. */
-    private static final long MOST = 5_000_000;
 
     @Override
     List<BenchSystem> systems() {
       rates = new ArrayList<>(rates);
-      rates.add(MOST);
-      return List.of(load.hotpair().embedded(false), load.hotpair().embedded(true));
+      rates.add(LatencyRig.HIGHEST);
+      return List.of(
+          load.hotpair().embedded(false),
+          load.hotpair().embedded(true),
+          BarePart.QUEUE,
+          BarePart.RING);
     }
   }
 }

@@ -17,6 +17,8 @@ import java.util.List;
  * @param largestResidentKb resident memory of the largest of them.
  * @param wireBytes bytes that went over the loopback interface, of whatever process.
  * @param diskBytes bytes that are allocated on disk in a directory.
+ * @param interrupts of the whole machine.
+ * @param contextSwitches of the whole machine.
  */
 public record ResourceUse(
     long nodesCpuMs,
@@ -24,7 +26,9 @@ public record ResourceUse(
     long residentKb,
     long largestResidentKb,
     long wireBytes,
-    long diskBytes) {
+    long diskBytes,
+    long interrupts,
+    long contextSwitches) {
   private static final Path PROC = Path.of("/proc");
   private static final long MS_PER_TICK = 10;
 
@@ -41,13 +45,16 @@ public record ResourceUse(
         residentKb += resident;
         largest = Math.max(largest, resident);
       }
+      List<String> machine = Files.readAllLines(PROC.resolve("stat"));
       return new ResourceUse(
           cpuMs,
           cpuMs(Files.readString(PROC.resolve("self/stat"))),
           residentKb,
           largest,
           number(Files.readAllLines(PROC.resolve("net/dev")), "lo:", 0),
-          DiskUsage.realBytes(directory));
+          DiskUsage.realBytes(directory),
+          number(machine, "intr", 0),
+          number(machine, "ctxt", 0));
     } catch (IOException e) {
       throw new CommandException(
           "resources cannot be read: " + e.getMessage() + "; this needs Linux's /proc", e);

@@ -17,6 +17,7 @@ final class Figures {
   static final String RUN_QUEUE_MAX = RunQueueLatency.NAME + " max µs";
 
   private static final double NS_PER_US = 1_000.0;
+  private static final double NS_PER_MS = 1e6;
   private static final double OPERATIONS = 100_000.0;
   private static final double KB_PER_MB = 1024.0;
   private static final double[] CURVE = {
@@ -40,6 +41,8 @@ final class Figures {
     }
     figures.put(RunQueueLatency.NAME + " p99 µs", measured.runQueue().p99Micros());
     figures.put(RUN_QUEUE_MAX, measured.runQueue().maxMicros());
+    figures.put("machine stood still ms", measured.stoodStillNs() / NS_PER_MS);
+
     figures.put(ANSWERS, load.answersPerSecond());
     figures.put("late %", load.offered() == 0 ? 0 : 100.0 * load.late() / load.offered());
     figures.put("unanswered", (double) (load.offered() - load.answered()));
@@ -70,6 +73,10 @@ final class Figures {
     figures.put("largest RSS MiB", after.largestResidentKb() / KB_PER_MB);
     figures.put("wire bytes/op", (after.wireBytes() - before.wireBytes()) / (double) operations);
     figures.put("disk bytes/op", (after.diskBytes() - before.diskBytes()) / (double) operations);
+    figures.put("interrupts/op", (after.interrupts() - before.interrupts()) / (double) operations);
+    figures.put(
+        "context switches/op",
+        (after.contextSwitches() - before.contextSwitches()) / (double) operations);
     return figures;
   }
 }

@@ -20,6 +20,12 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  */
 public record LatencyRig(
     LoadOptions options, List<Long> rates, boolean isCosted, Progress progress) {
+  /** In place of a rate: as many operations as a system takes. No client's thread offers more. */
+  public static final long HIGHEST = 10_000_000;
+
+  /** Of its warm-up, and of what counts: each of them may fill a gigabyte of the disk. */
+  private static final double MOST_SECONDS_AT_HIGHEST = 5;
+
   /** Runs all of it; every second run has the systems in reverse order. */
   public List<RunResult> run(List<BenchSystem> systems) {
     List<RunResult> results = new ArrayList<>();
@@ -30,7 +36,7 @@ public record LatencyRig(
   private void run(BenchSystem system, int run, List<RunResult> results) {
     try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
       for (long rate : rates) {
-        LoadPlan plan = options.plan(rate);
+        LoadPlan plan = rate == HIGHEST ? highest() : options.plan(rate);
         ResourceUse before = null;
         if (isCosted) {
           // A run of its own warms up: no operation is to pay for compilers.
@@ -38,16 +44,25 @@ public record LatencyRig(
           plan = LoadPlan.ofSeconds(rate, 0, options.seconds());
           before = trial.resources();
         }
+        long heapBytes = trial.system().allocatedBytes().orElse(0);
         Trial.Measurement measured = trial.measure(plan);
         LoadResult load = measured.load();
         Map<String, Double> figures = new LinkedHashMap<>(Figures.latency(measured));
+        if (rate == HIGHEST) {
+          figures.keySet().removeIf(name -> name.endsWith("µs")); // they tell of the backlog only
+          double count = Math.max(1, load.offered());
+          trial
+              .system()
+              .allocatedBytes()
+              .ifPresent(now -> figures.put("heap bytes/op", (now - heapBytes) / count));
+        }
         if (before != null) {
           figures.putAll(Figures.cost(before, trial.resources(), Math.max(1, load.offered())));
         }
         RunResult result =
             new RunResult(
                 system.name(),
-                String.format(Locale.ROOT, "%,d/s", rate),
+                rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate),
                 run,
                 figures,
                 Figures.curve(load.latencies()),
@@ -56,5 +71,13 @@ public record LatencyRig(
         progress.onRun(result);
       }
     }
+  }
+
+  private LoadPlan highest() {
+    return LoadPlan.ofSeconds(
+            HIGHEST,
+            Math.min(options.warmUpSeconds(), MOST_SECONDS_AT_HIGHEST),
+            Math.min(options.seconds(), MOST_SECONDS_AT_HIGHEST))
+        .inTime();
   }
 }

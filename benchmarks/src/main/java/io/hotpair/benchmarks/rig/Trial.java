@@ -18,7 +18,9 @@ import io.hotpair.engine.runqueue.RunQueueSampler;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** One start of one system with connected clients. One thread. */
@@ -39,7 +41,8 @@ final class Trial implements LoadObserver, AutoCloseable {
    * @param series latency over time, as {@link LatencySeries#rows} has it.
    * @param runQueue for how long the threads of nodes and client waited for a core.
    */
-  record Measurement(LoadResult load, List<double[]> series, RunQueueLatency runQueue) {}
+  record Measurement(
+      LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stoodStillNs) {}
 
   /** The clients idle so while there is nothing to do. */
   Trial(BenchSystem kind, LoadOptions options, IdleStrategy idle) {
@@ -75,9 +78,15 @@ final class Trial implements LoadObserver, AutoCloseable {
 
   /** Offers a load, and watches meanwhile how long its threads wait for a core. */
   Measurement measure(LoadPlan plan) {
-    try (RunQueueSampler runQueue = watch(system.processes(), loop::isCounting)) {
+    Sleeper sleeper = new Sleeper(loop::isCounting, SystemNanoClock.INSTANCE);
+    IdleStrategy sleep = new SleepingIdleStrategy(Sleeper.SLEEP_NS);
+    try (RunQueueSampler runQueue = watch(system.processes(), loop::isCounting);
+        AgentRunner sleeping = new AgentRunner(sleep, Throwable::printStackTrace, null, sleeper)) {
+      AgentRunner.startOnThread(sleeping);
+
       LoadResult load = load(plan);
-      return new Measurement(load, series.rows(), runQueue.stop());
+
+      return new Measurement(load, series.rows(), runQueue.stop(), sleeper.stoodStillNs());
     }
   }
 

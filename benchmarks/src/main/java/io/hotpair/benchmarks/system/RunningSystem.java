@@ -5,6 +5,7 @@ import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
@@ -62,6 +63,11 @@ public interface RunningSystem extends AutoCloseable {
   /** Operations in the leader's journal; -1 if it cannot be told. */
   default long operationsKept() {
     return -1;
+  }
+
+  /** What the duty threads of a node in this process have allocated; empty if there is none. */
+  default OptionalLong allocatedBytes() {
+    return OptionalLong.empty();
   }
 
   /** Waits until all nodes are in their places; a process that ends meanwhile says why. */

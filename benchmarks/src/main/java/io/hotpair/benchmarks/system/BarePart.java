@@ -1,0 +1,151 @@
+package io.hotpair.benchmarks.system;
+
+import com.lmax.disruptor.RingBuffer;
+import com.lmax.disruptor.Sequence;
+import com.lmax.disruptor.YieldingWaitStrategy;
+import io.hotpair.benchmarks.process.Scratch;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.drill.ChildProcess;
+import io.hotpair.engine.load.LoadTarget;
+import io.hotpair.engine.load.LoadTarget.AnswerSink;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import net.openhft.chronicle.queue.ChronicleQueue;
+import net.openhft.chronicle.queue.ExcerptAppender;
+import net.openhft.chronicle.queue.rollcycles.SparseRollCycles;
+import net.openhft.chronicle.wire.DocumentContext;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+/** A library that a node is built on, with nothing around it, on the client's own thread. */
+public record BarePart(String name, BiFunction<Scratch, AnswerSink, LoadTarget> opener)
+    implements BenchSystem {
+  /** A Chronicle Queue that is only appended to. */
+  public static final BarePart QUEUE = new BarePart("queue alone", QueueTarget::new);
+
+  /** A Disruptor ring that operations are copied into, and taken from. */
+  public static final BarePart RING =
+      new BarePart("ring alone", (scratch, sink) -> new RingTarget(sink));
+
+  @Override
+  public Map<String, String> settings() {
+    return Map.of("processes", "client");
+  }
+
+  @Override
+  public RunningSystem start(Scratch scratch) {
+    return new RunningSystem() {
+      @Override
+      public LoadTarget connect(AnswerSink sink) {
+        return opener.apply(scratch, sink);
+      }
+
+      @Override
+      public List<ChildProcess> processes() {
+        return List.of();
+      }
+
+      @Override
+      public int leader() {
+        return -1;
+      }
+
+      @Override
+      public ChildProcess node(int nodeId) {
+        throw new UnsupportedOperationException("it has no nodes");
+      }
+
+      @Override
+      public boolean isWhole() {
+        return true;
+      }
+
+      @Override
+      public void close() {
+        // its clients have all there is
+      }
+    };
+  }
+
+  private static final class QueueTarget implements LoadTarget {
+    private final AnswerSink sink;
+    private final ChronicleQueue queue;
+    private final ExcerptAppender appender;
+    private long appended;
+    private long answered;
+
+    QueueTarget(Scratch scratch, AnswerSink sink) {
+      this.sink = sink;
+      queue =
+          ChronicleQueue.singleBuilder(scratch.directory().resolve("queue"))
+              .rollCycle(SparseRollCycles.LARGE_HOURLY_SPARSE)
+              .build();
+      appender = queue.createAppender();
+    }
+
+    @Override
+    public long offer(DirectBuffer buffer, int offset, int length) {
+      try (DocumentContext entry = appender.writingDocument()) {
+        entry.wire().bytes().write(buffer.byteArray(), buffer.wrapAdjustment() + offset, length);
+      }
+      return ++appended;
+    }
+
+    @Override
+    public int poll() {
+      int count = (int) (appended - answered);
+      while (answered < appended) {
+        sink.onAnswer(++answered, System.nanoTime());
+      }
+      return count;
+    }
+
+    @Override
+    public void close() {
+      queue.close();
+    }
+  }
+
+  private static final class RingTarget implements LoadTarget {
+    private final AnswerSink sink;
+    private final Sequence taken = new Sequence();
+    private final RingBuffer<ExpandableArrayBuffer> ring =
+        RingBuffer.createMultiProducer(
+            ExpandableArrayBuffer::new,
+            Integer.parseInt(Setting.RING_SIZE.defaultValue()),
+            new YieldingWaitStrategy());
+
+    RingTarget(AnswerSink sink) {
+      this.sink = sink;
+      ring.addGatingSequences(taken);
+    }
+
+    @Override
+    public long offer(DirectBuffer buffer, int offset, int length) {
+      if (!ring.hasAvailableCapacity(1)) {
+        return NO_ROOM;
+      }
+      long position = ring.next();
+      ring.get(position).putBytes(0, buffer, offset, length);
+      ring.publish(position);
+      return position + 1;
+    }
+
+    @Override
+    public int poll() {
+      long first = taken.get() + 1;
+      long next = first;
+      while (ring.isAvailable(next)) {
+        sink.onAnswer(++next, System.nanoTime());
+      }
+      taken.set(next - 1);
+      return (int) (next - first);
+    }
+
+    @Override
+    public void close() {
+      // it is on the heap
+    }
+  }
+}
