@@ -3,17 +3,13 @@ package io.hotpair.kit;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.Notice;
-import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.replica.NodeContext;
-import io.hotpair.engine.internal.replica.RunningReplica;
-import io.hotpair.engine.internal.replica.Surroundings;
+import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.replica.ReplicaContext;
+import io.hotpair.engine.replica.TestReplica;
 import io.hotpair.engine.service.ReplicatedService;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.agrona.CloseHelper;
 
 /**
  * One of the two nodes, on what would be its own in a process of its own: a media driver, and a
@@ -22,10 +18,7 @@ import org.agrona.CloseHelper;
 final class TestNode implements AutoCloseable {
   private final Settings settings;
   private final Supplier<ReplicatedService> services;
-  private HostProcess process;
-  private RunningReplica replica;
-  private NodeContext context;
-  private StandingThread standing;
+  private TestReplica running;
   private CompletableFuture<Void> ending = CompletableFuture.completedFuture(null);
   private volatile Throwable failure;
 
@@ -37,41 +30,34 @@ final class TestNode implements AutoCloseable {
   void start(ReplicatedService service) {
     awaitEnd();
     failure = null;
-    process = HostProcess.ofReplicas(settings, 1);
-    Surroundings surroundings = new Surroundings();
-    surroundings.process(process);
-    try {
-      context =
-          new NodeContext(
-              settings,
-              service,
-              services,
-              null,
-              error -> failure = error,
-              List.of(),
-              List.of(),
-              surroundings);
-      context.inTest();
-      replica = new RunningReplica(context);
-    } catch (RuntimeException e) {
-      close();
-      throw e;
-    }
+    running =
+        new TestReplica(
+            new ReplicaContext()
+                .settings(settings)
+                .service(service)
+                .serviceFactory(services)
+                .failureHandler(error -> failure = error));
   }
 
   boolean isRunning() {
-    return replica != null;
+    return running != null;
+  }
+
+  TestReplica launched() {
+    return running;
   }
 
   /** Null for one that does not run, stands still, or has stopped by itself. */
-  NodeRole role() {
-    boolean isActive = replica != null && standing == null && failure == null;
-    return isActive ? replica.place().role() : null;
+  ReplicaRole role() {
+    boolean isActive = running != null && !running.isPaused() && failure == null;
+    return isActive ? running.replica().role() : null;
   }
 
   /** Whether this one has applied all that the other one has in its journal. */
   boolean isLevelWith(TestNode other) {
-    return isRunning() && other.isRunning() && replica.applied() == other.replica.held();
+    return isRunning()
+        && other.isRunning()
+        && running.replica().applied() == other.running.replica().held();
   }
 
   /** Why it stopped by itself; null if it did not. */
@@ -81,46 +67,20 @@ final class TestNode implements AutoCloseable {
 
   /** From the next turn of its thread on nobody hears anything of it. */
   void kill() {
-    replica.fallSilent();
+    running.kill();
     end();
   }
 
   /** Ends it on another thread, as its own take their time. */
   void end() {
-    if (process != null) {
-      resume();
-      RunningReplica ended = replica;
-      HostProcess left = process;
-      ending = CompletableFuture.runAsync(() -> CloseHelper.closeAll(ended, left));
-      replica = null;
-      process = null;
+    if (running != null) {
+      ending = CompletableFuture.runAsync(running::close);
+      running = null;
     }
   }
 
   private void awaitEnd() {
     ending.join();
-  }
-
-  void pause() {
-    if (standing == null) {
-      standing = StandingThread.of(process);
-    }
-  }
-
-  void resume() {
-    CloseHelper.close(standing);
-    standing = null;
-  }
-
-  /** Loses what comes to these ports, or hears it again. */
-  void cut(boolean isCut, int... ports) {
-    process.call(
-        () -> {
-          for (int port : ports) {
-            process.driver().cut(port, isCut);
-          }
-          return null;
-        });
   }
 
   /** What it is, and what is wrong with it. */
@@ -130,16 +90,13 @@ final class TestNode implements AutoCloseable {
     if (failure != null) {
       return name + " has stopped: " + failure.getMessage();
     }
-    if (replica == null) {
+    if (running == null) {
       return name + " does not run";
     }
-    String notices =
-        context.eventLog().notices().current().stream()
-            .map(Notice::text)
-            .collect(Collectors.joining("; "));
+    String notices = running.notices().stream().map(Notice::text).collect(Collectors.joining("; "));
     return name
         + " is "
-        + (standing == null ? role() : "paused")
+        + (running.isPaused() ? "paused" : role())
         + (notices.isEmpty() ? "" : " (" + notices + ")");
   }
 

@@ -8,8 +8,8 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PortSearch;
-import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.transport.Topology;
 import java.io.IOException;
@@ -245,7 +245,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   /** Asks the register: a node that was paused or cut off may not have heard yet. */
   private boolean hasPrimary() {
     int id = watchdog.view().primaryId();
-    return id != View.NO_PRIMARY && nodes[id].role() == NodeRole.PRIMARY;
+    return id != View.NO_PRIMARY && nodes[id].role() == ReplicaRole.PRIMARY;
   }
 
   /**
@@ -257,7 +257,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     requireStarted();
     return watchdog.view().members().size() == nodes.length
         && hasPrimary()
-        && Arrays.stream(nodes).anyMatch(node -> node.role() == NodeRole.HOT);
+        && Arrays.stream(nodes).anyMatch(node -> node.role() == ReplicaRole.HOT);
   }
 
   /**
@@ -290,7 +290,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param nodeId of a node that runs.
    */
   public void pause(int nodeId) {
-    running(nodeId).pause();
+    running(nodeId).launched().pause();
   }
 
   /**
@@ -299,7 +299,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param nodeId of a node that runs.
    */
   public void resume(int nodeId) {
-    running(nodeId).resume();
+    running(nodeId).launched().resume();
   }
 
   /**
@@ -339,9 +339,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     if (hearer == WATCHDOG) {
       watchdog.cut(isCut, topology.feedPort(sender));
     } else if (sender == WATCHDOG) {
-      running(hearer).cut(isCut, topology.feedPort(sender));
+      running(hearer).launched().cut(isCut, topology.feedPort(sender));
     } else {
-      running(hearer).cut(isCut, topology.feedPort(sender), topology.recordPort(sender));
+      running(hearer).launched().cut(isCut, topology.feedPort(sender), topology.recordPort(sender));
     }
   }
 

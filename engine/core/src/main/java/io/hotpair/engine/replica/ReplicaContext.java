@@ -6,15 +6,23 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeListener;
+import io.hotpair.engine.internal.host.HeartbeatInterval;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.node.NodeSettings;
+import io.hotpair.engine.internal.node.PipelineSettings;
+import io.hotpair.engine.internal.node.ProtocolSettings;
+import io.hotpair.engine.internal.node.StageObserver;
 import io.hotpair.engine.internal.output.LinkHolds;
-import io.hotpair.engine.internal.replica.LinkSource;
-import io.hotpair.engine.internal.replica.NodeContext;
-import io.hotpair.engine.internal.replica.StateDivergence;
-import io.hotpair.engine.internal.replica.Surroundings;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.transport.Topology;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochNanoClock;
@@ -25,17 +33,35 @@ import org.agrona.concurrent.IdleStrategy;
  * thread; {@link #conclude} checks it, and nothing may be changed after that.
  */
 public final class ReplicaContext {
+  private static final int ANY_CORE = -1;
+  private static final int MAX_CORE = 1023;
+
+  /** Nobody waits for an observer, and all nodes hear its heartbeats. */
+  private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private Settings settings = Settings.defaults();
   private ReplicatedService service;
   private Supplier<ReplicatedService> serviceFactory;
   private EventLog eventLog;
   private NoticeListener noticeListener;
-  private RoleListener roleListener;
+  private RoleChanges roles = new RoleChanges(null);
   private Consumer<Throwable> failureHandler = ReplicaContext::reportToStandardError;
   private final List<LinkSource> links = new ArrayList<>();
   private final List<String> feeding = new ArrayList<>();
-  private final Surroundings surroundings = new Surroundings();
-  private NodeContext concluded;
+  private HostProcess process;
+  private boolean isDriven;
+  private ThreadFactory threadFactory = Thread::new;
+  private Supplier<IdleStrategy> idleStrategy;
+  private EpochNanoClock clock;
+  private boolean isInTest;
+
+  // What follows from the above, once it is concluded.
+  private boolean isConcluded;
+  private boolean isOwnEventLog;
+  private Host host;
+  private PipelineSettings pipelineSettings;
+  private SnapshotSettings snapshotSettings;
+  private ForceSettings forceSettings;
 
   /**
    * Creates one with the default settings, overridden by system properties.
@@ -131,7 +157,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext host(ReplicaHost value) {
-    surroundings.process(value == null ? null : value.process());
+    process = value == null ? null : value.process();
     return this;
   }
 
@@ -143,7 +169,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext drivenByCaller() {
-    surroundings.drive();
+    isDriven = true;
     return this;
   }
 
@@ -154,7 +180,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext threadFactory(ThreadFactory value) {
-    surroundings.threadFactory(value);
+    threadFactory = value;
     return this;
   }
 
@@ -165,7 +191,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext idleStrategy(Supplier<IdleStrategy> value) {
-    surroundings.idleStrategy(value);
+    idleStrategy = value;
     return this;
   }
 
@@ -177,7 +203,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext clock(EpochNanoClock value) {
-    surroundings.clock(value);
+    clock = value;
     return this;
   }
 
@@ -213,7 +239,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext roleListener(RoleListener value) {
-    roleListener = value;
+    roles = new RoleChanges(value);
     return this;
   }
 
@@ -239,7 +265,7 @@ public final class ReplicaContext {
    * @throws IllegalStateException if there is no service, or it was concluded before.
    */
   public ReplicaContext conclude() {
-    if (concluded != null) {
+    if (isConcluded) {
       throw new IllegalStateException("a context serves one launch only");
     }
     if (service == null && serviceFactory != null) {
@@ -248,37 +274,195 @@ public final class ReplicaContext {
     if (service == null) {
       throw new IllegalStateException("set the service that the replica is to carry");
     }
-    concluded =
-        new NodeContext(
-            settings,
-            service,
-            serviceFactory,
-            eventLog,
-            this::onFailure,
-            links,
-            feeding,
-            surroundings);
-    if (roleListener != null) {
-      concluded.tellRoles(new ToldRoles(roleListener));
+    readSettings();
+    isOwnEventLog = eventLog == null;
+    if (isOwnEventLog) {
+      eventLog = openEventLog();
     }
+    isConcluded = true;
     if (noticeListener != null) {
-      concluded.eventLog().notices().listen(noticeListener);
+      eventLog.notices().listen(noticeListener);
     }
     if (!settings.warnings().isEmpty()) {
       String warnings = String.join("; ", settings.warnings());
-      concluded.eventLog().notices().raise("settings", warnings);
+      eventLog.notices().raise("settings", warnings);
     }
     return this;
   }
 
-  private void onFailure(Throwable failure) {
-    failureHandler.accept(
-        failure instanceof StateDivergence divergence
-            ? new DivergenceException(divergence)
-            : failure);
+  private void readSettings() {
+    host = Host.of(settings);
+
+    if (process != null && process.hasDutyThread() != host.threads().isShared()) {
+      throw settings.refuse(Setting.THREADS, "must be that of the process, which several share");
+    }
+    if (isDriven && (process != null || !host.threads().isShared())) {
+      throw settings.refuse(
+          Setting.THREADS,
+          "must be shared, and the replica alone in its process, for a program that drives it");
+    }
+    pipelineSettings = PipelineSettingsReader.read(settings);
+    RingMemory.check(settings, pipelineSettings);
+    snapshotSettings = SnapshotSettings.of(settings);
+    if (!host.topology().nodeIds().contains(nodeId()) && !isObserver()) {
+      throw settings.refuse(
+          Setting.NODE_ID, "must be one of " + host.topology().nodeIds() + " (hotpair.nodes)");
+    }
+    sequencingCore();
+    applyCore();
+    heartbeatIntervalNs();
+    forceSettings = ForceSettings.of(settings, pipelineSettings.durability());
   }
 
-  NodeContext concluded() {
-    return concluded;
+  private EventLog openEventLog() {
+    try {
+      return EventLog.open(directory().resolve("events.jsonl"), "node " + nodeId());
+    } catch (IOException e) {
+      throw settings.refuse(Setting.DIR, "the event log cannot be opened: " + e.getMessage());
+    }
+  }
+
+  SettingsException outOfMemory(OutOfMemoryError error) {
+    return RingMemory.refuse(
+        settings, pipelineSettings, "has no room left (" + error.getMessage() + ")");
+  }
+
+  int nodeId() {
+    return settings.getInt(Setting.NODE_ID, 0, Topology.MAX_NODE_ID);
+  }
+
+  /** Whether the node only watches the others (P12). */
+  boolean isObserver() {
+    return host.topology().observerIds().contains(nodeId());
+  }
+
+  Path directory() {
+    return Path.of(settings.get(Setting.DIR));
+  }
+
+  ChronicleJournal.Context journalContext() {
+    return new ChronicleJournal.Context()
+        .directory(directory())
+        .clusterName(clusterName())
+        .nodeId(nodeId())
+        .segmentMaxRecords(settings.getLong(Setting.JOURNAL_SEGMENT_RECORDS, 1, 1L << 34))
+        .archiveDirectory(snapshotSettings.archive());
+  }
+
+  Settings settings() {
+    return settings;
+  }
+
+  SnapshotSettings snapshotSettings() {
+    return snapshotSettings;
+  }
+
+  Supplier<ReplicatedService> serviceFactory() {
+    return serviceFactory;
+  }
+
+  String clusterName() {
+    return settings.get(Setting.CLUSTER);
+  }
+
+  int sequencingCore() {
+    return settings.getInt(Setting.CPU_SEQUENCER, ANY_CORE, MAX_CORE);
+  }
+
+  int applyCore() {
+    return settings.getInt(Setting.CPU_APPLY, ANY_CORE, MAX_CORE);
+  }
+
+  long heartbeatIntervalNs() {
+    long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
+    return isObserver() ? Math.max(intervalNs, OBSERVER_HEARTBEAT_NS) : intervalNs;
+  }
+
+  ForceSettings forceSettings() {
+    return forceSettings;
+  }
+
+  Host host() {
+    return host;
+  }
+
+  List<String> feeding() {
+    return feeding;
+  }
+
+  List<LinkSource> links() {
+    return links;
+  }
+
+  /** What the node shares with others; null if it is alone in its process. */
+  HostProcess process() {
+    return process;
+  }
+
+  boolean isDriven() {
+    return isDriven;
+  }
+
+  ThreadFactory threadFactory() {
+    return threadFactory;
+  }
+
+  /** One for a duty thread; null if the settings say it. */
+  IdleStrategy newIdleStrategy() {
+    return idleStrategy == null ? null : idleStrategy.get();
+  }
+
+  /** The one that was set, which nobody doubts; else the given one. */
+  EpochNanoClock clockOr(EpochNanoClock hostClocks) {
+    return clock == null ? hostClocks : clock;
+  }
+
+  ReplicatedService service() {
+    return service;
+  }
+
+  EventLog eventLog() {
+    return eventLog;
+  }
+
+  /** Whether the replica opened its event log, and so closes it. */
+  boolean isOwnEventLog() {
+    return isOwnEventLog;
+  }
+
+  /** For measuring: a service that wants to see the stages says so itself. */
+  StageObserver stageObserver() {
+    return service instanceof StageObserver observer ? observer : StageObserver.NONE;
+  }
+
+  /**
+   * Has the node take its place as soon as it can, for tests: it does not listen for another pair
+   * of its name, nor does it rehearse failovers or wait until its code is warm, which spares
+   * clients some milliseconds.
+   */
+  void inTest() {
+    isInTest = true;
+  }
+
+  boolean isInTest() {
+    return isInTest;
+  }
+
+  RoleChanges roles() {
+    return roles;
+  }
+
+  Consumer<Throwable> failureHandler() {
+    return failureHandler;
+  }
+
+  PipelineSettings pipelineSettings() {
+    return pipelineSettings;
+  }
+
+  NodeSettings nodeSettings() {
+    ProtocolSettings protocol =
+        isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
+    return new NodeSettings(nodeId(), protocol, pipelineSettings);
   }
 }

@@ -36,7 +36,7 @@ class ReleasedSettingsTest {
     new RunningWatchdog.Context(settings);
     ReplicaContext context =
         new ReplicaContext().settings(settings).service(new TallyService()).conclude();
-    context.concluded().eventLog().close();
+    context.eventLog().close();
     String events = Files.readString(directory.resolve("events.jsonl"));
     for (Setting setting : Setting.values()) {
       int told = events.split(setting.key() + " has no effect: ", -1).length - 1;

@@ -1,0 +1,49 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.node.Node;
+import org.agrona.concurrent.Agent;
+
+/** The apply thread. */
+final class ApplyAgent implements Agent {
+  private final Node node;
+  private final FailureLatch failure;
+  private final EventLog log;
+
+  ApplyAgent(Node node, FailureLatch failure, EventLog log) {
+    this.log = log;
+    this.node = node;
+    this.failure = failure;
+  }
+
+  @Override
+  public int doWork() {
+    failure.check();
+    try {
+      return node.apply();
+    } catch (RuntimeException e) {
+      if (node.replicated().failedAt() > 0) {
+        tell(node.replicated().failedAt(), e);
+      }
+      throw e;
+    }
+  }
+
+  private void tell(long sequence, RuntimeException e) {
+    log.event("operationFailed", "sequence", sequence, "why", e.toString());
+    log.notices()
+        .raise(
+            "operationFailed",
+            "the service threw at record "
+                + sequence
+                + ", and does so on every node at each start: mend it, or, with the nodes stopped,"
+                + " leave that operation out with 'hotpair skip "
+                + sequence
+                + " --why ...' on each node's host");
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-apply";
+  }
+}

@@ -1,0 +1,127 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.host.ClockNotices;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.node.FollowedRegister;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.node.PeerTable;
+import io.hotpair.engine.internal.node.ReplicaProtocol;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.Journal;
+import io.hotpair.journal.Membership;
+import io.hotpair.transport.ControlPublisher;
+import io.hotpair.transport.sbe.HeartbeatEncoder;
+import io.hotpair.transport.sbe.WireRole;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * This node's heartbeats (P10): sent by the thread that sequences, so that a stuck node stops
+ * beating, and carrying progress, so that one that beats but does not move is seen too.
+ */
+final class HeartbeatSender {
+  /**
+   * Not a switch: the compiler leaves out the cases that it has never seen, and a promotion would
+   * throw its code for the whole duty cycle away.
+   */
+  private static final Map<NodeRole, WireRole> WIRE_ROLES =
+      new EnumMap<>(
+          Map.of(
+              NodeRole.RECOVERING, WireRole.RECOVERING,
+              NodeRole.CATCHING_UP, WireRole.CATCHING_UP,
+              NodeRole.HOT, WireRole.HOT,
+              NodeRole.PRIMARY, WireRole.PRIMARY,
+              NodeRole.OBSERVER, WireRole.OBSERVER));
+
+  private final int nodeId;
+  private final int[] peerIds;
+  private final Node node;
+  private final Journal journal;
+  private final long intervalNs;
+  private final FollowedRegister register;
+  private final Membership membership;
+  private final MembershipAgent keeper;
+  private final HostClocks clocks;
+  private final ClockNotices clockNotices;
+  private long nextNs;
+  private boolean isStarted;
+  private long beats;
+
+  HeartbeatSender(
+      int nodeId,
+      int[] peerIds,
+      Node node,
+      Journal journal,
+      long intervalNs,
+      FollowedRegister register,
+      Membership membership,
+      MembershipAgent keeper,
+      HostClocks clocks,
+      ClockNotices clockNotices) {
+    this.nodeId = nodeId;
+    this.peerIds = peerIds;
+    this.node = node;
+    this.journal = journal;
+    this.intervalNs = intervalNs;
+    this.register = register;
+    this.membership = membership;
+    this.keeper = keeper;
+    this.clocks = clocks;
+    this.clockNotices = clockNotices;
+  }
+
+  /** Sends one if it is time; returns whether it did. */
+  boolean onDuty(ControlPublisher publisher, long nowNs) {
+    if (isStarted && nowNs - nextNs < 0) {
+      return false;
+    }
+    isStarted = true;
+    nextNs = nowNs + intervalNs;
+    clockNotices.onDuty(nowNs);
+    return beat(publisher, nowNs, node.digests().lastSequence());
+  }
+
+  /** Sends one now, with the digest at a sequence. */
+  boolean beat(ControlPublisher publisher, long nowNs, long digestSequence) {
+    ReplicaProtocol protocol = node.protocol();
+    EpochTable epochs = journal.epochs();
+    long committed = protocol.committed();
+    long forced = Math.min(committed, keeper.forced());
+    HeartbeatEncoder heartbeat =
+        publisher
+            .beginHeartbeat()
+            .nodeId(nodeId)
+            .role(WIRE_ROLES.get(protocol.role()))
+            .incarnation(protocol.incarnation())
+            .version(protocol.view().version())
+            .epoch(node.isHolding() ? protocol.view().epoch() : 0)
+            .lastEpoch(epochs.lastEpoch())
+            .held(journal.lastSequence())
+            .committed(committed)
+            .applied(node.applied())
+            .digestSequence(digestSequence)
+            .digest(node.digests().digest(digestSequence))
+            .timestampNs(nowNs)
+            .watchdogSilentNs(protocol.watchdogSilentNs(nowNs))
+            .beat(++beats)
+            .hotpairRules(node.applicable().hotpair())
+            .serviceRules(node.applicable().service())
+            .registerId(register.id())
+            .committedEpoch(epochs.epochOf(committed))
+            .forcedEpoch(epochs.epochOf(forced))
+            .forced(forced)
+            .ownVersion(membership.version())
+            .hostTimeNs(clocks.hostTimeNs());
+    PeerTable heard = protocol.peers();
+    HeartbeatEncoder.PeersEncoder peers = heartbeat.peersCount(peerIds.length);
+    for (int peerId : peerIds) {
+      peers
+          .next()
+          .peerId(peerId)
+          .silentNs(heard.silentNs(peerId, nowNs))
+          .heardBeat(heard.beat(peerId));
+    }
+    return publisher.send();
+  }
+}

@@ -1,0 +1,151 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.node.KeptRegister;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.JournalException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+import org.agrona.CloseHelper;
+import org.agrona.ExpandableArrayBuffer;
+
+/**
+ * What a node keeps of the register, in the file VIEW of its directory: two slots that are written
+ * in turn, so that one that is torn leaves the other. A write waits for no disk: the file has its
+ * full length from the start.
+ */
+final class KeptViewFile implements KeptRegister.Store {
+  static final String FILE_NAME = "VIEW";
+
+  private static final int SLOT_LENGTH = 4_096;
+  private static final int BODY = 8;
+  private static final int HEADER_LENGTH = 28;
+  private static final int NOBODY = -1;
+
+  private final Path file;
+  private final FileChannel channel;
+  private final ExpandableArrayBuffer encoded = new ExpandableArrayBuffer(SLOT_LENGTH);
+  private KeptView found = KeptView.NONE;
+  private Member foundNewcomer;
+  private volatile long written;
+  private volatile long forced;
+
+  private KeptViewFile(Path file, FileChannel channel) {
+    this.file = file;
+    this.channel = channel;
+  }
+
+  /**
+   * Opens it, or makes it.
+   *
+   * @param directory of the node, which this process has locked.
+   * @throws JournalException if it cannot be used.
+   */
+  static KeptViewFile open(Path directory) {
+    Path path = directory.resolve(FILE_NAME);
+    FileChannel channel = null;
+    try {
+      channel =
+          FileChannel.open(
+              path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+      KeptViewFile opened = new KeptViewFile(path, channel);
+      if (channel.size() < 2 * SLOT_LENGTH) {
+        channel.write(ByteBuffer.allocate(2 * SLOT_LENGTH), 0);
+      } else {
+        opened.read(0);
+        opened.read(1);
+      }
+      channel.force(true);
+      opened.forced = opened.written;
+      return opened;
+    } catch (IOException e) {
+      CloseHelper.quietClose(channel);
+      throw new JournalException(path + " cannot be used: " + e, e);
+    }
+  }
+
+  private void read(int slot) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(SLOT_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+    int length = channel.read(bytes, (long) slot * SLOT_LENGTH);
+    int end = BODY + bytes.getInt(4);
+    boolean isSound =
+        length == SLOT_LENGTH
+            && end >= HEADER_LENGTH
+            && end <= SLOT_LENGTH
+            && bytes.getInt(0) == checksum(bytes, end);
+    if (isSound && bytes.getLong(8) > written) {
+      written = bytes.getLong(8);
+      int newcomerId = bytes.getInt(16);
+      foundNewcomer = newcomerId == NOBODY ? null : new Member(newcomerId, bytes.getLong(20));
+      found = PromiseFrame.decode(Arrays.copyOfRange(bytes.array(), HEADER_LENGTH, end));
+    }
+  }
+
+  private static int checksum(ByteBuffer slot, int end) {
+    CRC32C crc = new CRC32C();
+    crc.update(slot.array(), 4, end - 4);
+    return (int) crc.getValue();
+  }
+
+  /** What was in it when it was opened. */
+  KeptView found() {
+    return found;
+  }
+
+  /** Whom the node had asked to admit to that view; null for nobody. */
+  Member foundNewcomer() {
+    return foundNewcomer;
+  }
+
+  @Override
+  public void write(KeptView view, Member asked) {
+    int length = PromiseFrame.encode(encoded, view, new Member(0, 0));
+    if (HEADER_LENGTH + length > SLOT_LENGTH) {
+      throw new JournalException(file + " has no room for the places of all nodes");
+    }
+    ByteBuffer slot = ByteBuffer.allocate(SLOT_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+    long number = written + 1;
+    slot.putInt(4, HEADER_LENGTH - BODY + length);
+    slot.putLong(8, number);
+    slot.putInt(16, asked == null ? NOBODY : asked.nodeId());
+    slot.putLong(20, asked == null ? 0 : asked.incarnation());
+    encoded.getBytes(0, slot.array(), HEADER_LENGTH, length);
+    slot.putInt(0, checksum(slot, HEADER_LENGTH + length));
+    try {
+      channel.write(slot, number % 2 * SLOT_LENGTH);
+    } catch (IOException e) {
+      throw new JournalException(file + " cannot be written: " + e, e);
+    }
+    written = number;
+  }
+
+  @Override
+  public void force() {
+    long number = written;
+    if (number != forced) {
+      try {
+        channel.force(false);
+      } catch (IOException e) {
+        throw new JournalException(file + " cannot be written: " + e, e);
+      }
+      forced = Math.max(forced, number);
+    }
+  }
+
+  @Override
+  public boolean isForced() {
+    return forced == written;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietClose(channel);
+  }
+}

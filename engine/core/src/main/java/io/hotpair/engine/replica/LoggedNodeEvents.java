@@ -1,0 +1,157 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.node.NodeEvents;
+import io.hotpair.engine.internal.node.NodeState;
+import io.hotpair.engine.internal.node.RulesAwaited;
+import io.hotpair.engine.internal.node.StageObserver;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.function.LongConsumer;
+
+/** What happens to a node, as lines of its event log. */
+final class LoggedNodeEvents implements NodeEvents {
+  private static final String DIVERGENCE = "divergence";
+  private static final String RULES = "rules";
+
+  private final EventLog log;
+  private final LongConsumer onSnapshotInstalled;
+  private final StageObserver observer;
+  private final LongConsumer waits;
+  private final RoleChanges roles;
+  private View known = View.NONE;
+  private Member diverged;
+
+  LoggedNodeEvents(
+      EventLog log,
+      LongConsumer onSnapshotInstalled,
+      StageObserver observer,
+      LongConsumer waits,
+      RoleChanges roles) {
+    this.log = log;
+    this.onSnapshotInstalled = onSnapshotInstalled;
+    this.observer = observer;
+    this.waits = waits;
+    this.roles = roles;
+  }
+
+  @Override
+  public StageObserver stages() {
+    return observer;
+  }
+
+  @Override
+  public LongConsumer waits() {
+    return waits;
+  }
+
+  @Override
+  public void onSnapshotInstalled(long sequence) {
+    log.event("snapshotInstalled", "sequence", sequence);
+    onSnapshotInstalled.accept(sequence);
+  }
+
+  @Override
+  public void onView(View view, NodeRole role) {
+    noteView(view);
+    roles.add(role, view);
+    log.event(
+        "view",
+        "version",
+        view.version(),
+        "epoch",
+        view.epoch(),
+        "primary",
+        view.primaryId(),
+        "members",
+        view.members(),
+        "role",
+        role.name());
+  }
+
+  @Override
+  public void onState(NodeState state) {
+    log.event("state", "state", state.name());
+  }
+
+  @Override
+  public void onSequencing(long epoch, long firstSequence) {
+    log.event("sequencing", "epoch", epoch, "firstSequence", firstSequence);
+  }
+
+  @Override
+  public void onAnswering(long epoch) {
+    log.event("answering", "epoch", epoch);
+  }
+
+  @Override
+  public void onReplayed(long lastSequence) {
+    log.event("replayed", "lastSequence", lastSequence);
+  }
+
+  @Override
+  public void onCut(long lastSequence, long formerLastSequence) {
+    log.event("cut", "lastSequence", lastSequence, "formerLastSequence", formerLastSequence);
+  }
+
+  @Override
+  public void onRules(RuleVersions inForce) {
+    log.event("rules", "hotpair", inForce.hotpair(), "service", inForce.service());
+  }
+
+  /** What every upgrade passes through is told if it lasts. */
+  @Override
+  public void onRulesAwaited(RulesAwaited awaited) {
+    if (awaited == RulesAwaited.NOTHING) {
+      log.notices().clear(RULES);
+    } else {
+      log.notices().raise(RULES, awaited.text(), Notices.SETTLING_NS);
+    }
+  }
+
+  @Override
+  public void onLinkStopped(String source, String reason) {
+    log.event("linkStopped", "source", source, "reason", reason);
+    log.notices().raise("link." + source, "nothing more comes from " + source + ": " + reason);
+  }
+
+  @Override
+  public void onDivergence(
+      long agreedSequence, long sequence, long ownDigest, int peerId, long peerDigest) {
+    log.event(
+        "divergence",
+        "agreedSequence",
+        agreedSequence,
+        "sequence",
+        sequence,
+        "ownDigest",
+        Long.toHexString(ownDigest),
+        "peer",
+        peerId,
+        "peerDigest",
+        Long.toHexString(peerDigest));
+    diverged = new Member(peerId, known.incarnationOf(peerId));
+    log.notices()
+        .raise(
+            DIVERGENCE,
+            "this node's state differs from that of node "
+                + peerId
+                + " at record "
+                + sequence
+                + ": the service is not deterministic, or memory is damaged; keep both journals and"
+                + " replay them to find the first operation that differs, then restart the node"
+                + " that is not primary with an empty directory");
+  }
+
+  /** The node that differed was restarted and has come in again: it has this node's state. */
+  private void noteView(View view) {
+    known = view;
+    if (diverged != null && view.incarnationOf(diverged.nodeId()) > diverged.incarnation()) {
+      diverged = null;
+      log.notices().clear(DIVERGENCE);
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.transport.IngressHandler;
+import org.agrona.DirectBuffer;
+
+/**
+ * What clients ask an observer; they offer it nothing. A question waits in its client's stream
+ * until this node knows to be committed what the client has seen. Sequencing thread.
+ */
+final class ObserverIngress implements IngressHandler {
+  private final Node node;
+
+  ObserverIngress(Node node) {
+    this.node = node;
+  }
+
+  @Override
+  public boolean onQuery(
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (sessionId <= 0 || atLeast == SEQUENCED) {
+      return true;
+    }
+    if (atLeast > node.protocol().committed()) {
+      return false;
+    }
+    // All that is committed is in the ring already, so it is applied before the question's turn.
+    node.ingress().onQuery(sessionId, number, atLeast, true, buffer, offset, length);
+    return true;
+  }
+
+  @Override
+  public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    return true;
+  }
+
+  @Override
+  public boolean onOffer(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return true;
+  }
+
+  @Override
+  public boolean onKeepAlive(long sessionId) {
+    return true;
+  }
+
+  @Override
+  public boolean onSessionClose(long sessionId) {
+    return true;
+  }
+}

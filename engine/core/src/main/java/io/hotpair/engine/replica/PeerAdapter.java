@@ -1,0 +1,257 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.node.FollowedRegister;
+import io.hotpair.engine.internal.node.KeptRegister;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.node.PeerTable;
+import io.hotpair.engine.internal.output.FollowRequest;
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.transport.CatchUpHandler;
+import io.hotpair.transport.ControlHandler;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.RecordHandler;
+import io.hotpair.transport.Topology;
+import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.HeartbeatDecoder;
+import io.hotpair.transport.sbe.PrepareDecoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.WelcomeDecoder;
+import io.hotpair.transport.sbe.WireRole;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * What arrives from other nodes, the watchdog and clients, given to the node. Sequencing thread.
+ */
+final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
+  private final int nodeId;
+  private final FollowedRegister register;
+  private final Consumer<WelcomeDecoder> welcomes;
+  private final Node node;
+  private final HostClocks hostClocks;
+  private final NanoClock clock;
+
+  PeerAdapter(
+      int nodeId,
+      Node node,
+      FollowedRegister register,
+      Consumer<WelcomeDecoder> welcomes,
+      HostClocks hostClocks,
+      NanoClock clock) {
+    this.nodeId = nodeId;
+    this.register = register;
+    this.welcomes = welcomes;
+    this.node = node;
+    this.hostClocks = hostClocks;
+    this.clock = clock;
+  }
+
+  @Override
+  public void onView(ViewDecoder view) {
+    if (!register.hears(view.registerId())) {
+      return;
+    }
+    int targetId = view.targetId();
+    long targetIncarnation = view.targetIncarnation();
+    if (view.edition() == ViewFrame.PASSED_ON) {
+      if (isForThis(targetId, targetIncarnation)) {
+        node.onViewPassedOn(ViewFrame.decodeKept(view));
+      }
+      return;
+    }
+    hostClocks.onHeard(Topology.WATCHDOG_ID, view.hostTimeNs());
+    boolean isNews = node.isViewNews(targetId, targetIncarnation, view.version(), clock.nanoTime());
+    if (view.edition() == ViewFrame.LAST_WORD) {
+      node.protocol().onWatchdogEnd();
+      return;
+    }
+    KeptRegister kept = node.keptRegister();
+    if (isNews || (kept != null && kept.isOutdated(view.version(), view.edition()))) {
+      int edition = view.edition();
+      KeptView told = ViewFrame.decodeKept(view);
+      if (kept != null && isForThis(targetId, targetIncarnation)) {
+        kept.onTold(told, edition);
+      }
+      if (isNews) {
+        node.onView(told.view());
+      }
+    }
+  }
+
+  @Override
+  public void onPrepare(PrepareDecoder prepare) {
+    KeptRegister kept = node.keptRegister();
+    if (kept != null) {
+      kept.onQuestion(
+          new KeptRegister.Question(
+              prepare.registerId(), prepare.clusterId(), prepare.clusterName()));
+    }
+  }
+
+  @Override
+  public void onWelcome(WelcomeDecoder welcome) {
+    welcomes.accept(welcome);
+  }
+
+  @Override
+  public void onHeartbeat(HeartbeatDecoder heartbeat) {
+    int fromId = heartbeat.nodeId();
+    long fromIncarnation = heartbeat.incarnation();
+    long epoch = heartbeat.epoch();
+    long nowNs = clock.nanoTime();
+    if (epoch > 0 && epoch == heartbeat.lastEpoch()) {
+      node.onAck(fromId, fromIncarnation, epoch, heartbeat.held(), heartbeat.committed(), nowNs);
+    } else {
+      node.onHeard(fromId, fromIncarnation, nowNs);
+    }
+    node.onBeat(fromId, fromIncarnation, heartbeat.beat(), heartbeat.version(), nowNs);
+    PeerTable heard = node.protocol().peers();
+    heard.onRules(fromId, fromIncarnation, heartbeat.hotpairRules(), heartbeat.serviceRules());
+    if (heard.incarnation(fromId) == fromIncarnation && heartbeat.role() != WireRole.OBSERVER) {
+      hostClocks.onHeard(fromId, heartbeat.hostTimeNs());
+    }
+    long differsAt = node.onDigest(fromId, heartbeat.digestSequence(), heartbeat.digest());
+    if (differsAt != 0) {
+      throw new DivergenceException(nodeId, fromId, differsAt);
+    }
+  }
+
+  @Override
+  public void onAck(int fromId, long fromIncarnation, long epoch, long held, long committed) {
+    node.onAck(fromId, fromIncarnation, epoch, held, committed, clock.nanoTime());
+  }
+
+  @Override
+  public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
+    PeerMessage message = PeerFrame.decode(templateId, buffer, offset);
+    if (message.isFor(node.protocol().self())) {
+      node.on(message);
+    }
+  }
+
+  @Override
+  public void onSnapshotChunk(
+      int fromId,
+      int targetId,
+      long targetIncarnation,
+      long epoch,
+      long snapshotSequence,
+      long snapshotEpoch,
+      long totalLength,
+      long pieceOffset,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (isForThis(targetId, targetIncarnation)) {
+      node.onSnapshotPiece(
+          epoch,
+          new SnapshotPiece(
+              snapshotSequence,
+              snapshotEpoch,
+              totalLength,
+              pieceOffset,
+              new UnsafeBuffer(buffer, offset, length)));
+    }
+  }
+
+  @Override
+  public boolean onRecord(int source, DirectBuffer buffer, int offset, int length) {
+    return node.onLiveRecord(buffer, offset, length);
+  }
+
+  @Override
+  public boolean onCatchUp(
+      int fromId,
+      int targetId,
+      long targetIncarnation,
+      long epoch,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    return !isForThis(targetId, targetIncarnation)
+        || node.onCatchUpRecord(epoch, buffer, offset, length);
+  }
+
+  private boolean isForThis(int targetId, long targetIncarnation) {
+    return targetId == nodeId && targetIncarnation == node.protocol().incarnation();
+  }
+
+  /** Others are those of links, and of clients in a node's process: nobody speaks for them here. */
+  private static boolean isRemote(long sessionId) {
+    return sessionId > 0;
+  }
+
+  @Override
+  public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    return node.ingress().onSessionOpen(sessionId, responseStreamId, responseChannel);
+  }
+
+  @Override
+  public boolean onOffer(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return !isRemote(sessionId)
+        || node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
+  }
+
+  @Override
+  public boolean onQuery(
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (!isRemote(sessionId)) {
+      return true;
+    }
+    if (atLeast == SEQUENCED) {
+      return node.ingress().onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
+    }
+    node.ingress().onQuery(sessionId, number, atLeast, isAgain, buffer, offset, length);
+    return true;
+  }
+
+  @Override
+  public boolean onKeepAlive(long sessionId) {
+    node.ingress().onKeepAlive(sessionId);
+    return true;
+  }
+
+  @Override
+  public boolean onAnswered(long sessionId, long clientSequence, int byNodeId) {
+    node.onAnswered(sessionId, clientSequence, byNodeId);
+    return true;
+  }
+
+  @Override
+  public boolean onSessionClose(long sessionId) {
+    return !isRemote(sessionId) || node.ingress().onSessionClose(sessionId);
+  }
+
+  @Override
+  public boolean onFollow(FollowDecoder follow) {
+    // The variable-length fields are read in their order.
+    String responseChannel = follow.responseChannel();
+    node.outputs()
+        .onFollow(
+            new FollowRequest(
+                follow.followerId(),
+                follow.startedNs(),
+                follow.ask(),
+                follow.streamId(),
+                follow.streamName(),
+                follow.number(),
+                follow.numberEpoch(),
+                follow.responseStreamId(),
+                responseChannel));
+    return true;
+  }
+}

@@ -1,0 +1,203 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.node.ReplicaProtocol;
+import io.hotpair.engine.internal.output.OutputSender;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.NodeTransport;
+import java.util.function.IntUnaryOperator;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The sequencing thread: polls the network, drives the node, beats. It only polls, and never waits.
+ */
+final class ReplicaAgent implements Agent {
+  private static final int CONTROL_LIMIT = 32;
+
+  /**
+   * Operations, or records, of one turn. Where threads share cores a node has some thousand turns a
+   * second and no more, so this bounds its rate; half a millisecond's work at most.
+   */
+  private static final int TURN_LIMIT = 512;
+
+  /** More than of live records, or a node that is busy with those would never catch up. */
+  private static final int CATCH_UP_LIMIT = 2 * TURN_LIMIT;
+
+  /**
+   * Turns of the media driver in one of this thread's while a node catches up, on both sides: each
+   * brings or sends a datagram or two, and where threads share cores this one has few turns.
+   */
+  private static final int CATCH_UP_ROW = 96;
+
+  private static final long COUNTER_INTERVAL_NS = 1_000_000;
+
+  private final MediaDriverLauncher driver;
+  private final NodeTransport transport;
+  private final Node node;
+  private final IntUnaryOperator clients;
+  private final WakingPorts clientPorts;
+  private final WakingPorts peerPorts;
+  private final Journal journal;
+  private final HeartbeatSender heartbeats;
+  private final Entrance entrance;
+  private final NodeCounters counters;
+  private final NodeSnapshots snapshots;
+  private final PlaceNotices notices;
+  private final FailureLatch failure;
+  private final NanoClock clock;
+  private boolean isHearingClients = true;
+  private long nextCountNs;
+
+  ReplicaAgent(
+      MediaDriverLauncher driver,
+      NodeTransport transport,
+      Node node,
+      Journal journal,
+      HeartbeatSender heartbeats,
+      Entrance entrance,
+      NodeCounters counters,
+      NodeSnapshots snapshots,
+      PlaceNotices notices,
+      FailureLatch failure,
+      NanoClock clock) {
+    this.driver = driver;
+    this.transport = transport;
+    this.node = node;
+    clients = transport::pollIngress;
+    clientPorts = new WakingPorts(driver::endWaitsOn, transport.ingressPort());
+    peerPorts = new WakingPorts(driver::endWaitsOn, transport.peerPorts());
+    this.journal = journal;
+    this.heartbeats = heartbeats;
+    this.entrance = entrance;
+    this.counters = counters;
+    this.snapshots = snapshots;
+    this.notices = notices;
+    this.failure = failure;
+    this.clock = clock;
+  }
+
+  @Override
+  public void onStart() {
+    nextCountNs = clock.nanoTime();
+    for (int port : transport.observerPorts()) {
+      driver.endWaitsOn(port, false);
+    }
+  }
+
+  @Override
+  public int doWork() {
+    failure.check();
+    int work = isCatchingUp() ? driver.invokeInARow(CATCH_UP_ROW) : driver.invokeInARow();
+    work += transport.pollControl(CONTROL_LIMIT);
+    // What catch-up brings comes before the live records that follow it.
+    work += transport.pollCatchUp(CATCH_UP_LIMIT);
+    work += transport.pollRecords(TURN_LIMIT);
+    long turnNs = clock.nanoTime();
+    work += node.onDuty(turnNs);
+    hearClientsWhenNear();
+    chooseWhatWakes(turnNs);
+    int heard = node.pollIngress(clients, TURN_LIMIT);
+    work += heard;
+    long nowNs = clock.nanoTime();
+    if (heard > 0) {
+      driver.onBusy(nowNs); // who asks a question asks another one soon
+    }
+    work += node.onDuty(nowNs);
+    long divergedAt = failure.divergedAt();
+    work += entrance.onDuty(transport.control(), nowNs);
+    if (!entrance.isPassed()) {
+      count(nowNs);
+      return work;
+    }
+    if (divergedAt > 0) {
+      // The last one, so that the primary, too, sees and keeps the digest that differs. Not this
+      // node's newest: the primary need not have applied that far and would have nothing to
+      // compare.
+      heartbeats.beat(transport.control(), nowNs, divergedAt);
+      // On a shared thread nobody else would put it on the wire: this agent ends with the next
+      // turn.
+      work += driver.invoke();
+    } else if (heartbeats.onDuty(transport.control(), nowNs)) {
+      driver.invoke(); // puts it on the wire
+    }
+    count(nowNs);
+    return work;
+  }
+
+  /** Whether this node, or one that it sends records to, is behind. */
+  private boolean isCatchingUp() {
+    return !node.place().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
+  }
+
+  /**
+   * A node that replays or is far behind does not hear clients: it would fall so far behind their
+   * streams that, once a member, it had seconds of old operations to hear first, or none at all
+   * until it had given the stream up and joined it again, and both while it has to carry on.
+   */
+  private void hearClientsWhenNear() {
+    // An observer is connected to none, and answers who asks it.
+    boolean isToHear = node.place().isConnected() || node.place().isAnswering();
+    if (isToHear != isHearingClients) {
+      isHearingClients = isToHear;
+      transport.hearClients(isToHear);
+    }
+  }
+
+  /**
+   * What clients say is urgent to who sequences it, and to an observer that is asked. The others
+   * only remember it, and are woken by the record that follows.
+   */
+  private void chooseWhatWakes(long nowNs) {
+    NodeRole role = node.protocol().role();
+    clientPorts.onDuty(role == NodeRole.PRIMARY || role == NodeRole.OBSERVER, nowNs);
+    peerPorts.onDuty(node.isAwaitingPeers(), nowNs);
+  }
+
+  private void count(long nowNs) {
+    if (nowNs - nextCountNs < 0) {
+      return;
+    }
+    nextCountNs = nowNs + COUNTER_INTERVAL_NS;
+    if (!node.isIdle()) {
+      driver.onBusy(nowNs);
+    }
+    ReplicaProtocol protocol = node.protocol();
+    counters.place(protocol.role(), protocol.view());
+    counters.state(node.state(), node.rulesInForce());
+    counters.sessions(node.sessions());
+    OutputSender outputs = node.outputs();
+    if (outputs != null) {
+      counters.outputs(outputs.said(), outputs.following());
+    }
+    snapshots.show(counters);
+    counters.progress(
+        journal.lastSequence(),
+        protocol.committed(),
+        node.applied(),
+        protocol.watchdogSilentNs(nowNs));
+    if (!entrance.isTurnedAway()) { // else it has told why
+      notices.look(
+          protocol.role(),
+          protocol.watchdogSilentNs(nowNs),
+          primarySilentNs(protocol, nowNs),
+          node.applied(),
+          nowNs);
+    }
+  }
+
+  private static long primarySilentNs(ReplicaProtocol protocol, long nowNs) {
+    int primaryId = protocol.view().primaryId();
+    boolean isOther = primaryId != View.NO_PRIMARY && protocol.role() != NodeRole.PRIMARY;
+    return isOther ? protocol.peers().silentNs(primaryId, nowNs) : 0;
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-sequencing";
+  }
+}

@@ -1,0 +1,97 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+
+/** Tells the embedding program of the node's place, on a thread that nobody waits for. */
+final class RoleAgent implements Agent {
+  private static final long PROGRESS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private final RoleListener listener;
+  private final RoleChanges changes;
+  private final LongSupplier applied;
+  private final LongSupplier heldByPrimary;
+  private final FailureLatch failure;
+  private final EventLog log;
+  private final NanoClock clock;
+  private NodeRole told = NodeRole.RECOVERING;
+  private long toldApplied = -1;
+  private long nextProgressNs;
+
+  RoleAgent(
+      RoleChanges changes,
+      LongSupplier applied,
+      LongSupplier heldByPrimary,
+      FailureLatch failure,
+      EventLog log,
+      NanoClock clock) {
+    this.changes = changes;
+    listener = changes.listener();
+    this.applied = applied;
+    this.heldByPrimary = heldByPrimary;
+    this.failure = failure;
+    this.log = log;
+    this.clock = clock;
+  }
+
+  @Override
+  public int doWork() {
+    RoleChanges.Change change = changes.poll();
+    while (change != null) {
+      onView(change);
+      change = changes.poll();
+    }
+    if (told == NodeRole.CATCHING_UP) {
+      tellProgress();
+    }
+    long divergedAt = failure.divergedAt();
+    if (divergedAt > 0) {
+      tell(() -> listener.onDiverged(divergedAt));
+    }
+    failure.check();
+    return 0;
+  }
+
+  private void onView(RoleChanges.Change change) {
+    if (change.role() == told) {
+      return;
+    }
+    boolean wasMember = told == NodeRole.HOT || told == NodeRole.PRIMARY;
+    told = change.role();
+    toldApplied = -1;
+    nextProgressNs = clock.nanoTime();
+    if (wasMember && told == NodeRole.CATCHING_UP) {
+      tell(() -> listener.onDropped(change.view()));
+    }
+    tell(() -> listener.onRoleChange(change.role().told(), change.view()));
+  }
+
+  private void tellProgress() {
+    long done = applied.getAsLong();
+    long of = heldByPrimary.getAsLong();
+    long nowNs = clock.nanoTime();
+    if (of > 0 && done != toldApplied && nowNs - nextProgressNs >= 0) {
+      toldApplied = done;
+      nextProgressNs = nowNs + PROGRESS_INTERVAL_NS;
+      tell(() -> listener.onCatchingUp(done, Math.max(done, of)));
+    }
+  }
+
+  /** Whatever the embedding program throws is its own affair. */
+  private void tell(Runnable call) {
+    try {
+      call.run();
+    } catch (RuntimeException | Error e) {
+      log.event("roleListenerFailed", "error", e.toString());
+    }
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-roles";
+  }
+}

@@ -1,0 +1,121 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.node.PeerOutput;
+import io.hotpair.engine.internal.node.ReplicaProtocol;
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.transport.NodeTransport;
+import io.hotpair.transport.SendResult;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** What the pipeline says to other nodes and to clients, over Aeron. Sequencing thread. */
+final class TransportPeerOutput implements PeerOutput {
+  private static final int FRAGMENT_LIMIT = 64;
+
+  private final int nodeId;
+  private final MutableDirectBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
+  private final Runnable driver;
+  private ReplicaProtocol protocol;
+  private NodeTransport transport;
+
+  /**
+   * Creates it.
+   *
+   * @param driver takes a turn of the media driver, if this thread drives it.
+   */
+  TransportPeerOutput(int nodeId, Runnable driver) {
+    this.nodeId = nodeId;
+    this.driver = driver;
+  }
+
+  void open(NodeTransport opened, ReplicaProtocol ofNode) {
+    transport = opened;
+    protocol = ofNode;
+  }
+
+  @Override
+  public AnswerChannel openAnswers(int streamId, String channel) {
+    return new TransportAnswerChannel(transport.openAnswers(channel, streamId));
+  }
+
+  /** Hears clients, or hears them no more. */
+  void hearClients(boolean isHeard) {
+    transport.hearClients(isHeard);
+  }
+
+  @Override
+  public boolean ack(long epoch, long held, long committed) {
+    return transport.acks().ack(nodeId, protocol.incarnation(), epoch, held, committed);
+  }
+
+  @Override
+  public boolean record(DirectBuffer buffer, int offset, int length) {
+    return transport.records().offer(buffer, offset, length) != SendResult.BACK_PRESSURED;
+  }
+
+  @Override
+  public boolean catchUp(
+      int followerId, long followerIncarnation, long epoch, JournalCursor record) {
+    return transport
+            .catchUps()
+            .offer(
+                nodeId,
+                followerId,
+                followerIncarnation,
+                epoch,
+                record.buffer(),
+                record.offset(),
+                record.length())
+        == SendResult.SENT;
+  }
+
+  @Override
+  public void send(PeerMessage message) {
+    transport.control().send(frame, PeerFrame.encode(message, frame));
+  }
+
+  @Override
+  public void passOn(KeptView view, Member to) {
+    ViewFrame.encode(transport.control().beginView(), view, to, ViewFrame.PASSED_ON, 0, 0);
+    transport.control().send();
+  }
+
+  @Override
+  public void flush() {
+    driver.run();
+  }
+
+  @Override
+  public boolean snapshotPiece(Member follower, long epoch, SnapshotPiece piece) {
+    return transport
+            .catchUps()
+            .offerChunk(
+                nodeId,
+                follower.nodeId(),
+                follower.incarnation(),
+                epoch,
+                piece.sequence(),
+                piece.epoch(),
+                piece.totalLength(),
+                piece.offset(),
+                piece.bytes(),
+                piece.bytes().capacity())
+        == SendResult.SENT;
+  }
+
+  @Override
+  public void drainRecords() {
+    // Bounded by what is in the log buffers now: the old primary sends nothing more, or is ignored.
+    while (transport.pollRecords(FRAGMENT_LIMIT) > 0) {
+      Thread.onSpinWait();
+    }
+  }
+}

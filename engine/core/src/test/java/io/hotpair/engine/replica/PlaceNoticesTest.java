@@ -1,0 +1,66 @@
+package io.hotpair.engine.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PlaceNoticesTest {
+  private static final long LONG_NS = 2 * Notices.SETTLING_NS;
+
+  private final Notices notices = new Notices();
+  private final PlaceNotices place =
+      new PlaceNotices(
+          notices,
+          List.of(
+              InetSocketAddress.createUnresolved("10.0.0.3", 1),
+              InetSocketAddress.createUnresolved("10.0.0.4", 1)));
+  private long nowNs;
+
+  /** What is noted after a while in which nothing was applied. */
+  private List<Notice> afterAWhile(NodeRole role, long watchdogSilentNs, long primarySilentNs) {
+    for (int i = 0; i < 2; i++) {
+      place.look(role, watchdogSilentNs, primarySilentNs, 7, nowNs);
+      nowNs += LONG_NS;
+    }
+    notices.tell(System.nanoTime());
+    return notices.current();
+  }
+
+  private static void assertOne(List<Notice> found, String key, String words) {
+    assertEquals(List.of(key), found.stream().map(Notice::key).toList());
+    assertTrue(found.get(0).text().contains(words), found.toString());
+  }
+
+  @Test
+  void shouldNoteAWatchdogThatIsNotHeardUntilItIs() {
+    assertOne(
+        afterAWhile(NodeRole.PRIMARY, Long.MAX_VALUE, 0), "watchdog", "10.0.0.3, or 10.0.0.4");
+    assertOne(afterAWhile(NodeRole.PRIMARY, LONG_NS, 0), "watchdog", "no failover");
+    assertEquals(List.of(), afterAWhile(NodeRole.PRIMARY, 1, 0));
+  }
+
+  @Test
+  void shouldNoteWhatKeepsANodeFromItsPlace() {
+    assertOne(afterAWhile(NodeRole.RECOVERING, 1, 0), "place", "gives this node no place");
+    assertOne(
+        afterAWhile(NodeRole.CATCHING_UP, 1, Long.MAX_VALUE), "place", "primary is not heard");
+    assertEquals(List.of(), afterAWhile(NodeRole.HOT, 1, 1));
+  }
+
+  @Test
+  void shouldNoteNothingWhileAPlaceIsYetToCome() {
+    place.look(NodeRole.RECOVERING, Long.MAX_VALUE, 0, 7, nowNs);
+    for (int applied = 8; applied < 20; applied++) {
+      nowNs += Notices.SETTLING_NS / 2;
+      place.look(NodeRole.RECOVERING, 1, 0, applied, nowNs);
+    }
+    notices.tell(System.nanoTime());
+    assertEquals(List.of(), notices.current());
+  }
+}

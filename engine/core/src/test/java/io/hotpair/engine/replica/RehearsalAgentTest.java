@@ -1,0 +1,72 @@
+package io.hotpair.engine.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.node.Place;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.SystemNanoClock;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RehearsalAgentTest {
+  @TempDir private Path directory;
+  private final Place place = new Place();
+  private Path stage;
+  private Path events;
+
+  @BeforeEach
+  void choosePaths() {
+    stage = directory.resolve("rehearsal");
+    events = directory.resolve("events.jsonl");
+  }
+
+  @Test
+  void shouldWaitUntilTheNodeHasItsPlace() throws IOException {
+    try (EventLog log = EventLog.open(events, "node-0")) {
+      RehearsalAgent agent = agent(stage, log);
+      agent.doWork();
+      assertFalse(Files.exists(stage));
+      place.set(NodeRole.HOT, 0, true, true);
+      assertThrows(AgentTerminationException.class, agent::doWork);
+    }
+    assertTrue(Files.readString(events).contains("\"rehearsed\""), Files.readString(events));
+    assertFalse(Files.exists(stage), "journals of the rehearsal");
+  }
+
+  @Test
+  void shouldSayWhyItDoesNotRehearseAndLeaveTheNodeAlone() throws IOException {
+    place.set(NodeRole.HOT, 0, true, true);
+    Path noDirectory = Files.createFile(directory.resolve("file")).resolve("rehearsal");
+    try (EventLog log = EventLog.open(events, "node-0")) {
+      assertThrows(AgentTerminationException.class, agent(noDirectory, log)::doWork);
+    }
+    assertTrue(Files.readString(events).contains("\"notRehearsed\""), Files.readString(events));
+  }
+
+  @Test
+  void shouldStopAndCleanUpWhenTheNodeIsClosed() throws IOException {
+    place.set(NodeRole.PRIMARY, 1, true, true);
+    try (EventLog log = EventLog.open(events, "node-0")) {
+      Thread.currentThread().interrupt();
+      RehearsalAgent agent = agent(stage, log);
+      assertThrows(AgentTerminationException.class, agent::doWork);
+      assertTrue(Thread.interrupted(), "the interrupt is passed on");
+    }
+    assertEquals("", Files.readString(events), "an end is no failure");
+    assertFalse(Files.exists(stage), "journals of the rehearsal");
+  }
+
+  private RehearsalAgent agent(Path at, EventLog log) {
+    return new RehearsalAgent(at, new HostClocks(0), place, log, SystemNanoClock.INSTANCE);
+  }
+}
