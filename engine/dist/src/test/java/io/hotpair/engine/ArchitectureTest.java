@@ -91,6 +91,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.hotpair.engine.pipeline..",
               "io.hotpair.engine.internal.node..",
+              "io.hotpair.engine.internal.link..",
               "io.hotpair.engine.internal.session..")
           .should()
           .dependOnClassesThat()
@@ -101,7 +102,8 @@ class ArchitectureTest {
   static final ArchRule nodeShouldUseNoClockThreadFileOrChance =
       noClasses()
           .that()
-          .resideInAPackage("io.hotpair.engine.internal.node..")
+          .resideInAnyPackage(
+              "io.hotpair.engine.internal.node..", "io.hotpair.engine.internal.link..")
           .should()
           .callMethodWhere(
               DescribedPredicate.describe(

@@ -5,7 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
-import io.hotpair.engine.internal.node.LinkStream;
+import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.transport.ClientTransport;

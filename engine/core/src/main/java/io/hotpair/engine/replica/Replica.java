@@ -240,21 +240,21 @@ public final class Replica implements AutoCloseable {
     if (membership.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(membership.clusterId());
     }
-    Entrance entrance =
-        new Entrance(
+    Registration registration =
+        new Registration(
             ProcessClaim.of(context, journal, membership),
             membership,
             register,
             cluster,
             node,
             log,
-            context.isInTest() ? 0 : Entrance.LISTENING_NS);
+            context.isInTest() ? 0 : Registration.LISTENING_NS);
     PeerAdapter adapter =
-        new PeerAdapter(nodeId, node, register, entrance::onWelcome, clocks, clock);
+        new PeerAdapter(nodeId, node, register, registration::onWelcome, clocks, clock);
     IngressHandler clients =
         context.isObserver()
             ? new ObserverIngress(node)
-            : clients(context, adapter, entrance, output);
+            : clients(context, adapter, registration, output);
     Topology topology = context.host().topology();
     NodeTransport transport =
         opened(
@@ -301,10 +301,10 @@ public final class Replica implements AutoCloseable {
             node,
             journal,
             heartbeats,
-            entrance,
+            registration,
             counters,
             snapshots,
-            new PlaceNotices(log.notices(), topology.watchdogs()),
+            new RoleNotices(log.notices(), topology.watchdogs()),
             failure,
             clock);
     // Closed once no thread touches the state any more, and before anything else is closed.
@@ -345,7 +345,10 @@ public final class Replica implements AutoCloseable {
   }
 
   private IngressHandler clients(
-      ReplicaContext context, PeerAdapter adapter, Entrance entrance, TransportPeerOutput output) {
+      ReplicaContext context,
+      PeerAdapter adapter,
+      Registration registration,
+      TransportPeerOutput output) {
     UnservedIngress clients =
         new UnservedIngress(
             new NamedIngress(adapter, context.clusterName(), context.eventLog()),
@@ -353,7 +356,7 @@ public final class Replica implements AutoCloseable {
             opened(new UnservedClients(output::openAnswers)),
             output::hearClients,
             SystemNanoClock.INSTANCE);
-    entrance.tell(clients);
+    registration.tell(clients);
     return clients;
   }
 

@@ -44,10 +44,10 @@ final class ReplicaAgent implements Agent {
   private final WakingPorts peerPorts;
   private final Journal journal;
   private final HeartbeatSender heartbeats;
-  private final Entrance entrance;
+  private final Registration registration;
   private final NodeCounters counters;
   private final NodeSnapshots snapshots;
-  private final PlaceNotices notices;
+  private final RoleNotices notices;
   private final FailureLatch failure;
   private final NanoClock clock;
   private boolean isHearingClients = true;
@@ -59,10 +59,10 @@ final class ReplicaAgent implements Agent {
       Node node,
       Journal journal,
       HeartbeatSender heartbeats,
-      Entrance entrance,
+      Registration registration,
       NodeCounters counters,
       NodeSnapshots snapshots,
-      PlaceNotices notices,
+      RoleNotices notices,
       FailureLatch failure,
       NanoClock clock) {
     this.driver = driver;
@@ -73,7 +73,7 @@ final class ReplicaAgent implements Agent {
     peerPorts = new WakingPorts(driver::endWaitsOn, transport.peerPorts());
     this.journal = journal;
     this.heartbeats = heartbeats;
-    this.entrance = entrance;
+    this.registration = registration;
     this.counters = counters;
     this.snapshots = snapshots;
     this.notices = notices;
@@ -109,8 +109,8 @@ final class ReplicaAgent implements Agent {
     }
     work += node.onDuty(nowNs);
     long divergedAt = failure.divergedAt();
-    work += entrance.onDuty(transport.control(), nowNs);
-    if (!entrance.isPassed()) {
+    work += registration.onDuty(transport.control(), nowNs);
+    if (!registration.isPassed()) {
       count(nowNs);
       return work;
     }
@@ -180,7 +180,7 @@ final class ReplicaAgent implements Agent {
         protocol.committed(),
         node.applied(),
         protocol.watchdogSilentNs(nowNs));
-    if (!entrance.isTurnedAway()) { // else it has told why
+    if (!registration.isTurnedAway()) { // else it has told why
       notices.look(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),

@@ -203,9 +203,10 @@ final class SimulateCommand implements Callable<Integer> {
     result.trace().forEach(out::println);
     out.printf(
         Locale.ROOT,
-        "again: hotpair simulate --from %d --seeds 1 --nodes %d --trace 400%n%n",
+        "again: hotpair simulate --from %d --seeds 1 --nodes %d%s --trace 400%n%n",
         result.seed(),
-        result.nodes());
+        result.nodes(),
+        watchdogs == 1 ? "" : " --watchdogs " + watchdogs);
   }
 
   private boolean showBreaks(PrintWriter out, int[] counts) {

@@ -11,7 +11,7 @@ import io.hotpair.journal.EpochTable;
 
 /**
  * Asks to be let in until it is, and keeps in the directory whom the node follows and the last view
- * that it adopted, as the entrance and the membership agent of a production node do.
+ * that it adopted, as the registration and the membership agent of a production node do.
  */
 final class EntryTask {
   private static final long ASK_INTERVAL_NS = 5_000_000;

@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.LinkStream;
+import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.journal.RecordLayout;

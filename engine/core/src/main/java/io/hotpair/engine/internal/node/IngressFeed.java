@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.link.LinkIngress;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
@@ -14,7 +15,7 @@ import org.agrona.collections.Long2LongHashMap;
  * and in order; the others remember it until a record carries it. Methods that return false have
  * done nothing: the caller is to come again with the same. Sequencing thread.
  */
-public final class IngressFeed {
+public final class IngressFeed implements LinkIngress {
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
@@ -103,13 +104,8 @@ public final class IngressFeed {
     return true;
   }
 
-  /**
-   * Opens the session of a link, where that is this node's business.
-   *
-   * @param source component and stream.
-   * @return whether it is open.
-   */
-  boolean openLink(long sessionId, String source) {
+  @Override
+  public boolean openLink(long sessionId, String source) {
     if (clientSequences.last(sessionId) != ClientSequences.UNKNOWN) {
       return true;
     }
@@ -119,16 +115,9 @@ public final class IngressFeed {
     return false;
   }
 
-  /**
-   * Another component says something on a stream. Links do not wait for the reason that clients
-   * wait for: circles of components would block each other.
-   *
-   * @param before the output that comes before it; 0 for none.
-   * @param buffer that holds it, with its epoch behind it.
-   * @param length in bytes, from index 0 on.
-   * @return false if there is no room now.
-   */
-  boolean onLinked(long sessionId, long before, long number, DirectBuffer buffer, int length) {
+  @Override
+  public boolean onLinked(
+      long sessionId, long before, long number, DirectBuffer buffer, int length) {
     long last = clientSequences.last(sessionId);
     if (number <= last) {
       return true;
@@ -147,8 +136,8 @@ public final class IngressFeed {
     return true;
   }
 
-  /** Whether this node is to sequence outputs up to one, and has none of them at hand. */
-  boolean hasForgotten(long sessionId, long number) {
+  @Override
+  public boolean hasForgotten(long sessionId, long number) {
     return protocol.isSequencing()
         && number > clientSequences.last(sessionId)
         && (pending.isEmpty() || standstill != null);

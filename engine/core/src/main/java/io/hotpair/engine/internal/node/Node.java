@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.link.LinkFeeds;
+import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.LateFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.output.OutputLog;
@@ -113,10 +115,10 @@ public final class Node implements AutoCloseable {
     protocol = new ReplicaProtocol(nodeId, journal.epochs(), settings.protocol());
     rules = new RulesInForce(nodeId, applicable, protocol, publisher, events);
     clock = new ReplicatedClock(clocks.wall(), nanoClock.nanoTime());
-    links = new LinkFeeds(place, rules);
     ingress =
         new IngressFeed(
             ring, protocol, clientSequences, inProcess::isLive, this.settings, observer);
+    links = new LinkFeeds(ingress, events::onLinkStopped, this.settings.maxOperationLength());
     records = new RecordFeed(ring, protocol, observer);
     replay = new ReplayFeed(ring, journal, turn);
     StageTools tools = new StageTools(ring, observer, turn);
@@ -167,7 +169,7 @@ public final class Node implements AutoCloseable {
 
   /** Takes operations from another component, too; the source is such as {@code risk.orders}. */
   public void linkTo(String source, LinkStream stream) {
-    links.add(new LinkFeed(source, stream, ingress, events, settings.maxOperationLength()));
+    links.add(source, stream);
   }
 
   /** Only watches the others (P12), and answers who asks it. */
@@ -644,7 +646,8 @@ public final class Node implements AutoCloseable {
     boolean isStopped = place.isIntakeStopped() && protocol.isSequencing();
     ingress.standStill(isStopped ? egress.standstill() : null);
     boolean isTaking = replay.isDone() && (isStopped || ingress.onDuty());
-    return isTaking ? links.poll(nanoClock.nanoTime()) + clients.applyAsInt(limit) : 0;
+    boolean isLinked = place.isConnected() && rules.areLinksCarried();
+    return isTaking ? links.poll(isLinked, nanoClock.nanoTime()) + clients.applyAsInt(limit) : 0;
   }
 
   /** What clients send; only to be used within {@link #pollIngress}. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecords;
 import io.hotpair.engine.protocol.Member;

@@ -19,11 +19,11 @@ import java.util.List;
  */
 final class ColdStart {
   private final NodeTable nodes;
-  private final Homecoming homecoming;
+  private final RestartCheck restartCheck;
 
-  ColdStart(NodeTable nodes, Homecoming homecoming) {
+  ColdStart(NodeTable nodes, RestartCheck restartCheck) {
     this.nodes = nodes;
-    this.homecoming = homecoming;
+    this.restartCheck = restartCheck;
   }
 
   /**
@@ -37,7 +37,7 @@ final class ColdStart {
     Member primary = new Member(last.nodeId(), view.incarnationOf(last.nodeId()));
     if (nodes.isEveryoneHeard()
         && last.isAlive(last.report().incarnation(), nowNs)
-        && homecoming.hasKeptAll(primary, last)) {
+        && restartCheck.hasKeptAll(primary, last)) {
       // It held each record before anybody else could (P4): nobody can know more.
       return start(view, last);
     }
@@ -47,18 +47,18 @@ final class ColdStart {
     for (Member member : view.members()) {
       NodeWatch node = nodes.get(member.nodeId());
       needed.add(node);
-      if (!homecoming.isBack(member, node)) {
+      if (!restartCheck.isBack(member, node)) {
         missing.add(member.nodeId());
-        why = node.isGone(member) ? homecoming.awaited(member, node) : why;
+        why = node.isGone(member) ? restartCheck.awaited(member, node) : why;
       }
     }
     for (Member member : former) {
       NodeWatch node = nodes.get(member.nodeId());
       needed.add(node);
       boolean isThere = node.report().incarnation() == member.incarnation();
-      if (!isThere && !homecoming.isBack(member, node)) {
+      if (!isThere && !restartCheck.isBack(member, node)) {
         missing.add(member.nodeId());
-        why = node.isGone(member) ? homecoming.awaited(member, node) : why;
+        why = node.isGone(member) ? restartCheck.awaited(member, node) : why;
       }
     }
     if (!missing.isEmpty()) {
@@ -87,7 +87,7 @@ final class ColdStart {
     if (!mostAdvanced.isAlive(mostAdvanced.report().incarnation(), nowNs)) {
       return Verdict.NOT_YET;
     }
-    String lack = homecoming.lack(mostAdvanced, needed);
+    String lack = restartCheck.lack(mostAdvanced, needed);
     return lack == null
         ? start(view, mostAdvanced)
         : Verdict.refuse(

@@ -17,7 +17,7 @@ public final class Observers {
   private static final NodeReport NOTHING = new NodeReport();
 
   private final Register register;
-  private final Doorkeeper doorkeeper;
+  private final Fencing fencing;
   private final ViewSender sender;
   private final WatchdogEvents events;
   private final WatchdogTimings timings;
@@ -46,12 +46,12 @@ public final class Observers {
 
   Observers(
       Register register,
-      Doorkeeper doorkeeper,
+      Fencing fencing,
       ViewSender sender,
       WatchdogEvents events,
       WatchdogTimings timings) {
     this.register = register;
-    this.doorkeeper = doorkeeper;
+    this.fencing = fencing;
     this.sender = sender;
     this.events = events;
     this.timings = timings;
@@ -62,7 +62,7 @@ public final class Observers {
     String objection = objection(claim, view, nowNs);
     if (objection != null) {
       events.turnedAway(claim.nodeId(), objection, nowNs);
-      return doorkeeper.welcome(0, objection);
+      return fencing.welcome(0, objection);
     }
     Watched observer = find(claim.nodeId());
     if (observer == null || !observer.isOf(claim)) {
@@ -72,7 +72,7 @@ public final class Observers {
       observers.add(observer);
       events.letIn(claim.nodeId(), incarnation, claim.home().label(), nowNs);
     }
-    return doorkeeper.welcome(observer.incarnation, "");
+    return fencing.welcome(observer.incarnation, "");
   }
 
   private String objection(Claim claim, View view, long nowNs) {
@@ -98,7 +98,7 @@ public final class Observers {
           + claim.home().label()
           + ": stop one of them, or give it another hotpair.node.id";
     }
-    return doorkeeper.objectionToPair(claim, view);
+    return fencing.objectionToPair(claim, view);
   }
 
   /**

@@ -9,25 +9,25 @@ import io.hotpair.engine.protocol.View;
 final class Reception {
   private final Register register;
   private final NodeTable nodes;
-  private final Doorkeeper doorkeeper;
+  private final Fencing fencing;
   private final Observers observers;
-  private final Strangers strangers;
+  private final UnlistedNodes unlistedNodes;
   private final ViewSender sender;
   private final WatchdogEvents events;
 
   Reception(
       Register register,
       NodeTable nodes,
-      Doorkeeper doorkeeper,
+      Fencing fencing,
       Observers observers,
-      Strangers strangers,
+      UnlistedNodes unlistedNodes,
       ViewSender sender,
       WatchdogEvents events) {
     this.register = register;
     this.nodes = nodes;
-    this.doorkeeper = doorkeeper;
+    this.fencing = fencing;
     this.observers = observers;
-    this.strangers = strangers;
+    this.unlistedNodes = unlistedNodes;
     this.sender = sender;
     this.events = events;
   }
@@ -37,14 +37,14 @@ final class Reception {
     if (claim.isObserver()) {
       sender.answer(claim, observers.answer(claim, view, nowNs));
     } else if (nodes.find(claim.nodeId()) == null) {
-      strangers.tell(claim.nodeId(), 0, nowNs);
+      unlistedNodes.tell(claim.nodeId(), 0, nowNs);
       if (claim.incarnation() == 0) { // who was let in once may be right, and this list wrong
-        sender.answer(claim, doorkeeper.turnAway(claim, view));
+        sender.answer(claim, fencing.turnAway(claim, view));
       }
     } else if (claim.incarnation() == 0) {
       sender.answer(claim, letIn(claim, view, nowNs));
     } else {
-      Welcome answer = doorkeeper.know(claim, view, nowNs);
+      Welcome answer = fencing.know(claim, view, nowNs);
       if (answer != null) {
         sender.answer(claim, answer.whileWaiting(whyNobodyServes));
       }
@@ -53,7 +53,7 @@ final class Reception {
 
   private Welcome letIn(Claim claim, View view, long nowNs) {
     long last = register.ledger().lastIncarnation();
-    Welcome answer = doorkeeper.answer(claim, view, nowNs);
+    Welcome answer = fencing.answer(claim, view, nowNs);
     if (answer.incarnation() > last) {
       events.letIn(claim.nodeId(), answer.incarnation(), claim.home().label(), nowNs);
     } else if (!answer.isLetIn()) {

@@ -19,13 +19,13 @@ final class RegisterCheck {
   }
 
   /** What a node says that is ahead of the register, null if none is. */
-  static NodeReport find(NodeTable nodes, Strangers strangers, View view) {
+  static NodeReport find(NodeTable nodes, UnlistedNodes unlistedNodes, View view) {
     for (int i = 0; i < nodes.size(); i++) {
       if (isAhead(nodes.at(i).report(), view)) {
         return nodes.at(i).report();
       }
     }
-    return isAhead(strangers.newest(), view) ? strangers.newest() : null;
+    return isAhead(unlistedNodes.newest(), view) ? unlistedNodes.newest() : null;
   }
 
   static Verdict refusal(NodeReport report, View view) {

@@ -33,13 +33,13 @@ public final class WatchdogProtocol {
   private final Survivors survivors;
   private final ViewTeller teller;
   private final Precedence precedence;
-  private final Doorkeeper doorkeeper;
+  private final Fencing fencing;
   private final Observers observers;
   private final Takeover takeover;
   private final Reception reception;
   private final Notes notes;
   private final ViewSender sender;
-  private final Strangers strangers;
+  private final UnlistedNodes unlistedNodes;
   private View view;
   private long unchangedSince;
   private OperatorDecision begun;
@@ -68,15 +68,15 @@ public final class WatchdogProtocol {
     suspicion = new Suspicion(nodes, timings, events, nowNs);
     progress = new Progress(nodes, timings, events);
     firstStart = new FirstStart(nodes);
-    ColdStart coldStart = new ColdStart(nodes, new Homecoming(register));
+    ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register));
     survivors = new Survivors(nodes, coldStart, timings.endedPatienceNs());
     precedence = new Precedence(register);
-    doorkeeper = new Doorkeeper(register, nodes, precedence, timings);
-    observers = new Observers(register, doorkeeper, this::tell, events, timings);
+    fencing = new Fencing(register, nodes, precedence, timings);
+    observers = new Observers(register, fencing, this::tell, events, timings);
     takeover = new Takeover(register, sender, timings);
     notes = new Notes(register, nodes, timings.noteIntervalNs(), nowNs);
-    strangers = new Strangers(events);
-    reception = new Reception(register, nodes, doorkeeper, observers, strangers, sender, events);
+    unlistedNodes = new UnlistedNodes(events);
+    reception = new Reception(register, nodes, fencing, observers, unlistedNodes, sender, events);
     teller = new ViewTeller(nodes, this::tell, events, timings);
     view = register.read();
     unchangedSince = view.version();
@@ -114,7 +114,7 @@ public final class WatchdogProtocol {
       if (report.role() == NodeRole.OBSERVER) {
         observers.onHeartbeat(report, nowNs);
       } else {
-        strangers.onHeartbeat(report, register.id(), nowNs);
+        unlistedNodes.onHeartbeat(report, register.id(), nowNs);
       }
       return;
     }
@@ -159,7 +159,7 @@ public final class WatchdogProtocol {
     if (!takeover.isStandingBy()) {
       reception.onClaim(claim, view, why, nowNs);
     } else if (claim.incarnation() == 0 && !why.isEmpty()) {
-      sender.answer(claim, doorkeeper.welcome(0, why));
+      sender.answer(claim, fencing.welcome(0, why));
     }
   }
 
@@ -269,7 +269,7 @@ public final class WatchdogProtocol {
         if (takeover.isStandingBy()) {
           takeover.accept(decision.nodeId(), nowNs);
         } else {
-          doorkeeper.accept(decision.nodeId());
+          fencing.accept(decision.nodeId());
         }
       }
       case ACCEPT_REGISTER -> takeover.urge();
@@ -302,8 +302,8 @@ public final class WatchdogProtocol {
       if (takeover.isStandingBy() && takeover.isThere(nodeId, nowNs)) {
         // Nobody else lets it in any more.
         goOn(takeover.forced(null), GrantReason.FORCED, nowNs);
-      } else if (doorkeeper.isWaiting(nodeId)) {
-        doorkeeper.accept(nodeId);
+      } else if (fencing.isWaiting(nodeId)) {
+        fencing.accept(nodeId);
       }
       throw new IllegalStateException(
           "node " + nodeId + " is not heard: start it before it is forced");
@@ -352,7 +352,7 @@ public final class WatchdogProtocol {
     register.takeOver(
         found.registerId(), found.clusterId(), found.view(), found.former(), found.ledger());
     takeover.end();
-    doorkeeper.startAnew();
+    fencing.startAnew();
     view = found.view();
     unchangedSince = view.version();
     grantedAtNs = NodeWatch.NEVER;
@@ -377,7 +377,7 @@ public final class WatchdogProtocol {
     if (takeover.isStandingBy()) {
       return takeover.verdict();
     }
-    NodeReport ahead = RegisterCheck.find(nodes, strangers, view);
+    NodeReport ahead = RegisterCheck.find(nodes, unlistedNodes, view);
     if (ahead != null && register.read().version() > view.version()) {
       view = register.read();
       unchangedSince = view.version();

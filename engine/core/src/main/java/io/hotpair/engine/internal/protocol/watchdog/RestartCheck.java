@@ -12,10 +12,10 @@ import java.util.Locale;
  * Whether what came back is what served: the same directory (I1), with all that it was heard to
  * have (I2), on a host that kept its memory (I7).
  */
-final class Homecoming {
+final class RestartCheck {
   private final Register register;
 
-  Homecoming(Register register) {
+  RestartCheck(Register register) {
     this.register = register;
   }
 

@@ -1,10 +1,11 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.link;
 
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.service.Outputs;
 import java.nio.ByteOrder;
+import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -13,14 +14,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * clients offer. What is lost on the way is followed again from the replicated state's position.
  * Sequencing thread.
  */
-public final class LinkFeed implements OutputMerge.Taker {
+final class LinkFeed implements OutputMerge.Taker {
   private static final int LIMIT = 512;
 
   private final String source;
   private final long sessionId;
   private final LinkStream stream;
-  private final IngressFeed ingress;
-  private final NodeEvents events;
+  private final LinkIngress ingress;
+  private final BiConsumer<String, String> stopped;
   private final int longest;
   private final LinkPosition position;
   private final UnsafeBuffer held =
@@ -35,11 +36,16 @@ public final class LinkFeed implements OutputMerge.Taker {
   private long goneTo;
 
   /** Longest is that of an operation, in bytes. */
-  LinkFeed(String source, LinkStream stream, IngressFeed ingress, NodeEvents events, int longest) {
+  LinkFeed(
+      String source,
+      LinkStream stream,
+      LinkIngress ingress,
+      BiConsumer<String, String> stopped,
+      int longest) {
     this.source = source;
     this.stream = stream;
     this.ingress = ingress;
-    this.events = events;
+    this.stopped = stopped;
     this.longest = longest;
     sessionId = LinkSession.idOf(source);
     position = new LinkPosition(sessionId);
@@ -121,6 +127,6 @@ public final class LinkFeed implements OutputMerge.Taker {
   @Override
   public void onStopped(String reason) {
     isStopped = true;
-    events.onLinkStopped(source, reason);
+    stopped.accept(source, reason);
   }
 }

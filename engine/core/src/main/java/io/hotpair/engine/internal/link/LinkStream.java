@@ -1,4 +1,4 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.link;
 
 import io.hotpair.engine.internal.output.OutputMerge;
 

@@ -10,12 +10,12 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PlaceNoticesTest {
+class RoleNoticesTest {
   private static final long LONG_NS = 2 * Notices.SETTLING_NS;
 
   private final Notices notices = new Notices();
-  private final PlaceNotices place =
-      new PlaceNotices(
+  private final RoleNotices place =
+      new RoleNotices(
           notices,
           List.of(
               InetSocketAddress.createUnresolved("10.0.0.3", 1),

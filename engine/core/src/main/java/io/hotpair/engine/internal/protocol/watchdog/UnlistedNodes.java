@@ -8,14 +8,14 @@ import java.util.Set;
  * Nodes that are heard, and that the register does not list. They take part in nothing; but one
  * that has seen a later view shows that this register was put back from an old copy.
  */
-final class Strangers {
+final class UnlistedNodes {
   private static final int MOST_TOLD = 64;
 
   private final WatchdogEvents events;
   private final Set<Integer> told = new HashSet<>();
   private final NodeReport newest = new NodeReport();
 
-  Strangers(WatchdogEvents events) {
+  UnlistedNodes(WatchdogEvents events) {
     this.events = events;
   }
 

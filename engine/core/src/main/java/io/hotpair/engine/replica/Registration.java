@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  * <p>A directory that never took part belongs to no pair yet. So that it does not get into a wrong
  * one it waits for a moment, and goes in nowhere if two pairs of its name would let it in.
  */
-final class Entrance {
+final class Registration {
   private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long REMIND_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -60,7 +60,7 @@ final class Entrance {
   /** Null where nobody but members is told anything. */
   private UnservedIngress clients;
 
-  Entrance(
+  Registration(
       ClaimFrame claim,
       Membership membership,
       FollowedRegister register,

@@ -24,7 +24,7 @@ import java.util.Map;
  * dead. So whoever comes in place of a process that could still carry on must hold the lock of the
  * very directory with which that one served.
  */
-final class Doorkeeper {
+final class Fencing {
   private static final int MOST_UNHEARD = 4;
 
   private final Register register;
@@ -37,7 +37,7 @@ final class Doorkeeper {
 
   private record Guest(Claim claim, long incarnation, long letInAtNs) {}
 
-  Doorkeeper(Register register, NodeTable nodes, Precedence precedence, WatchdogTimings timings) {
+  Fencing(Register register, NodeTable nodes, Precedence precedence, WatchdogTimings timings) {
     this.register = register;
     this.nodes = nodes;
     this.precedence = precedence;

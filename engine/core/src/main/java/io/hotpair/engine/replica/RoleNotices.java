@@ -9,7 +9,7 @@ import java.util.List;
  * Notes what keeps a node from its place, or the pair from a failover: nobody else knows it of a
  * node that is not heard. Sequencing thread; allocates only when something begins or ends.
  */
-final class PlaceNotices {
+final class RoleNotices {
   private static final String WATCHDOG = "watchdog";
   private static final String PLACE = "place";
 
@@ -22,7 +22,7 @@ final class PlaceNotices {
   private String missing = "";
 
   /** Creates it. */
-  PlaceNotices(Notices notices, List<InetSocketAddress> watchdogs) {
+  RoleNotices(Notices notices, List<InetSocketAddress> watchdogs) {
     this.notices = notices;
     watchdogHosts = watchdogs.stream().map(InetSocketAddress::getHostString).toList();
   }
