@@ -108,7 +108,9 @@ final class EntryTask {
   }
 
   void onWelcome(Message.Welcomed welcomed) {
-    boolean isOwn = welcomed.processId() == claim.processId();
+    boolean isOwn =
+        welcomed.processId() == claim.processId()
+            && welcomed.answer().registerId() >= register.id();
     if (isOwn && node.incarnation() != 0 && !isToAskAnew()) {
       if (!welcomed.answer().isLetIn()) {
         throw new ReplacedProcessException(welcomed.answer().reason());
@@ -119,8 +121,7 @@ final class EntryTask {
         isOwn
             && (node.incarnation() == 0 || isToAskAnew())
             && welcomed.answer().incarnation() > node.incarnation()
-            && welcomed.answer().isLetIn()
-            && welcomed.answer().registerId() >= register.id();
+            && welcomed.answer().isLetIn();
     if (isNews) {
       long registerId = welcomed.answer().registerId();
       node.disk().keep(registerId, node.disk().ownVersion());

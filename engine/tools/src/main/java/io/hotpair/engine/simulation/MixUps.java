@@ -198,9 +198,14 @@ final class MixUps {
   private List<Member> needed() {
     List<Member> needed = new ArrayList<>(world.watchdog().view().members());
     needed.addAll(world.watchdog().register().former());
+    // A view that no node was told is lost with its watchdog: the next one goes by what they keep.
+    long newest = 0;
+    for (SimNode process : world.processes()) {
+      newest = Math.max(newest, process.disk().kept().view().view().version());
+    }
     for (SimNode process : world.processes()) {
       SimKept kept = process.disk().kept();
-      boolean isOfNow = kept.view().view().version() == world.watchdog().view().version();
+      boolean isOfNow = kept.view().view().version() == newest;
       if (isOfNow && kept.newcomer() != null && world.processOf(kept.newcomer()) != null) {
         needed.add(kept.newcomer());
       }
@@ -232,7 +237,12 @@ final class MixUps {
     }
     if (best != null) {
       try {
-        watchdog.protocol().carryOut(toForce(best.id()), watchdog.monotonicNs());
+        WatchdogProtocol protocol = watchdog.protocol();
+        boolean isStuck = protocol.isStandingBy() && watchdog.isWaiting();
+        long version = isStuck ? protocol.view().version() : OperatorDecision.UNNAMED;
+        protocol.carryOut(
+            new OperatorDecision(OperatorDecision.Kind.FORCE, best.id(), version),
+            watchdog.monotonicNs());
         say(best, "forces node-# on host #");
       } catch (SpentDecisionException | IllegalStateException e) {
         // nothing waits for it, or not yet

@@ -38,6 +38,14 @@ class SimulationTest {
     run(new SimulationOptions(from, FRESH_SEEDS, nodes, Fault.all(), THREADS, false, Guest.NONE));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void shouldKeepEveryPromiseWithSeveralWatchdogs(int count) {
+    run(
+        new SimulationOptions(
+            1, FIXED_SEEDS, count, Fault.all(), THREADS, false, Guest.NONE, count));
+  }
+
   /** The only member commits alone, and its host loses power in the same step. */
   @Test
   void shouldNotCallAPromiseBrokenThatTheDurabilityInForceDoesNotGive() {

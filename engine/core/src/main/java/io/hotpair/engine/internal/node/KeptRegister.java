@@ -3,7 +3,10 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.Seat;
 import io.hotpair.engine.protocol.Member;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What a node keeps of the register, so that another watchdog can take over (W2 to W4): the last
@@ -65,11 +68,25 @@ public final class KeptRegister implements AutoCloseable {
   /** The followed register says what is in force; before anything is done under it. */
   public void onTold(KeptView told) {
     boolean isNews = told.view().version() > kept.view().version();
-    if (isNews || (told.view().version() == kept.view().version() && !told.equals(kept))) {
+    if (isNews || told.view().version() == kept.view().version()) {
       newcomer = isNews ? null : newcomer;
-      kept = told;
-      store.write(kept, newcomer);
+      KeptView next = withNewcomer(told);
+      if (!next.equals(kept)) {
+        kept = next;
+        store.write(kept, newcomer);
+      }
     }
+  }
+
+  /** The register forgets a dead newcomer's place; whoever takes over needs it all the more. */
+  private KeptView withNewcomer(KeptView told) {
+    if (newcomer == null || told.home(newcomer) != null || !isPlaceKnown(newcomer)) {
+      return told;
+    }
+    List<Seat> seats = new ArrayList<>(told.seats());
+    seats.add(0, new Seat(newcomer, kept.home(newcomer)));
+    return new KeptView(
+        told.registerId(), told.view(), told.former(), List.copyOf(seats), told.forcedNodeId());
   }
 
   /** Whether what the register has beside the view has changed since it was told last. */
@@ -124,7 +141,7 @@ public final class KeptRegister implements AutoCloseable {
    *     node has promised to follow another register.
    */
   boolean note(Member asked) {
-    if (followed.id() != kept.registerId()) {
+    if (followed.id() != kept.registerId() || !isPlaceKnown(asked)) {
       return false;
     }
     if (!asked.equals(newcomer)) {

@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.protocol.View;
 
 /** Whether an operator's decision still counts (I5). */
@@ -21,7 +20,7 @@ final class DecisionRule {
       OperatorDecision decision,
       long unchangedSince,
       View view,
-      Ledger ledger,
+      int forcedNodeId,
       boolean isServed,
       boolean isWaiting) {
     if (decision.version() != OperatorDecision.UNNAMED) {
@@ -35,11 +34,19 @@ final class DecisionRule {
       }
       return;
     }
-    if (decision.kind() == OperatorDecision.Kind.FORCE
-        && ledger.forcedNodeId() == decision.nodeId()) {
+    if (decision.kind() == OperatorDecision.Kind.FORCE && forcedNodeId == decision.nodeId()) {
       throw new SpentDecisionException(
           "it was carried out before, and counts once: to decide it again give --force "
               + decision.nodeId()
+              + '@'
+              + view.version());
+    }
+    if (isServed && isWaiting) {
+      throw new SpentDecisionException(
+          "node "
+              + view.primaryId()
+              + " lives: to decide it all the same give "
+              + decision
               + '@'
               + view.version());
     }

@@ -48,7 +48,7 @@ final class Fencing {
   /** Answers a process; a repetition gets the same answer. */
   Welcome answer(Claim claim, View view, long nowNs) {
     Guest guest = guests.get(claim.nodeId());
-    if (guest != null && guest.claim().processId() == claim.processId()) {
+    if (hasLetIn(claim)) {
       return welcome(guest.incarnation(), "");
     }
     if (guest != null && isLate(claim, guest.claim())) {
@@ -60,6 +60,12 @@ final class Fencing {
       return welcome(0, objection);
     }
     return letIn(claim, view, nowNs);
+  }
+
+  /** Whether this very process was let in: it would take a refusal for having been replaced. */
+  boolean hasLetIn(Claim claim) {
+    Guest guest = guests.get(claim.nodeId());
+    return guest != null && guest.claim().processId() == claim.processId();
   }
 
   /** Answers a new process of a node that the register does not list. */

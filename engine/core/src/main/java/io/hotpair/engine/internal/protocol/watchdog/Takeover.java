@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A watchdog that stands by, and how it comes to decide (W3, W6). It asks the nodes now and then
@@ -40,6 +41,8 @@ final class Takeover {
   private static final String WHY =
       "they are members of the last view, and must say first that they follow this watchdog alone";
 
+  private static final String UNLISTED =
+      "they may hold answers, and hotpair.nodes of this watchdog lacks them: list them there";
   private static final String MOVED =
       "; nodes %s are heard in other places than those that served, as when a pair is moved or restored:"
           + " if they have their directories, and nothing runs any more where they were, start this"
@@ -230,6 +233,11 @@ final class Takeover {
       verdict = isLost ? fallback : Verdict.NOT_YET;
       return null;
     }
+    List<Integer> unlisted = unlisted(last);
+    if (!unlisted.isEmpty()) {
+      verdict = Verdict.waitFor(unlisted, UNLISTED);
+      return null;
+    }
     if (asked != 0) {
       List<Integer> missing = missing(last, answer -> answer.promise.registerId() == asked);
       verdict = waitingFor(missing);
@@ -250,6 +258,22 @@ final class Takeover {
     return null;
   }
 
+  private List<Integer> unlisted(KeptView last) {
+    return Stream.concat(last.view().members().stream(), last.former().stream())
+        .map(Member::nodeId)
+        .filter(nodeId -> !register.nodeIds().contains(nodeId))
+        .distinct()
+        .toList();
+  }
+
+  /** The node that was last forced without a version, by what the nodes keep if they know more. */
+  int forcedNodeId() {
+    KeptView last = last();
+    return last.view().version() > register.read().version()
+        ? last.forcedNodeId()
+        : register.ledger().forcedNodeId();
+  }
+
   /** Whether this is a copy of a register that never granted a view. */
   private boolean isCopyOfNew() {
     return register.isMoved() && register.id() != 0 && register.read().version() == 0;
@@ -264,7 +288,10 @@ final class Takeover {
     if (missing.isEmpty()) {
       return Verdict.NOT_YET;
     }
-    List<Integer> moved = missing.stream().filter(nodeId -> isThere(nodeId, askedAtNs)).toList();
+    List<Integer> moved =
+        missing(last(), answer -> isFresh(answer, askedAtNs)).stream()
+            .filter(nodeId -> isThere(nodeId, askedAtNs))
+            .toList();
     String why = moved.isEmpty() || asked != 0 ? WHY : WHY + wayOut(moved);
     boolean isSame = verdict.waitingFor().equals(missing) && verdict.why().equals(why);
     return isSame ? verdict : Verdict.waitFor(missing, why);
@@ -421,7 +448,7 @@ final class Takeover {
         terms,
         List.copyOf(seats),
         registerId,
-        isTold ? last.forcedNodeId() : own.forcedNodeId());
+        forcedNodeId());
   }
 
   /** Where a process was, or where its directory is now, says an operator. */

@@ -42,9 +42,12 @@ public final class WatchdogProtocol {
   private final UnlistedNodes unlistedNodes;
   private View view;
   private long unchangedSince;
-  private OperatorDecision begun;
+
   private long grantedAtNs = NodeWatch.NEVER;
   private Verdict verdict = Verdict.NOT_YET;
+
+  /** A node that an operator has forced, and that has to be let in first; -1 for none. */
+  private int beingForcedId = -1;
 
   /**
    * Creates it, with nobody heard yet.
@@ -156,9 +159,9 @@ public final class WatchdogProtocol {
       standBy(Verdict.NOT_YET, nowNs); // also of one whose promise came to nothing
     }
     String why = verdict.whyNobodyServes();
-    if (!takeover.isStandingBy()) {
+    if (!takeover.isStandingBy() || claim.nodeId() == beingForcedId) {
       reception.onClaim(claim, view, why, nowNs);
-    } else if (claim.incarnation() == 0 && !why.isEmpty()) {
+    } else if (claim.incarnation() == 0 && !why.isEmpty() && !fencing.hasLetIn(claim)) {
       sender.answer(claim, fencing.welcome(0, why));
     }
   }
@@ -259,11 +262,11 @@ public final class WatchdogProtocol {
     boolean isServed = isServed(nowNs);
     boolean isWaiting =
         verdict.kind() == Verdict.Kind.WAIT || verdict.kind() == Verdict.Kind.REFUSE;
-    // To force a node that nobody has let in takes two steps, with an empty register between them.
-    if (view.version() > 0 || !decision.equals(begun)) {
-      DecisionRule.check(decision, unchangedSince, view, register.ledger(), isServed, isWaiting);
+    if (decision.kind() != OperatorDecision.Kind.FORCE || decision.nodeId() != beingForcedId) {
+      DecisionRule.check(
+          decision, unchangedSince, view, takeover.forcedNodeId(), isServed, isWaiting);
     }
-    begun = decision;
+
     switch (decision.kind()) {
       case ACCEPT -> {
         if (takeover.isStandingBy()) {
@@ -302,6 +305,7 @@ public final class WatchdogProtocol {
       if (takeover.isStandingBy() && takeover.isThere(nodeId, nowNs)) {
         // Nobody else lets it in any more.
         goOn(takeover.forced(null), GrantReason.FORCED, nowNs);
+        beingForcedId = nodeId;
       } else if (fencing.isWaiting(nodeId)) {
         fencing.accept(nodeId);
       }
@@ -420,6 +424,7 @@ public final class WatchdogProtocol {
   }
 
   private void onNewView(long nowNs) {
+    beingForcedId = -1;
     teller.tellAll(view, nowNs);
     sender.flush();
     progress.restart(suspicion.audibleNs(nowNs), nowNs);

@@ -168,4 +168,32 @@ class TakeoverTest {
     long version = site.view().version();
     assertForcedWithoutRegister(site, version);
   }
+
+  @Test
+  void shouldNameANodeThatItNeedsAndDoesNotList() {
+    FakeSite site = FakeSite.whole(3);
+    site.register = site.register.lost();
+    site.register.nodeIds().remove(2);
+    site.startWatchdog();
+    site.run(SECOND);
+
+    assertTrue(site.hasEvent("waiting", "[2]", "hotpair.nodes"), site.events.toString());
+  }
+
+  @Test
+  void shouldSayHowToGoOnWhereOnlyThePrimaryIsLeft() {
+    FakeSite site = FakeSite.whole(2);
+    long version = site.view().version();
+    site.kill(1);
+    loseRegister(site);
+    site.run(SECOND);
+    OperatorDecision force =
+        new OperatorDecision(OperatorDecision.Kind.FORCE, 0, OperatorDecision.UNNAMED);
+
+    String said =
+        assertThrows(SpentDecisionException.class, () -> site.watchdog.carryOut(force, site.nowNs))
+            .getMessage();
+
+    assertTrue(said.endsWith("--force 0@" + version), said);
+  }
 }
