@@ -12,7 +12,7 @@ import java.util.Locale;
  */
 public record BreakResult(Break what, int nodes, long seeds, WorldResult caught) {
   /**
-   * Looks for the first world that catches a break.
+   * Looks for the first world that fails with a break, and only with it.
    *
    * @param what is broken.
    * @param nodes 2 or 3.
@@ -23,7 +23,7 @@ public record BreakResult(Break what, int nodes, long seeds, WorldResult caught)
   public static BreakResult search(Break what, int nodes, long from, long limit) {
     for (long seed = from; seed < from + limit; seed++) {
       WorldResult result = Simulator.run(seed, nodes, what, 0);
-      if (result.isFailed()) {
+      if (result.isFailed() && !Simulator.runUnbroken(seed, nodes, what).isFailed()) {
         return new BreakResult(what, nodes, seed - from + 1, result);
       }
     }

@@ -201,11 +201,13 @@ final class MixUps {
     // A view that no node was told is lost with its watchdog: the next one goes by what they keep.
     long newest = 0;
     for (SimNode process : world.processes()) {
-      newest = Math.max(newest, process.disk().kept().view().view().version());
+      if (!process.isEnded()) {
+        newest = Math.max(newest, process.disk().kept().view().view().version());
+      }
     }
     for (SimNode process : world.processes()) {
       SimKept kept = process.disk().kept();
-      boolean isOfNow = kept.view().view().version() == newest;
+      boolean isOfNow = kept.view().view().version() >= newest;
       if (isOfNow && kept.newcomer() != null && world.processOf(kept.newcomer()) != null) {
         needed.add(kept.newcomer());
       }

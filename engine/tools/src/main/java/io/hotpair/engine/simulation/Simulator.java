@@ -103,6 +103,11 @@ public final class Simulator {
     return run(seed, nodes, what.watchdogs(), what.faults(), what.newSabotage(), events);
   }
 
+  /** The same world with all rules kept. */
+  static WorldResult runUnbroken(long seed, int nodes, Break what) {
+    return run(seed, nodes, what.watchdogs(), what.faults(), Sabotage.NONE, 0);
+  }
+
   /** Runs one world with one watchdog in which a rule may be broken on purpose. */
   static WorldResult run(long seed, int nodes, Set<Fault> faults, Sabotage sabotage, int events) {
     return run(seed, nodes, 1, faults, sabotage, events);

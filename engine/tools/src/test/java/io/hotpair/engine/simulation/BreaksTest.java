@@ -23,20 +23,24 @@ class BreaksTest {
    */
   private static final Map<Break, Long> RARE =
       Map.ofEntries(
-          Map.entry(Break.ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND, 6317L),
-          Map.entry(Break.FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE, 3139L),
-          Map.entry(Break.FORGET_TO_FORCE_A_CUT, 2765L),
-          Map.entry(Break.ASK_FOR_THE_PREFIX_ONCE, 2366L),
+          Map.entry(Break.ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND, 6609L),
+          Map.entry(Break.ADMIT_BY_AN_EARLIER_VIEWS_REQUEST, 5762L),
+          Map.entry(Break.FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE, 4700L),
+          Map.entry(Break.FORGET_TO_FORCE_A_CUT, 3108L),
+          Map.entry(Break.ASK_FOR_THE_PREFIX_ONCE, 2733L),
+          Map.entry(Break.FORGET_THAT_A_HOST_LOST_ITS_POWER, 1423L),
           Map.entry(Break.COLD_START_WITHOUT_A_ROLL_CALL, 1286L),
-          Map.entry(Break.FORGET_THAT_A_HOST_LOST_ITS_POWER, 1211L),
-          Map.entry(Break.ADMIT_BY_AN_EARLIER_VIEWS_REQUEST, 965L),
+          Map.entry(Break.FORGET_THE_FORMER_MEMBERS, 1087L),
           Map.entry(Break.FORGET_A_PROMISE, 903L),
-          Map.entry(Break.FORGET_THE_FORMER_MEMBERS, 901L),
-          Map.entry(Break.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT, 782L),
+          Map.entry(Break.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT, 814L),
           Map.entry(Break.COUNT_AN_EARLIER_INCARNATIONS_ACKS, 743L),
+          Map.entry(Break.DRAW_THE_SAME_NUMBER_TWICE, 679L),
           Map.entry(Break.FORGET_WHO_IS_BEING_ADMITTED, 661L),
           Map.entry(Break.ADMIT_BY_TELLING_ONLY_THE_PRIMARY, 562L),
-          Map.entry(Break.DRAW_THE_SAME_NUMBER_TWICE, 187L),
+          Map.entry(Break.FORGET_TO_FORCE_WHAT_WAS_FOUND, 356L),
+          Map.entry(Break.SEND_BEFORE_FORCING_WHEN_ALONE, 232L),
+          Map.entry(Break.APPLY_BEFORE_FORCING_WHEN_ALONE, 155L),
+          Map.entry(Break.FORGET_TO_FORCE_WHEN_ALONE, 143L),
           Map.entry(Break.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS, 138L));
 
   private static final int NODES = 3;
