@@ -88,7 +88,8 @@ public final class ChronicleJournal implements Journal {
       return new ChronicleJournal(context, lock);
     } catch (IOException e) {
       CloseHelper.quietClose(lock);
-      throw new JournalException("cannot open the journal " + directory + ": " + e, e);
+      String wayOut = new WriteErrors(directory).wayOut();
+      throw new JournalException("cannot open the journal " + directory + ": " + e + wayOut, e);
     } catch (JournalException e) {
       CloseHelper.quietClose(lock);
       throw e;

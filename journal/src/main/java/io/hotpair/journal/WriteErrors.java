@@ -49,6 +49,14 @@ final class WriteErrors {
     return first != null;
   }
 
+  /** What to add to an error: some kernels let nobody read where a write was refused. */
+  String wayOut() {
+    return Files.exists(note) && areNoted()
+        ? "; its disk has refused writes: mend that and mount the file system anew, or start the"
+            + " node with an empty directory while the other one serves"
+        : "";
+  }
+
   /** Whether there was one since the host started. */
   boolean areNoted() {
     try {

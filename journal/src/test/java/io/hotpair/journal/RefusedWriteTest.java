@@ -106,6 +106,20 @@ class RefusedWriteTest {
     assertFalse(Files.exists(directory.resolve(WriteErrors.FILE_NAME)));
   }
 
+  @Test
+  void shouldNameTheWayOutWhereWhatWasRefusedCannotBeRead() throws IOException {
+    open().close();
+    new WriteErrors(directory).note(new IOException("refused"));
+    SegmentStore store = new SegmentStore(directory);
+    Path data = SegmentQueues.dataFile(store.path(store.list().last()));
+    Files.delete(data);
+    Files.createDirectory(data);
+
+    String why = assertThrows(JournalException.class, this::open).getMessage();
+
+    assertTrue(why.contains("mount the file system anew"), why);
+  }
+
   /** The disk may have a place for the first pieces. */
   private static void writeAll(WriteBehind writer) {
     while (writer.doWork() > 0) {

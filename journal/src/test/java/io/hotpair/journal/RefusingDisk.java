@@ -62,7 +62,9 @@ final class RefusingDisk implements AutoCloseable {
   }
 
   private boolean mountImage() {
-    return isDone("mount", "-o", "loop,errors=continue", image.toString(), directory.toString());
+    // Without dioread_lock some kernels let nobody read what was refused until the next mount.
+    return isDone(
+        "mount", "-o", "loop,errors=continue,dioread_lock", image.toString(), directory.toString());
   }
 
   Path directory() {
