@@ -19,8 +19,11 @@ final class ManualCommands {
   private static final Pattern IN_TEXT =
       Pattern.compile("`((?:cd /tmp && )?[./a-z]*/hotpair [^`]+)`");
 
-  /** A line of a settings file or a unit has no blank but around its equals sign; code ends so. */
-  private static final Pattern SETTING = Pattern.compile("[A-Za-z.]+( = |=)\\S+|.*;");
+  /**
+   * A line of a settings file or a unit has blanks only around its equals sign and in lists; code
+   * ends so.
+   */
+  private static final Pattern SETTING = Pattern.compile("[A-Za-z.]+( = |=)(\\S+, )*\\S+|.*;");
 
   private final String page;
   private final List<ManualCommand> found = new ArrayList<>();

@@ -83,9 +83,7 @@ final class Trial implements LoadObserver, AutoCloseable {
     try (RunQueueSampler runQueue = watch(system.processes(), loop::isCounting);
         AgentRunner sleeping = new AgentRunner(sleep, Throwable::printStackTrace, null, sleeper)) {
       AgentRunner.startOnThread(sleeping);
-
       LoadResult load = load(plan);
-
       return new Measurement(load, series.rows(), runQueue.stop(), sleeper.stoodStillNs());
     }
   }

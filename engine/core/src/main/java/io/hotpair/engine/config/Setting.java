@@ -46,12 +46,6 @@ public enum Setting {
       "hosts of several watchdogs, as in `10.0.0.3, 10.0.0.4`, in place of hotpair.watchdog.host:"
           + " the first that lives decides; HOST:PORT where one is to have a port of its own",
       "another watchdog is to take over when the first one's host is gone"),
-  WATCHDOG_ID(
-      Task.WHO,
-      "hotpair.watchdog.id",
-      "",
-      "which of hotpair.watchdogs this watchdog is, counted from 0; empty: the one on this host",
-      "several of them share a host"),
   DIR(
       Task.WHO,
       "hotpair.dir",
@@ -201,12 +195,6 @@ public enum Setting {
       "-1",
       "core for the sequencing thread; -1: any",
       "cores are set aside for it"),
-  CPU_APPLY(
-      Task.THREADS,
-      "hotpair.cpu.apply",
-      "-1",
-      "core for the apply thread when dedicated; -1: any",
-      "cores are set aside for it"),
   OUTPUT_LOG_BYTES(
       Task.DISK,
       "hotpair.output.log.bytes",
@@ -242,6 +230,13 @@ public enum Setting {
       "hotpair.register.create",
       "false",
       "true: the watchdog makes a new register; it must not exist"),
+  WATCHDOG_ID(
+      Task.EXPERT,
+      "hotpair.watchdog.id",
+      "",
+      "which of hotpair.watchdogs this watchdog is, counted from 0; empty: the one on this host"),
+  CPU_APPLY(
+      Task.EXPERT, "hotpair.cpu.apply", "-1", "core for the apply thread when dedicated; -1: any"),
   RING_SIZE(
       Task.EXPERT,
       "hotpair.ring.size",

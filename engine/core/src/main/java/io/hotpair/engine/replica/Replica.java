@@ -191,7 +191,7 @@ public final class Replica implements AutoCloseable {
     return process.driver();
   }
 
-  /** The node on what this node has: its journal, and a snapshot that the journal continues. */
+  /** The node on what its directory has: its journal, and a snapshot that the journal continues. */
   private Node recover(
       ReplicaContext context,
       EventLog log,

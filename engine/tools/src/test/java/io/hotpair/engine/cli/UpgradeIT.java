@@ -81,8 +81,8 @@ class UpgradeIT {
     return Hotpair.execute(new PrintWriter(out), new PrintWriter(out), words);
   }
 
-  private void awaitWhole() throws InterruptedException {
-    String[] check = {"status", "--check", "--config", settings(WATCHDOG).toString()};
+  private void awaitWhole(String asked) throws InterruptedException {
+    String[] check = {"status", "--check", "--config", settings(asked).toString()};
     while (run(Writer.nullWriter(), check) != 0) {
       Thread.sleep(10); // between two questions
     }
@@ -93,7 +93,8 @@ class UpgradeIT {
     former.destroy();
     assertEquals(0, former.waitFor(), () -> read(name));
     start(classPath, name, name.equals(WATCHDOG) ? name : "node");
-    awaitWhole();
+    awaitWhole(name); // the watchdog may not have missed the former process yet
+    awaitWhole(WATCHDOG);
   }
 
   private String read(String name) {
@@ -120,7 +121,7 @@ class UpgradeIT {
     start(PRESENT, WATCHDOG, WATCHDOG, "--create");
     start(PRESENT, "node-0", "node");
     start(PRESENT, "node-1", "node");
-    awaitWhole();
+    awaitWhole(WATCHDOG);
     String[] load = {"--rate", "500", "--seconds", "600", "--json"};
     start(PRESENT, "client", "load", load);
     start(next, "client of the next build", "load", load);

@@ -69,7 +69,7 @@ class KeyFileTest {
   @Test
   void shouldLeaveRoomForTheSignatureInADatagram() {
     Settings unsigned = Settings.defaults().with(Setting.KEY_FILE, "");
-    assertEquals(1408, Host.of(unsigned).topology().mtuLength());
-    assertEquals(1376, Host.of(settings(directory)).topology().mtuLength());
+    assertEquals(1408, Host.of(unsigned.with(Setting.MTU, 1408)).topology().mtuLength());
+    assertEquals(1376, Host.of(settings(directory).with(Setting.MTU, 1408)).topology().mtuLength());
   }
 }

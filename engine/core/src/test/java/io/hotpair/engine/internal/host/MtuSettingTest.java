@@ -9,6 +9,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MtuSettingTest {
@@ -23,7 +24,6 @@ class MtuSettingTest {
   @Test
   void shouldSendDatagramsOfTheLengthThatTheSettingsSay() {
     assertEquals(8192, host(8192).topology().mtuLength());
-    assertEquals(1408, Host.of(unsigned()).topology().mtuLength());
   }
 
   @ParameterizedTest
@@ -31,5 +31,22 @@ class MtuSettingTest {
   void shouldNameTheSettingThatCannotBeUsed(int mtu) {
     String why = assertThrows(SettingsException.class, () -> host(mtu)).getMessage();
     assertTrue(why.contains("hotpair.mtu") && why.contains(String.valueOf(mtu)), why);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CHANNEL, multicast, 32768",
+    "CHANNEL, unicast, 32768",
+    "MTU, 1408, 1408",
+    "INTERFACE, 10.0.0.1, 1408",
+    "NODES, '0=127.0.0.1,1=10.0.0.2', 1408",
+    "NODES, '0=127.0.0.1,1=127.example', 1408",
+    "OBSERVERS, 2=10.0.0.5, 1408",
+    "WATCHDOG_HOST, 10.0.0.3, 1408"
+  })
+  void shouldBeLongByItselfOnlyWhereNothingLeavesTheHost(
+      Setting setting, String value, int length) {
+    Settings settings = unsigned().with(setting, value);
+    assertEquals(length, Host.of(settings).topology().mtuLength());
   }
 }

@@ -44,9 +44,9 @@ final class Takeover {
   private static final String UNLISTED =
       "they may hold answers, and hotpair.nodes of this watchdog lacks them: list them there";
   private static final String MOVED =
-      "; nodes %s are heard in other places than those that served, as when a pair is moved or restored:"
-          + " if they have their directories, and nothing runs any more where they were, start this"
-          + " watchdog again with %s";
+      "; nodes %s are heard in other places than those that served, as when a pair is moved or"
+          + " restored: if they have their directories, and nothing runs any more where they were,"
+          + " start this watchdog again with %s";
 
   private final Register register;
   private final ViewSender sender;

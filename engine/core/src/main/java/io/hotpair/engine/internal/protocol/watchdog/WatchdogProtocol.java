@@ -42,7 +42,6 @@ public final class WatchdogProtocol {
   private final UnlistedNodes unlistedNodes;
   private View view;
   private long unchangedSince;
-
   private long grantedAtNs = NodeWatch.NEVER;
   private Verdict verdict = Verdict.NOT_YET;
 
