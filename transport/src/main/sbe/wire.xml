@@ -111,6 +111,7 @@
     <field name="hostTimeNs" id="9" type="int64" description="the watchdog's wall clock, since 1970-01-01T00:00Z"/>
     <field name="edition" id="10" type="int32" description="0 or more, another one whenever what the register has beside the view is another; the least int32: the watchdog ends; one more: a member passes the view on"/>
     <field name="forcedNodeId" id="11" type="int32" description="that an operator last forced without naming a version; -1 for none"/>
+    <field name="wireVersion" id="12" type="uint16" description="the pair's version of this schema"/>
     <group name="members" id="20" dimensionType="groupSizeEncoding">
       <field name="memberId" id="21" type="int32"/>
       <field name="incarnation" id="22" type="int64"/>
@@ -210,6 +211,8 @@
     <field name="inode" id="13" type="int64" description="of that file"/>
     <field name="volumeId" id="14" type="int64" description="kept in the directory"/>
     <field name="flags" id="15" type="uint8" description="1: the platform has the volume in one place at a time; 2: the process is an observer; 3: both"/>
+    <field name="oldestWire" id="16" type="uint16" description="version of this schema that it speaks, as the next one"/>
+    <field name="newestWire" id="17" type="uint16"/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
     <data name="machineId" id="21" type="utf8Bytes"/>
     <data name="bootId" id="22" type="utf8Bytes"/>
@@ -262,6 +265,9 @@
   <sbe:message name="Prepare" id="4369" description="watchdog to all nodes: what do you keep of the register? And follow me alone">
     <field name="registerId" id="1" type="int64" description="to be followed from now on; 0: it only asks"/>
     <field name="clusterId" id="2" type="int64" description="0: the nodes are to say it"/>
+    <field name="speakerId" id="3" type="int32" description="of the watchdog, for the Speaks by which nodes pass it on, as the next two"/>
+    <field name="oldestWire" id="4" type="uint16"/>
+    <field name="newestWire" id="5" type="uint16"/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
   </sbe:message>
 
@@ -280,6 +286,13 @@
     <field name="sessionWindow" id="12" type="int32"/>
     <field name="digestInterval" id="13" type="int64"/>
     <data name="kept" id="20" type="bytes" description="a View, as it keeps it; its target is the node itself, and among its members is its own place"/>
+  </sbe:message>
+
+  <sbe:message name="Speaks" id="4883" description="node to watchdogs: which versions of this schema it speaks, or a watchdog that has asked it">
+    <field name="speakerId" id="1" type="int32" description="a node's id, or 32 more than a watchdog's number"/>
+    <field name="incarnation" id="2" type="int64" description="0 for a watchdog"/>
+    <field name="oldestWire" id="3" type="uint16"/>
+    <field name="newestWire" id="4" type="uint16"/>
   </sbe:message>
 
   <sbe:message name="SessionOpen" id="5140" description="client to all nodes">

@@ -15,6 +15,7 @@ import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.ReadyDecoder;
 import io.hotpair.transport.sbe.SnapshotRequestDecoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.StoppedDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -28,6 +29,7 @@ import org.agrona.DirectBuffer;
  */
 public final class ControlAdapter implements FragmentHandler {
   private static final int JOIN_TEXTS = 5;
+  private static final int MAX_SPEAKER_ID = 63;
 
   private final FrameRejections rejections;
   private final ClusterId cluster;
@@ -40,6 +42,7 @@ public final class ControlAdapter implements FragmentHandler {
   private final WelcomeDecoder welcome = new WelcomeDecoder();
   private final PrepareDecoder prepare = new PrepareDecoder();
   private final PromiseDecoder promise = new PromiseDecoder();
+  private final SpeaksDecoder speaks = new SpeaksDecoder();
 
   /**
    * Creates it.
@@ -100,6 +103,7 @@ public final class ControlAdapter implements FragmentHandler {
       case WelcomeDecoder.TEMPLATE_ID -> onWelcome(buffer, offset, length);
       case PrepareDecoder.TEMPLATE_ID -> onPrepare(buffer, offset, length);
       case PromiseDecoder.TEMPLATE_ID -> onPromise(buffer, offset, length);
+      case SpeaksDecoder.TEMPLATE_ID -> onSpeaks(buffer, offset, length);
       case AdmitRequestDecoder.TEMPLATE_ID ->
           onPeerMessage(templateId, buffer, offset, length, AdmitRequestDecoder.BLOCK_LENGTH);
       case AlignRequestDecoder.TEMPLATE_ID ->
@@ -214,7 +218,9 @@ public final class ControlAdapter implements FragmentHandler {
   private void onPrepare(DirectBuffer buffer, int offset, int length) {
     if (check.blockAndData(buffer, offset, length, PrepareDecoder.BLOCK_LENGTH)) {
       prepare.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
-      handler.onPrepare(prepare);
+      if (isSpeaker(prepare.speakerId())) {
+        handler.onPrepare(prepare);
+      }
     }
   }
 
@@ -228,6 +234,19 @@ public final class ControlAdapter implements FragmentHandler {
         && check.field(newcomerId >= -1 && newcomerId <= Topology.MAX_NODE_ID)) {
       handler.onPromise(promise);
     }
+  }
+
+  private void onSpeaks(DirectBuffer buffer, int offset, int length) {
+    if (check.block(length, SpeaksDecoder.BLOCK_LENGTH)) {
+      speaks.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+      if (isSpeaker(speaks.speakerId())) {
+        handler.onSpeaks(speaks);
+      }
+    }
+  }
+
+  private boolean isSpeaker(int speakerId) {
+    return check.field(speakerId >= 0 && speakerId <= MAX_SPEAKER_ID);
   }
 
   /** What one node says to another, or of another: it begins with the ids of both. */

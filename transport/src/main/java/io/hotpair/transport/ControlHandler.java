@@ -4,6 +4,7 @@ import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import org.agrona.DirectBuffer;
@@ -68,6 +69,13 @@ public interface ControlHandler {
    * @param promise positioned on the message; valid during the call. Its data is to be read once.
    */
   default void onPromise(PromiseDecoder promise) {}
+
+  /**
+   * A node says which versions of the wire it speaks, or a watchdog that has asked it.
+   *
+   * @param speaks positioned on the message; valid during the call. Its speaker is 0 to 63.
+   */
+  default void onSpeaks(SpeaksDecoder speaks) {}
 
   /**
    * A node asks another one, or the watchdog, for something, or answers: AdmitRequest,

@@ -8,6 +8,7 @@ import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
+import io.hotpair.transport.sbe.SpeaksEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 import org.agrona.BitUtil;
@@ -20,8 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * room or nobody there, and the caller repeats later what still matters. One thread; allocates
  * nothing.
  *
- * <p>Heartbeat, View, Join, Welcome, Prepare and Promise are filled by the caller, who then calls
- * {@link #send}:
+ * <p>Heartbeat, View, Join, Welcome, Prepare, Promise and Speaks are filled by the caller, who then
+ * calls {@link #send}:
  *
  * <pre>{@code
  * HeartbeatEncoder heartbeat = control.beginHeartbeat();
@@ -42,6 +43,7 @@ public final class ControlPublisher implements AutoCloseable {
   private final HeartbeatEncoder heartbeat = new HeartbeatEncoder();
   private final AckEncoder ack = new AckEncoder();
   private final ViewEncoder view = new ViewEncoder();
+  private final SpeaksEncoder speaks = new SpeaksEncoder();
   private final JoinEncoder join = new JoinEncoder();
   private final WelcomeEncoder welcome = new WelcomeEncoder();
   private final PrepareEncoder prepare = new PrepareEncoder();
@@ -123,6 +125,16 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
+   * Begins a Speaks. All fields must be set before {@link #send}.
+   *
+   * @return the encoder, with the header written.
+   */
+  public SpeaksEncoder beginSpeaks() {
+    begunTemplateId = SpeaksEncoder.TEMPLATE_ID;
+    return speaks.wrapAndApplyHeader(buffer, 0, header);
+  }
+
+  /**
    * Sends the message that was begun last. It may be sent again if nothing else was sent or begun
    * in between.
    *
@@ -137,6 +149,7 @@ public final class ControlPublisher implements AutoCloseable {
           case WelcomeEncoder.TEMPLATE_ID -> welcome.encodedLength();
           case PrepareEncoder.TEMPLATE_ID -> prepare.encodedLength();
           case PromiseEncoder.TEMPLATE_ID -> promise.encodedLength();
+          case SpeaksEncoder.TEMPLATE_ID -> speaks.encodedLength();
           default -> throw new IllegalStateException("no message was begun");
         });
   }

@@ -49,6 +49,24 @@ public final class FrameRejections {
     this.otherVersions = otherVersions;
   }
 
+  /**
+   * The oldest version of the wire that this build speaks.
+   *
+   * @return one whose builds hear this one, and are heard.
+   */
+  public static int oldestSpoken() {
+    return FrameCheck.OLDEST_VERSION;
+  }
+
+  /**
+   * The newest version of the wire that this build speaks.
+   *
+   * @return that of its schema; of the next one it understands only what this one has, too.
+   */
+  public static int newestSpoken() {
+    return FrameCheck.VERSION;
+  }
+
   /** Which versions of the wire are understood here. */
   public static String understood() {
     return FrameCheck.OLDEST_VERSION + " to " + FrameCheck.NEWEST_VERSION;

@@ -9,6 +9,7 @@ import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import java.util.Arrays;
@@ -111,6 +112,19 @@ class FrameRefusalTest {
     deliver("CatchUp", frames.get("Answer"));
 
     assertEquals(4, rejections.count(Reason.TEMPLATE));
+    assertEquals(0, listener.heard);
+  }
+
+  @Test
+  void shouldRefuseASpeakerThatNoPairHas() {
+    byte[] speaks = FrameSamples.all().get("Speaks");
+    speaks[HEADER_LENGTH + SpeaksDecoder.speakerIdEncodingOffset()] = 64;
+    deliver("Speaks", speaks);
+    byte[] prepare = FrameSamples.all().get("Prepare");
+    prepare[HEADER_LENGTH + PrepareDecoder.speakerIdEncodingOffset()] = 64;
+    deliver("Prepare", prepare);
+
+    assertEquals(2, rejections.count(Reason.FIELD));
     assertEquals(0, listener.heard);
   }
 
@@ -220,6 +234,11 @@ class FrameRefusalTest {
     @Override
     public void onPromise(PromiseDecoder promise) {
       hear(promise.registerId(), promise.keptLength());
+    }
+
+    @Override
+    public void onSpeaks(SpeaksDecoder speaks) {
+      hear(speaks.speakerId(), speaks.newestWire());
     }
 
     @Override

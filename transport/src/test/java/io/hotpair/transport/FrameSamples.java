@@ -20,6 +20,7 @@ import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import io.hotpair.transport.sbe.SnapshotRequestEncoder;
+import io.hotpair.transport.sbe.SpeaksEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 import io.hotpair.transport.sbe.WireRole;
@@ -124,7 +125,13 @@ final class FrameSamples {
     welcome.operationMaxLength(6).sessionWindow(7).digestInterval(8);
     keep("Welcome", buffer, welcome.reason("no place").encodedLength());
     PrepareEncoder prepare = new PrepareEncoder().wrapAndApplyHeader(buffer, 0, header);
-    prepare.registerId(4).clusterId(3).clusterName("pair");
+    prepare
+        .registerId(4)
+        .clusterId(3)
+        .speakerId(33)
+        .oldestWire(4)
+        .newestWire(5)
+        .clusterName("pair");
     keep("Prepare", buffer, prepare.encodedLength());
     PromiseEncoder promise = new PromiseEncoder().wrapAndApplyHeader(buffer, 0, header);
     promise.nodeId(1).newcomerId(-1).newcomerIncarnation(0).processId(2).startedNs(0);
@@ -132,6 +139,9 @@ final class FrameSamples {
     promise.operationMaxLength(8).sessionWindow(9).digestInterval(10);
     promise.putKept(new byte[] {1, 2, 3}, 0, 3);
     keep("Promise", buffer, promise.encodedLength());
+    SpeaksEncoder speaks = new SpeaksEncoder().wrapAndApplyHeader(buffer, 0, header);
+    speaks.speakerId(33).incarnation(0).oldestWire(4).newestWire(5);
+    keep("Speaks", buffer, speaks.encodedLength());
   }
 
   private void requests() {

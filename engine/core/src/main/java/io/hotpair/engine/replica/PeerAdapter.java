@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.node.PeerTable;
 import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
@@ -91,7 +92,11 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     if (kept != null) {
       kept.onQuestion(
           new KeptRegister.Question(
-              prepare.registerId(), prepare.clusterId(), prepare.clusterName()));
+              prepare.registerId(),
+              prepare.clusterId(),
+              prepare.clusterName(),
+              prepare.speakerId(),
+              new WireVersions(prepare.oldestWire(), prepare.newestWire())));
     }
   }
 

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.wire.ClaimFrame;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Membership;
 import io.hotpair.transport.Topology;
@@ -40,6 +41,7 @@ final class ProcessClaim {
             new Position(journal.epochs().lastEpoch(), journal.lastSequence()),
             new Terms(
                 pipeline.maxOperationLength(), pipeline.sessionWindow(), pipeline.digestInterval()),
+            SpeaksFrame.OWN,
             journal.hasLostWrites() ? home.withLostWrites() : home,
             context.isObserver());
     return new ClaimFrame(context.clusterName(), claim);

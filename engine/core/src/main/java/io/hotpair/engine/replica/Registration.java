@@ -12,6 +12,7 @@ import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.WelcomeFrame;
 import io.hotpair.journal.Membership;
 import io.hotpair.transport.ClusterId;
@@ -36,6 +37,9 @@ final class Registration {
   private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long REMIND_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** The watchdog takes who has not said it for a second to be away. */
+  private static final long SPEAKS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+
   /** For so long a new directory looks for another pair that would let it in. */
   static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -52,6 +56,7 @@ final class Registration {
   private final Map<Long, Welcome> open = new TreeMap<>();
   private long openSinceNs;
   private long nextNs;
+  private long spokenAtNs;
   private boolean isAsked;
   private boolean isTurnedAway;
   private long knownTo;
@@ -75,6 +80,7 @@ final class Registration {
     this.node = node;
     this.log = log;
     this.listeningNs = listeningNs;
+    spokenAtNs = own().startedNs();
     KeptViewFile file = KeptViewFile.open(membership.directory());
     kept = new KeptRegister(register, file, file.found(), file.foundNewcomer());
     node.keep(kept);
@@ -101,6 +107,10 @@ final class Registration {
       clients.onDuty(place.role(), isConnected, node.applied(), whyNobodyServes, nowNs);
     }
     answer(publisher, nowNs);
+    if (nowNs - spokenAtNs >= SPEAKS_INTERVAL_NS && isPassed()) {
+      spokenAtNs = nowNs;
+      SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
+    }
     if (knownTo == register.id() && node.protocol().isInPlace(nowNs)) {
       return 0;
     }
@@ -137,6 +147,8 @@ final class Registration {
     Promise promise = kept.promise(self, Math.min(ageNs, node.protocol().watchdogSilentNs(nowNs)));
     PromiseFrame.encode(publisher.beginPromise(), publisher.maxBodyLength(), promise);
     publisher.send();
+    // Watchdogs do not hear each other.
+    SpeaksFrame.send(publisher, question.speakerId(), 0, question.wire());
   }
 
   private Claim now(long incarnation) {

@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
       MoveCommand.class,
       DrainCommand.class,
       RulesCommand.class,
+      WireCommand.class,
       SkipCommand.class,
       PlanCommand.class,
       JournalCommand.class,

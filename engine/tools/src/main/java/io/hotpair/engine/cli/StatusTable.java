@@ -40,7 +40,7 @@ final class StatusTable {
     out.printf(
         Locale.ROOT,
         ": %sview %d, epoch %d, primary %s; view changes %d, suspicions %d (false %d),"
-            + " own stalls %d, slowest register write %.1f ms%n",
+            + " own stalls %d, slowest register write %.1f ms; wire %d%n",
         own.value("stands by") == 0 ? "" : "stands by, as another one decides; ",
         own.value("version"),
         own.value("epoch"),
@@ -51,7 +51,8 @@ final class StatusTable {
         own.value("suspicions"),
         own.value("false suspicions"),
         own.value("own stalls"),
-        own.value("register force max ns") / NS_PER_MS);
+        own.value("register force max ns") / NS_PER_MS,
+        own.value("wire version"));
     out.printf(
         Locale.ROOT,
         ROW,

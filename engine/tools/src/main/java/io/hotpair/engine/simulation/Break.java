@@ -87,6 +87,17 @@ public enum Break {
   RAISE_RULES_AHEAD_OF_A_MEMBER("I4", UpgradeAhead::new),
   /** I4: rules are raised while a node is away, which may come back with the build that it had. */
   RAISE_RULES_WHILE_A_NODE_IS_AWAY("I4", Fault.UPGRADE, Fault.CRASH),
+  /** I4: the wire's version rises though the last watchdog has never had the newer build. */
+  RAISE_THE_WIRE_WITHOUT_A_WATCHDOG("I4", Fault.MIXED_WIRE),
+  /** I4: a build is let in that does not speak the pair's version of the wire. */
+  LET_IN_A_BUILD_THAT_IS_TOO_NEW("I4", WireBreaks.AnyBuild::new, Fault.MIXED_WIRE),
+  /** W4: a watchdog that takes over does not ask which version of the wire the nodes keep. */
+  FORGET_THE_WIRE_AT_A_TAKEOVER(
+      "W4",
+      WireBreaks.NotTakenOver::new,
+      Fault.MIXED_WIRE,
+      Fault.WATCHDOG_CRASH,
+      Fault.LOST_REGISTER),
   /** P1: the watchdog tells a view that its register may still lose. */
   TELL_A_VIEW_BEFORE_IT_IS_FORCED("P1"),
   /** I1: any directory passes for the one that served. */
@@ -183,7 +194,9 @@ public enum Break {
 
   /** How many watchdogs a world needs for it to matter. */
   int watchdogs() {
-    return rule.equals("W1") ? 3 : rule.startsWith("W") ? 2 : 1;
+    return rule.equals("W1")
+        ? 3
+        : rule.startsWith("W") || this == RAISE_THE_WIRE_WITHOUT_A_WATCHDOG ? 2 : 1;
   }
 
   /**

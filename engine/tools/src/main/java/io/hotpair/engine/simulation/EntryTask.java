@@ -15,6 +15,7 @@ import io.hotpair.journal.EpochTable;
  */
 final class EntryTask {
   private static final long ASK_INTERVAL_NS = 5_000_000;
+  private static final long SPEAKS_INTERVAL_NS = 15_000_000;
 
   private final World world;
   private final SimNode node;
@@ -23,6 +24,7 @@ final class EntryTask {
   private final KeptRegister kept;
   private final long startedNs;
   private long dueNs = Long.MIN_VALUE;
+  private long speaksDueNs = Long.MIN_VALUE;
   private long knownTo;
 
   EntryTask(World world, SimNode node, long processId) {
@@ -47,6 +49,7 @@ final class EntryTask {
             disk.ownVersion(),
             new Position(epochs.lastEpoch(), epochs.lastSequence()),
             world.swarm().terms(),
+            world.builds().start(node.endpoint()),
             home(),
             node.isObserver());
   }
@@ -92,6 +95,7 @@ final class EntryTask {
           .promise(
               kept.promise(
                   now(node.incarnation()), Math.min(silentNs, node.monotonicNs() - startedNs)));
+      node.output().speaks(new Message.Speaks(asked.speakerId(), 0, asked.wire()));
     }
   }
 
@@ -132,6 +136,10 @@ final class EntryTask {
   }
 
   void onDuty(long nowNs, boolean isStoring) {
+    if (node.incarnation() != 0 && nowNs >= speaksDueNs) {
+      speaksDueNs = nowNs + SPEAKS_INTERVAL_NS;
+      node.output().speaks(new Message.Speaks(node.id(), node.incarnation(), claim.wire()));
+    }
     if (knownTo != register.id() || !node.protocol().isInPlace(nowNs)) {
       if (nowNs >= dueNs) {
         dueNs = nowNs + ASK_INTERVAL_NS;

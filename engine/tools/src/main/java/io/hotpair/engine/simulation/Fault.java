@@ -82,7 +82,9 @@ public enum Fault {
   /** The watchdog is started anew with a node less, and later with that one again. */
   NODE_LIST,
   /** A watchdog's register is gone with its disk, or an earlier copy is put in its place. */
-  LOST_REGISTER;
+  LOST_REGISTER,
+  /** Processes are replaced by builds with the next version of the wire, or the one before. */
+  MIXED_WIRE;
 
   /**
    * All of them.

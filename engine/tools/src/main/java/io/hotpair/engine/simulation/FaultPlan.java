@@ -165,6 +165,7 @@ final class FaultPlan {
           world.someWatchdog(chance).loseRegister();
         }
       }
+      case MIXED_WIRE -> world.builds().change(chance);
       case OTHER_PAIR -> world.watchdog().speakAsOther(node);
       case REGISTER_COPY -> world.watchdog().copyRegister();
       case BACK_PRESSURE -> {
@@ -317,6 +318,7 @@ final class FaultPlan {
     }
     repairs.clear();
     world.network().heal();
+    world.builds().heal();
     world.watchdogs().forEach(SimWatchdog::heal);
     mixUps.heal();
     world.processes().forEach(SimNode::heal);

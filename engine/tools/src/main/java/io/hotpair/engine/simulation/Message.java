@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
@@ -33,16 +34,16 @@ interface Message {
     }
 
     ViewTold withView(View other) {
-      KeptView changed =
-          new KeptView(kept.registerId(), other, kept.former(), kept.seats(), kept.forcedNodeId());
-      return new ViewTold(changed, targetId, targetIncarnation, hostTimeNs);
+      return new ViewTold(kept.with(other), targetId, targetIncarnation, hostTimeNs);
     }
   }
 
   record ViewPassedOn(KeptView kept, long targetIncarnation) implements Message {}
 
   /** A watchdog asks what nodes keep, or, with an id, that they follow it alone. */
-  record Asked(long registerId) implements Message {}
+  record Asked(long registerId, int speakerId, WireVersions wire) implements Message {}
+
+  record Speaks(int speakerId, long incarnation, WireVersions wire) implements Message {}
 
   record Promised(Promise promise) implements Message {}
 

@@ -32,9 +32,11 @@ final class NodeOutput implements PeerOutput {
 
   private void tellWatchdog(Message message) {
     for (SimWatchdog watchdog : world.watchdogs()) {
-      world
-          .network()
-          .send(node.station(), StreamType.CONTROL, watchdog.endpoint(), message, node.localNs());
+      if (world.builds().hear(node.station(), watchdog.endpoint())) {
+        world
+            .network()
+            .send(node.station(), StreamType.CONTROL, watchdog.endpoint(), message, node.localNs());
+      }
     }
   }
 
@@ -52,6 +54,13 @@ final class NodeOutput implements PeerOutput {
 
   void promise(Promise promise) {
     tellWatchdog(new Message.Promised(promise));
+  }
+
+  /** Only where builds differ: elsewhere it would change nothing but what is drawn next. */
+  void speaks(Message.Speaks speaks) {
+    if (world.swarm().has(Fault.MIXED_WIRE)) {
+      tellWatchdog(speaks);
+    }
   }
 
   void heartbeat(Message.Heartbeat heartbeat) {

@@ -25,10 +25,7 @@ final class ObserverSaysWhatItHolds implements Sabotage {
     List<Seat> seats = new ArrayList<>(kept.seats());
     seats.add(new Seat(observer, seats.get(0).home()));
     return new Message.ViewTold(
-        new KeptView(kept.registerId(), kept.view(), kept.former(), seats, kept.forcedNodeId()),
-        told.targetId(),
-        told.targetIncarnation(),
-        told.hostTimeNs());
+        kept.with(seats), told.targetId(), told.targetIncarnation(), told.hostTimeNs());
   }
 
   @Override

@@ -28,7 +28,7 @@ final class OneMemberAsked implements Sabotage {
         promise.claim(),
         promise.registerId(),
         promise.silentNs(),
-        new KeptView(kept.registerId(), alone, kept.former(), kept.seats(), kept.forcedNodeId()),
+        kept.with(alone),
         promise.newcomer());
   }
 }

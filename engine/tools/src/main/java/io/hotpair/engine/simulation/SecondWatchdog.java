@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
@@ -14,9 +15,9 @@ final class SecondWatchdog implements ViewSender {
   private final SimRegister register;
   private final WatchdogProtocol protocol;
 
-  SecondWatchdog(SimRegister register, WatchdogTimings timings, long nowNs) {
+  SecondWatchdog(SimRegister register, Roster roster, WatchdogTimings timings, long nowNs) {
     this.register = register;
-    protocol = new WatchdogProtocol(register, this, WatchdogEvents.NONE, timings, nowNs);
+    protocol = new WatchdogProtocol(register, roster, this, WatchdogEvents.NONE, timings, nowNs);
   }
 
   @Override

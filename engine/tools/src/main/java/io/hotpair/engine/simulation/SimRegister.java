@@ -27,6 +27,7 @@ final class SimRegister implements Register {
   private final StepPoints points;
   private final Sabotage sabotage;
   private final Consumer<View> onWritten;
+  private final LedgerListener onLedger;
   private final int nodes;
   private final SortedSet<Integer> nodeIds = new TreeSet<>();
   private Entry entry = new Entry(View.NONE, List.of());
@@ -39,9 +40,14 @@ final class SimRegister implements Register {
 
   private boolean isMoved;
 
+  /** Sees each ledger before it is written; with the view where the register takes over. */
+  interface LedgerListener {
+    void on(Ledger before, Ledger next, View takenOver);
+  }
+
   /** What a copy of the register's file is when it is opened somewhere else. */
   SimRegister copy() {
-    SimRegister copy = new SimRegister(nodes, chance, points, sabotage, onWritten);
+    SimRegister copy = new SimRegister(nodes, chance, points, sabotage, onWritten, onLedger);
     copy.nodeIds.retainAll(nodeIds);
     copy.entry = entry;
     copy.lastEntry = entry;
@@ -55,7 +61,13 @@ final class SimRegister implements Register {
   }
 
   SimRegister(
-      int nodes, Chance chance, StepPoints points, Sabotage sabotage, Consumer<View> onWritten) {
+      int nodes,
+      Chance chance,
+      StepPoints points,
+      Sabotage sabotage,
+      Consumer<View> onWritten,
+      LedgerListener onLedger) {
+    this.onLedger = onLedger;
     this.chance = chance;
     this.sabotage = sabotage;
     this.points = points;
@@ -138,6 +150,7 @@ final class SimRegister implements Register {
     entry = new Entry(view, former);
     lastEntry = entry;
     forgotten = entry;
+    onLedger.on(ledger, nextLedger, view);
     ledger = nextLedger;
     id = nextId;
     isMoved = false;
@@ -146,7 +159,7 @@ final class SimRegister implements Register {
 
   /** An empty directory in its place. */
   SimRegister lost() {
-    SimRegister empty = new SimRegister(nodes, chance, points, sabotage, onWritten);
+    SimRegister empty = new SimRegister(nodes, chance, points, sabotage, onWritten, onLedger);
     empty.id = 0;
     empty.isMoved = true;
     return empty;
@@ -165,6 +178,7 @@ final class SimRegister implements Register {
   @Override
   public void keep(Ledger next) {
     points.pass();
+    onLedger.on(ledger, next, null);
     ledger = next;
     points.pass();
   }

@@ -3,9 +3,12 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
@@ -34,6 +37,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private boolean isOfCopy;
   private boolean isWaiting;
   private long nextNs;
+  private Roster roster;
   private SimClock clock;
   private Station station;
   private SimScheduler scheduler;
@@ -53,11 +57,20 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
             chance,
             points,
             world.sabotage(),
-            view -> world.checks().onRegister(view));
+            view -> world.checks().onRegister(view),
+            this::onLedger);
     if (turn > 0) {
       register = register.lost();
     }
     newest = register;
+  }
+
+  private void onLedger(Ledger before, Ledger next, View takenOver) {
+    if (takenOver != null) {
+      world.builds().onTakeover(takenOver, next.wireVersion());
+    } else if (next.wireVersion() != before.wireVersion()) {
+      world.builds().onWire(register.nodeIds(), before.wireVersion(), next.wireVersion());
+    }
   }
 
   void step() {
@@ -92,6 +105,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     world.network().restart(endpoint, world.nowNs());
     points.disarm();
     register.list(isListed);
+    roster = world.builds().roster(turn, world.builds().start(endpoint));
     isUp = true;
     world.event(name, "starts at version #", register.read().version());
     begin();
@@ -104,11 +118,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     isAccepted = !isOfCopy;
     protocol =
         new WatchdogProtocol(
-            register,
-            this,
-            this,
-            world.swarm().watchdogTimings().takeoverTurn(turn),
-            monotonicNs());
+            register, roster, this, this, world.swarm().watchdogTimings(), monotonicNs());
     scheduler =
         world.swarm().has(Fault.MOVE) ? new SimScheduler(this, world.swarm().nodes()) : null;
     if (scheduler != null) {
@@ -147,7 +157,11 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     points.pass();
     for (int id = 0; id < world.swarm().nodes(); id++) {
       world.sendToNode(
-          station, StreamType.CONTROL, id, new Message.Asked(registerId), world.nowNs());
+          station,
+          StreamType.CONTROL,
+          id,
+          new Message.Asked(registerId, roster.speakerId(), roster.wire()),
+          world.nowNs());
     }
   }
 
@@ -181,7 +195,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
       world.event(name, "has a second one beside it, with a copy");
       second =
           new SecondWatchdog(
-              register.copy(), world.swarm().watchdogTimings().takeoverTurn(turn), monotonicNs());
+              register.copy(), roster, world.swarm().watchdogTimings(), monotonicNs());
       return;
     }
     SimRegister copy = second.register();
@@ -290,6 +304,17 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     }
   }
 
+  /** An operator gives processes up, for the next version of the wire; often it is not possible. */
+  void raiseWire(long without) {
+    try {
+      protocol.raiseWire(protocol.wireVersion() + 1, without, monotonicNs());
+    } catch (IllegalArgumentException | IllegalStateException e) {
+      world.event(name, "raises nothing");
+    } catch (SimulatedCrash crash) {
+      crash(chance.about(world.swarm().meanDownNs()));
+    }
+  }
+
   /** Somebody starts it with other nodes in its settings. */
   void startAnew(IntPredicate listed) {
     isListed = listed;
@@ -325,6 +350,9 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   @Override
   public void answer(Claim claim, Welcome answer) {
     points.pass();
+    if (answer.isLetIn() && claim.incarnation() == 0) {
+      world.builds().onLetIn(claim, register.ledger().wireVersion());
+    }
     Message welcomed = new Message.Welcomed(claim.processId(), answer);
     world.sendToNode(station, StreamType.CONTROL, claim.nodeId(), welcomed, world.nowNs());
   }
@@ -338,6 +366,10 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
       }
     } else if (message instanceof Message.Promised promised) {
       protocol.onPromise(promised.promise(), monotonicNs());
+    } else if (message instanceof Message.Speaks speaks) {
+      WireVersions wire = speaks.wire();
+      protocol.onSpeaks(
+          speaks.speakerId(), speaks.incarnation(), wire.oldest(), wire.newest(), monotonicNs());
     } else if (message instanceof Message.Claimed claimed) {
       protocol.onClaim(claimed.claim(), monotonicNs());
       if (second != null) {
@@ -386,8 +418,13 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   @Override
   public void refused(String why, long atNs) {
-    // A moved register waits for its nodes, a destroyed directory for an operator.
-    boolean isRight = hasMoved() || world.faults().mixUps().isDestroyed();
+    // A moved register waits for its nodes; a destroyed directory, or a wrong build, for an
+    // operator.
+    boolean isRight =
+        hasMoved()
+            || world.faults().mixUps().isDestroyed()
+            || roster.objection(register.ledger().wireVersion()) != null
+            || roster.objection(protocol.wireVersion()) != null;
     if (!isRight) {
       throw new Violation("register-is-newest", "the watchdog refuses to go on: " + why);
     }

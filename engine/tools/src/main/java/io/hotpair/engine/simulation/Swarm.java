@@ -39,7 +39,7 @@ final class Swarm {
   private final int heldRecords;
   private final int snapshotPadding;
 
-  Swarm(int nodes, Set<Fault> allowed, Chance chance) {
+  Swarm(int nodes, Set<Fault> allowed, boolean isWireMixed, Chance chance) {
     this.nodes = nodes;
     clients = 1 + chance.below(3);
     durability = chance.oneOf(Durability.values());
@@ -69,6 +69,9 @@ final class Swarm {
     // Last, so that a seed that a test names has the world that it is named for.
     draw(Fault.NODE_LIST, allowed, share, frequencyNs, chance);
     draw(Fault.LOST_REGISTER, allowed, share, frequencyNs, chance);
+    if (isWireMixed) {
+      draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, chance);
+    }
   }
 
   private void draw(

@@ -15,6 +15,9 @@ final class World {
   /** And one of so many, though not the same, has a process that only watches. */
   private static final int ONE_WITH_AN_OBSERVER = 4;
 
+  /** In one of so many the builds of processes speak different versions of the wire. */
+  private static final int ONE_WITH_MIXED_WIRE = 9;
+
   private static final long WELL_CHECK_NS = 2_000_000;
   private static final long LIVENESS_NS = 5_000_000_000L;
 
@@ -29,6 +32,7 @@ final class World {
   private final SimNetwork network;
   private final History history = new History();
   private final Checks checks;
+  private final SimBuilds builds;
   private final List<SimNode> processes = new ArrayList<>();
   private final List<SimWatchdog> watchdogs = new ArrayList<>();
   private final SimSource source;
@@ -50,9 +54,10 @@ final class World {
     Chance chance = new Chance(Mix.of(nodeCount, seed));
     this.sabotage = sabotage;
     this.trace = trace;
-    swarm = new Swarm(nodeCount, options.faults(), chance.split());
+    swarm = new Swarm(nodeCount, options.faults(), seed % ONE_WITH_MIXED_WIRE == 0, chance.split());
     network = new SimNetwork(mostEndpoints() + options.watchdogs() - 1, swarm, chance.split());
     checks = new Checks(this);
+    builds = new SimBuilds(this, mostEndpoints() + options.watchdogs() - 1);
     for (int id = 0; id < nodeCount; id++) {
       Chance ofNode = chance.split();
       SimDisk disk = new SimDisk(newHost(), ofNode.split());
@@ -121,7 +126,7 @@ final class World {
   /** Sends a message to every process that has a node's id. */
   void sendToNode(Station from, StreamType type, int nodeId, Message message, long atNs) {
     for (int i = 0; i < processes.size(); i++) {
-      if (processes.get(i).id() == nodeId) {
+      if (processes.get(i).id() == nodeId && builds.hear(from, processes.get(i).endpoint())) {
         network.send(from, type, processes.get(i).endpoint(), message, atNs);
       }
     }
@@ -155,14 +160,14 @@ final class World {
       }
       if (faults.isHealed() && nowNs >= wellCheckNs) {
         wellCheckNs = nowNs + WELL_CHECK_NS;
-        if (checks.isWell()) {
+        if (checks.isWell() && builds.isWell()) {
           checkTime();
           checks.atEnd();
           return;
         }
         if (nowNs > brokenNs + LIVENESS_NS) {
           checks.atEnd();
-          throw new Violation("all-is-well-again", checks.whatIsWrong());
+          throw new Violation("all-is-well-again", checks.whatIsWrong() + builds);
         }
       }
     }
@@ -274,6 +279,10 @@ final class World {
 
   History history() {
     return history;
+  }
+
+  SimBuilds builds() {
+    return builds;
   }
 
   Checks checks() {

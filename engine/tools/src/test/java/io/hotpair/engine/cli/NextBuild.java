@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 import uk.co.real_logic.sbe.SbeTool;
 
 /**
- * The same sources with the next version of the wire: each message, and each entry of a group, has
+ * The same sources with a later version of the wire: each message, and each entry of a group, has
  * one field more.
  */
 final class NextBuild {
@@ -33,9 +33,10 @@ final class NextBuild {
   private NextBuild() {}
 
   /** Compiles it, and returns a class path on which it stands before this build. */
-  static String classPath(Path directory) throws IOException, InterruptedException {
+  static String classPath(Path directory, int versionsAhead)
+      throws IOException, InterruptedException {
     Path codecs = Files.createDirectories(directory.resolve("codecs"));
-    generate(directory, codecs);
+    generate(directory, codecs, versionsAhead);
     List<Path> sources = new ArrayList<>();
     sources.addAll(sources(codecs, ""));
     sources.addAll(sources(HOME.resolve("transport/src/main/java"), ""));
@@ -52,11 +53,11 @@ final class NextBuild {
     return classes + File.pathSeparator + present;
   }
 
-  private static void generate(Path directory, Path codecs)
+  private static void generate(Path directory, Path codecs, int versionsAhead)
       throws IOException, InterruptedException {
     String schema = Files.readString(HOME.resolve("transport/src/main/sbe/wire.xml"));
     MatchResult present = VERSION.matcher(schema).results().findFirst().orElseThrow();
-    int next = Integer.parseInt(present.group()) + 1;
+    int next = Integer.parseInt(present.group()) + versionsAhead;
     String field = "<field name=\"more\" id=\"99\" type=\"int64\" sinceVersion=\"" + next + "\"/>";
     String changed = VERSION.matcher(schema).replaceFirst("" + next);
     changed = BLOCK.matcher(changed).replaceAll("$1" + Matcher.quoteReplacement(field));

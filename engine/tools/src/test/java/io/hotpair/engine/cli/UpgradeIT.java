@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.drill.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
+import io.hotpair.transport.FrameRejections;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,8 +15,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,22 +29,36 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class UpgradeIT {
   private static final String WATCHDOG = "watchdog";
+  private static final String STANDBY = "standby";
+  private static final int VERSION = FrameRejections.newestSpoken();
+  private static final int NEXT = VERSION + 1;
   private static final String PRESENT = System.getProperty("java.class.path");
+
+  @TempDir private static Path builds;
+
+  /** Class path of the build with the next version. */
+  private static String next;
 
   @TempDir private Path directory;
   private final Map<String, Process> processes = new HashMap<>();
 
-  @BeforeEach
-  void writeSettings() throws IOException {
+  @BeforeAll
+  static void buildNext() throws IOException, InterruptedException {
+    next = NextBuild.classPath(Files.createDirectory(builds.resolve("next")), 1);
+  }
+
+  private void writeSettings(String... more) throws IOException {
     int base = FreePorts.findBase();
-    for (String name : List.of(WATCHDOG, "node-0", "node-1", "client")) {
+    for (String name : List.of(WATCHDOG, STANDBY, "node-0", "node-1", "client")) {
       List<String> lines =
           List.of(
               "hotpair.port.base = " + base,
               "hotpair.dir = " + directory.resolve(name),
               "hotpair.node.id = " + (name.endsWith("1") ? 1 : 0),
+              "hotpair.watchdog.id = " + (name.equals(STANDBY) ? 1 : 0),
               "hotpair.patience.floor.us = 100000", // others use the machine, too
-              "hotpair.idle = backoff");
+              "hotpair.idle = backoff",
+              String.join("\n", more));
       Files.write(settings(name), lines);
     }
   }
@@ -81,17 +97,27 @@ class UpgradeIT {
     return Hotpair.execute(new PrintWriter(out), new PrintWriter(out), words);
   }
 
+  /** Between two questions; nothing that is waited for comes once a process has failed. */
+  private void pause() throws InterruptedException {
+    processes.forEach((name, process) -> assertTrue(process.isAlive(), () -> read(name)));
+    Thread.sleep(10);
+  }
+
   private void awaitWhole(String asked) throws InterruptedException {
     String[] check = {"status", "--check", "--config", settings(asked).toString()};
     while (run(Writer.nullWriter(), check) != 0) {
-      Thread.sleep(10); // between two questions
+      pause();
     }
   }
 
-  private void replace(String classPath, String name) throws Exception {
-    Process former = processes.get(name);
+  private void end(String name) throws InterruptedException {
+    Process former = processes.remove(name);
     former.destroy();
     assertEquals(0, former.waitFor(), () -> read(name));
+  }
+
+  private void replace(String classPath, String name) throws Exception {
+    end(name);
     start(classPath, name, name.equals(WATCHDOG) ? name : "node");
     awaitWhole(name); // the watchdog may not have missed the former process yet
     awaitWhole(WATCHDOG);
@@ -115,9 +141,27 @@ class UpgradeIT {
     replace(classPath, WATCHDOG);
   }
 
+  /** Waits until what {@code status} prints on the host of a process has all of these. */
+  private void awaitStatus(String asked, String... parts) throws InterruptedException {
+    while (true) {
+      StringWriter said = new StringWriter();
+      run(said, "status", "--config", settings(asked).toString());
+      if (Stream.of(parts).allMatch(said.toString()::contains)) {
+        return;
+      }
+      pause();
+    }
+  }
+
+  private String json(String asked) {
+    StringWriter said = new StringWriter();
+    assertEquals(0, run(said, "status", "--json", "--config", settings(asked).toString()));
+    return said.toString();
+  }
+
   @Test
   void shouldReplaceProcessesOneByOneAndBackWhileClientsOfBothBuildsAreServed() throws Exception {
-    String next = NextBuild.classPath(Files.createDirectory(directory.resolve("next")));
+    writeSettings();
     start(PRESENT, WATCHDOG, WATCHDOG, "--create");
     start(PRESENT, "node-0", "node");
     start(PRESENT, "node-1", "node");
@@ -126,8 +170,28 @@ class UpgradeIT {
     start(PRESENT, "client", "load", load);
     start(next, "client of the next build", "load", load);
 
+    replace(next, "node-1");
+    String waits =
+        "version "
+            + NEXT
+            + " of the wire waits for node 0 (older build), watchdog 0 (older build), and the way back to the older build is open";
+    awaitStatus(WATCHDOG, "; wire " + VERSION, waits);
+    assertTrue(json(WATCHDOG).contains(waits), () -> json(WATCHDOG));
+    assertTrue(json(WATCHDOG).contains("\"wireVersion\":" + VERSION), () -> json(WATCHDOG));
+    replace(PRESENT, "node-1");
+    while (json(WATCHDOG).contains("of the wire waits")) {
+      pause();
+    }
+
     replaceAll(next, 1);
-    replaceAll(PRESENT, 0);
+    awaitStatus(WATCHDOG, "; wire " + NEXT);
+    replaceAll(PRESENT, 0); // the version before is understood for one release more
+    assertTrue(json(WATCHDOG).contains("\"wireVersion\":" + NEXT), () -> json(WATCHDOG));
+    String events = Files.readString(directory.resolve(WATCHDOG).resolve("watchdog-events.jsonl"));
+    assertTrue(
+        events.contains("\"version\":" + VERSION + ",\"wayBackOpen\":true,\"waitsFor\":[\"node 0"),
+        events);
+    assertTrue(events.contains("\"version\":" + NEXT + ",\"wayBackOpen\":false"), events);
 
     for (String client : List.of("client", "client of the next build")) {
       processes.get(client).destroy();
@@ -135,5 +199,39 @@ class UpgradeIT {
       assertTrue(read(client).contains("\"lost\":0"), () -> read(client));
       System.out.println(client + ": " + read(client));
     }
+  }
+
+  @Test
+  void shouldRefuseTheBuildAfterTheNextUntilAnOperatorGivesUpAWatchdogThatIsGone()
+      throws Exception {
+    String afterNext = NextBuild.classPath(Files.createDirectory(builds.resolve("after")), 2);
+    writeSettings("hotpair.watchdogs = 127.0.0.1, 127.0.0.1");
+    start(next, WATCHDOG, WATCHDOG, "--create");
+    start(PRESENT, "node-0", "node");
+    awaitStatus(WATCHDOG, "; wire " + VERSION);
+    start(next, "node-1", "node");
+    start(PRESENT, STANDBY, WATCHDOG);
+    awaitWhole(WATCHDOG);
+    replace(next, "node-0");
+    awaitStatus(WATCHDOG, "waits for watchdog 1 (older build), and");
+
+    end("node-1");
+    end(STANDBY);
+    start(afterNext, "node-1", "node");
+    awaitStatus(
+        "node-1", "this node is not let in: node 1 (", "and the pair's version is " + VERSION);
+    awaitStatus(WATCHDOG, "'hotpair wire " + NEXT + " --without 1,watchdog-1'");
+    String[] wire = {
+      "wire", "" + NEXT, "--without", "1,watchdog-1", "--config", settings(WATCHDOG).toString()
+    };
+    StringWriter said = new StringWriter();
+    assertEquals(0, run(said, wire), said::toString);
+    assertEquals(1, run(said, wire), said::toString);
+    assertTrue(said.toString().contains("is " + NEXT + " already"), said::toString);
+    awaitWhole(WATCHDOG);
+
+    end(WATCHDOG);
+    start(afterNext, STANDBY, WATCHDOG);
+    awaitStatus(STANDBY, "; wire " + NEXT, "waits for node 0 (older build), watchdog 0 (away)");
   }
 }

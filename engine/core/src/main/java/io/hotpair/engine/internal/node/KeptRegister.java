@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,9 +49,10 @@ public final class KeptRegister implements AutoCloseable {
    *
    * @param registerId that this node is to follow alone from now on; 0 if it only asks.
    * @param clusterId of the pair, 0 if the watchdog does not know that.
-   * @param clusterName of the pair.
+   * @param speakerId of the watchdog, which speaks {@code wire}.
    */
-  public record Question(long registerId, long clusterId, String clusterName) {}
+  public record Question(
+      long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
 
   /**
    * Creates it.
@@ -85,8 +87,7 @@ public final class KeptRegister implements AutoCloseable {
     }
     List<Seat> seats = new ArrayList<>(told.seats());
     seats.add(0, new Seat(newcomer, kept.home(newcomer)));
-    return new KeptView(
-        told.registerId(), told.view(), told.former(), List.copyOf(seats), told.forcedNodeId());
+    return told.with(seats);
   }
 
   /** Whether what the register has beside the view has changed since it was told last. */

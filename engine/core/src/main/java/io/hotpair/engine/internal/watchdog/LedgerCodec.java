@@ -70,6 +70,7 @@ final class LedgerCodec {
       bytes.putInt(seat.member().nodeId()).putLong(seat.member().incarnation());
       put(seat.home());
     }
+    bytes.putInt(ledger.wireVersion());
   }
 
   private void put(Terms terms) {
@@ -102,7 +103,8 @@ final class LedgerCodec {
 
   /** The ledger in a slot's page. */
   static KeptLedger read(ByteBuffer slot) {
-    ByteBuffer bytes = slot.position(OFFSET).slice().order(slot.order());
+    ByteBuffer bytes =
+        slot.position(OFFSET).limit(RegisterLayout.end(slot)).slice().order(slot.order());
     long registerId = bytes.getLong();
     Home home = home(bytes);
     long lastIncarnation = bytes.getLong();
@@ -114,10 +116,12 @@ final class LedgerCodec {
     for (int i = bytes.getInt(); i > 0; i--) {
       seats.add(new Seat(new Member(bytes.getInt(), bytes.getLong()), home(bytes)));
     }
+    int wireVersion = bytes.hasRemaining() ? bytes.getInt() : 0; // an earlier release wrote none
     return new KeptLedger(
         registerId,
         home,
-        new Ledger(lastIncarnation, terms, List.copyOf(seats), followedId, forcedNodeId));
+        new Ledger(
+            lastIncarnation, terms, List.copyOf(seats), followedId, forcedNodeId, wireVersion));
   }
 
   private static Home home(ByteBuffer bytes) {

@@ -4,7 +4,9 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.suspicion.StuckReason;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
+import io.hotpair.engine.internal.protocol.watchdog.WireAwaited;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ClusterId;
@@ -22,11 +24,11 @@ final class LoggedEvents implements WatchdogEvents {
   private final WatchdogCounters counters;
   private final WatchdogNotices notices;
   private final TurnedAway turnedAway;
-  private final boolean isAlone;
+  private final Roster roster;
+  private int wireVersion;
 
-  /** Who is not alone may wait without a register until there is something to take over. */
-  LoggedEvents(EventLog log, FileRegister register, WatchdogCounters counters, boolean isAlone) {
-    this.isAlone = isAlone;
+  LoggedEvents(EventLog log, FileRegister register, WatchdogCounters counters, Roster roster) {
+    this.roster = roster;
     this.log = log;
     this.register = register;
     this.counters = counters;
@@ -35,8 +37,12 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   /** Time passes; to be called now and then. */
-  void onTime(long nowNs) {
+  void onTime(int pairsWireVersion, long nowNs) {
     turnedAway.onTime(nowNs);
+    if (pairsWireVersion != wireVersion) {
+      wireVersion = pairsWireVersion;
+      notices.onOwnBuild(roster.objection(wireVersion));
+    }
   }
 
   @Override
@@ -154,7 +160,8 @@ final class LoggedEvents implements WatchdogEvents {
   @Override
   public void refused(String why, long atNs) {
     boolean isEmpty = register.id() == 0 && register.clusterId() == ClusterId.UNKNOWN;
-    if (isEmpty && isAlone) {
+    // Who is not alone may wait without a register until there is something to take over.
+    if (isEmpty && roster.watchdogs() == 1) {
       // Most likely it is another directory than it should be.
       throw new RegisterException(register.path() + ": " + why);
     }
@@ -194,7 +201,21 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   @Override
+  public void wire(WireAwaited awaited, long atNs) {
+    log.event(
+        "wire",
+        "version",
+        awaited.version(),
+        "wayBackOpen",
+        awaited.isWayBackOpen(),
+        "waitsFor",
+        awaited.processes());
+    notices.onWire(awaited);
+  }
+
+  @Override
   public void standsBy(String why, long atNs) {
+    notices.onStandingBy();
     log.event(why.isEmpty() || register.id() == 0 ? "standsBy" : "refused", "why", why);
   }
 

@@ -148,7 +148,7 @@ final class RegisterFile implements AutoCloseable {
             .mapToLong(Member::incarnation)
             .max()
             .orElse(0);
-    Ledger ledger = new Ledger(lastIncarnation, null, List.of(), 0, -1);
+    Ledger ledger = new Ledger(lastIncarnation, null, List.of(), 0, -1, 0);
     Header next =
         RegisterLayout.header(header.cluster(), header.nodeIds(), RegisterIds.newClusterId());
     RegisterSlot content = newest.with(KeptLedger.ofNew(RegisterIds.newRegisterId(), ledger));

@@ -93,6 +93,11 @@ final class RegisterLayout {
     return part.getInt(0) == checksum(part, BODY + length);
   }
 
+  /** Behind the last byte of a sound part. */
+  static int end(ByteBuffer part) {
+    return BODY + part.getInt(CHECKED_FROM);
+  }
+
   private static int checksum(ByteBuffer part, int end) {
     CRC32C crc = new CRC32C();
     crc.update(part.duplicate().limit(end).position(CHECKED_FROM));

@@ -10,9 +10,11 @@ import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.Topology;
@@ -119,7 +121,7 @@ public final class RunningWatchdog implements AutoCloseable {
     return run(
         new CompositeAgent(
             new NotesFlush(register.notes(), context.eventLog),
-            new MoveAgent(directory, agent::move, context.eventLog)),
+            new RequestAgent(directory, agent, context.eventLog)),
         new SleepingIdleStrategy(BACKGROUND_NS),
         context.errorHandler);
   }
@@ -248,6 +250,7 @@ public final class RunningWatchdog implements AutoCloseable {
     private final Settings settings;
     private final Host host;
     private final WatchdogTimings timings;
+    private final Roster roster;
     private final IdleMode idle;
     private final boolean isRegisterNew;
     private final boolean isVolumeSingle;
@@ -265,7 +268,14 @@ public final class RunningWatchdog implements AutoCloseable {
     public Context(Settings settings) {
       this.settings = settings;
       host = Host.ofWatchdog(settings);
-      timings = WatchdogSettings.timings(settings).takeoverTurn(WatchdogHosts.own(settings));
+      timings = WatchdogSettings.timings(settings);
+      Topology topology = host.topology();
+      roster =
+          new Roster(
+              topology.observerIds(),
+              topology.watchdogs().size(),
+              WatchdogHosts.own(settings),
+              SpeaksFrame.OWN);
       idle = IdleMode.of(settings, Setting.WATCHDOG_IDLE);
       isRegisterNew = settings.getBoolean(Setting.REGISTER_CREATE);
       isVolumeSingle = settings.getBoolean(Setting.VOLUME_SINGLE);
@@ -304,6 +314,10 @@ public final class RunningWatchdog implements AutoCloseable {
     public Context lostClusterId(long value) {
       lostClusterId = value;
       return this;
+    }
+
+    Roster roster() {
+      return roster;
     }
 
     /** Intervals and patience. */

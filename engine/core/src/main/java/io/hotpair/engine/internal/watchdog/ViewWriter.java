@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.internal.wire.WelcomeFrame;
@@ -22,6 +23,7 @@ final class ViewWriter implements ViewSender {
 
   private final ControlPublisher control;
   private final Register register;
+  private final Roster roster;
   private final Runnable flush;
   private final ClusterId cluster;
   private final HostClocks clocks;
@@ -34,6 +36,7 @@ final class ViewWriter implements ViewSender {
   ViewWriter(
       ControlPublisher control,
       Register register,
+      Roster roster,
       ClusterId cluster,
       HostClocks clocks,
       Runnable flush) {
@@ -41,6 +44,7 @@ final class ViewWriter implements ViewSender {
     this.clocks = clocks;
     this.control = control;
     this.register = register;
+    this.roster = roster;
     this.flush = flush;
   }
 
@@ -78,7 +82,9 @@ final class ViewWriter implements ViewSender {
         || ledger != register.ledger()) {
       ledger = register.ledger();
       kept = register.kept(view);
-      edition = Objects.hash(kept.former(), kept.seats(), kept.forcedNodeId()) & Integer.MAX_VALUE;
+      edition =
+          Objects.hash(kept.former(), kept.seats(), kept.forcedNodeId(), kept.wireVersion())
+              & Integer.MAX_VALUE;
     }
   }
 
@@ -88,6 +94,9 @@ final class ViewWriter implements ViewSender {
         .beginPrepare()
         .registerId(registerId)
         .clusterId(cluster.get())
+        .speakerId(roster.speakerId())
+        .oldestWire(roster.wire().oldest())
+        .newestWire(roster.wire().newest())
         .clusterName(register.cluster());
     send();
   }

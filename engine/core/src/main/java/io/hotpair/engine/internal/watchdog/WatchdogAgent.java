@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.lifeline.Lifelines;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PeerFrame;
@@ -25,6 +26,7 @@ import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -103,11 +105,12 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
               register.nodeIds(),
               context.process() != null ? register.cluster() : "");
       counters.observers(topology.observerIds(), context.eventLog().notices());
-      boolean isAlone = topology.watchdogs().size() == 1;
-      events = new LoggedEvents(context.eventLog(), register, counters, isAlone);
-      writer = new ViewWriter(transport.control(), register, cluster, clocks, this::flush);
+      Roster roster = context.roster();
+      events = new LoggedEvents(context.eventLog(), register, counters, roster);
+      writer = new ViewWriter(transport.control(), register, roster, cluster, clocks, this::flush);
       protocol =
-          new WatchdogProtocol(register, writer, events, context.timings(), System.nanoTime());
+          new WatchdogProtocol(
+              register, roster, writer, events, context.timings(), System.nanoTime());
       protocol.prefer(context.preference());
     } catch (RuntimeException e) {
       transport.close();
@@ -224,7 +227,7 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
       viewChangedAtNs = nowNs;
     }
     counters.update(protocol, register, nowNs);
-    events.onTime(nowNs);
+    events.onTime(protocol.wireVersion(), nowNs);
     clockNotices.onDuty(nowNs);
     listenOnce();
     if (!register.isMirrored() && nowNs - viewChangedAtNs >= MIRROR_DELAY_NS) {
@@ -258,6 +261,16 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
   }
 
   @Override
+  public void onSpeaks(SpeaksDecoder speaks) {
+    protocol.onSpeaks(
+        speaks.speakerId(),
+        speaks.incarnation(),
+        speaks.oldestWire(),
+        speaks.newestWire(),
+        System.nanoTime());
+  }
+
+  @Override
   public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
     // What nodes say to each other is heard here, too, in the middle of a failover.
     if (templateId == AdmitRequestDecoder.TEMPLATE_ID) {
@@ -284,6 +297,11 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
   /** Makes another member primary; -1 for any. Any thread. */
   CompletableFuture<View> move(int fromId, int toId) {
     return ask((protocol, nowNs) -> protocol.move(fromId, toId, nowNs));
+  }
+
+  /** Raises the pair's version of the wire without processes that are away. Any thread. */
+  CompletableFuture<View> raiseWire(int next, long without) {
+    return ask((protocol, nowNs) -> protocol.raiseWire(next, without, nowNs));
   }
 
   long clusterId() {

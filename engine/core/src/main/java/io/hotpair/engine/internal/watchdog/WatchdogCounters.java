@@ -25,6 +25,7 @@ final class WatchdogCounters implements AutoCloseable {
   private final Counter stalls;
   private final Counter maxForceNs;
   private final Counter standsBy;
+  private final Counter wireVersion;
   private final Counter turnedAtNs;
   private final Counter diskWaitsSinceNs;
   private final int[] nodeIds;
@@ -56,6 +57,7 @@ final class WatchdogCounters implements AutoCloseable {
     stalls = counters.add(type + 6, "own stalls");
     maxForceNs = counters.add(type + 7, "register force max ns");
     standsBy = counters.add(type + 10, "stands by (0: it decides)");
+    wireVersion = counters.add(type + 11, "wire version (of the pair; 0: it has not begun)");
     turnedAtNs = counters.add(type + 8, "turned at ns (monotonic)");
     diskWaitsSinceNs = counters.add(type + 9, "disk waits since ns (monotonic; 0: it does not)");
     nodeIds = ids.stream().mapToInt(Integer::intValue).toArray();
@@ -110,6 +112,7 @@ final class WatchdogCounters implements AutoCloseable {
     primary.setRelease(view.primaryId());
     maxForceNs.setRelease(register.maxForceNs());
     standsBy.setRelease(protocol.isStandingBy() ? 1 : 0);
+    wireVersion.setRelease(protocol.wireVersion());
     turnedAtNs.setRelease(nowNs);
     for (int i = 0; i < rows.length; i++) {
       update(rows[i], nodeIds[i], protocol, nowNs);

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
+import io.hotpair.engine.internal.protocol.watchdog.WireAwaited;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,8 @@ final class WatchdogNotices {
 
   private static final String DECISION = "decision";
   private static final String SILENCE = "silence";
+  private static final String WIRE = "wire";
+  private static final String BUILD = "build";
 
   private final Notices notices;
   private final Set<Integer> nodeIds;
@@ -87,6 +90,33 @@ final class WatchdogNotices {
 
   void onHeardAgain() {
     notices.clear(SILENCE);
+  }
+
+  void onWire(WireAwaited awaited) {
+    if (awaited.isWayBackOpen()) {
+      notices.raise(WIRE, awaited.text());
+    } else {
+      notices.clear(WIRE);
+    }
+  }
+
+  /** The watchdog that decides says what the wire waits for. */
+  void onStandingBy() {
+    notices.clear(WIRE);
+  }
+
+  /**
+   * Told also while another watchdog decides, as this one would be no spare. Its own register may
+   * be behind, until the nodes have answered.
+   *
+   * @param objection null if it can decide with its build.
+   */
+  void onOwnBuild(String objection) {
+    if (objection == null) {
+      notices.clear(BUILD);
+    } else {
+      notices.raise(BUILD, "this watchdog cannot take over: " + objection, RETURN_NS);
+    }
   }
 
   void onRegisterMoved() {

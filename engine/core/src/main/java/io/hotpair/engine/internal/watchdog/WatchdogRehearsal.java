@@ -5,9 +5,11 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
@@ -45,7 +47,9 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
     this.file = file;
     this.register = register;
     this.timings = timings;
-    watchdog = new WatchdogProtocol(register, this, WatchdogEvents.NONE, timings, nowNs);
+    watchdog =
+        new WatchdogProtocol(
+            register, Roster.alone(SpeaksFrame.OWN), this, WatchdogEvents.NONE, timings, nowNs);
     beatWhile(true, () -> watchdog.view().version() == 0);
   }
 

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 
@@ -48,6 +49,8 @@ public record ClaimFrame(String clusterName, Claim claim) {
         .operationMaxLength(claim.terms().operationMaxLength())
         .sessionWindow(claim.terms().sessionWindow())
         .digestInterval(claim.terms().digestInterval())
+        .oldestWire(claim.wire().oldest())
+        .newestWire(claim.wire().newest())
         .fileSystem(home.fileSystem())
         .inode(home.inode())
         .volumeId(home.volumeId())
@@ -103,6 +106,7 @@ public record ClaimFrame(String clusterName, Claim claim) {
             decoder.ownVersion(),
             new Position(decoder.lastEpoch(), decoder.lastSequence()),
             terms,
+            new WireVersions(decoder.oldestWire(), decoder.newestWire()),
             home,
             (decoder.flags() & OBSERVER) != 0);
     return new ClaimFrame(clusterName, claim);

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Seat;
 import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
@@ -55,10 +56,10 @@ public final class PromiseFrame {
     seats.removeIf(seat -> seat.member().equals(own));
     seats.add(0, new Seat(own, claim.home()));
     MutableDirectBuffer kept = new ExpandableArrayBuffer();
-    int length = encode(kept, promise.kept(), seats, own);
+    int length = encode(kept, promise.kept().with(seats), own);
     while (length > room && seats.size() > 1) {
       seats.remove(seats.size() - 1);
-      length = encode(kept, promise.kept(), seats, own);
+      length = encode(kept, promise.kept().with(seats), own);
     }
     encoder.putKept(kept, 0, length);
   }
@@ -66,13 +67,6 @@ public final class PromiseFrame {
   /** A process that was not let in has its own place, too: under a number that nobody gives. */
   private static Member ownPlace(Claim claim) {
     return new Member(claim.nodeId(), claim.incarnation() == 0 ? NOBODY : claim.incarnation());
-  }
-
-  private static int encode(
-      MutableDirectBuffer buffer, KeptView kept, List<Seat> seats, Member target) {
-    KeptView shown =
-        new KeptView(kept.registerId(), kept.view(), kept.former(), seats, kept.forcedNodeId());
-    return encode(buffer, shown, target);
   }
 
   /**
@@ -84,7 +78,9 @@ public final class PromiseFrame {
     ViewEncoder view = new ViewEncoder();
     view.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     ViewFrame.encode(view, kept, target, 0, 0, 0);
-    return MessageHeaderEncoder.ENCODED_LENGTH + view.encodedLength();
+    int length = MessageHeaderEncoder.ENCODED_LENGTH + view.encodedLength();
+    buffer.checkLimit(length); // it grows only as far as fields were set
+    return length;
   }
 
   /** Reads what {@link #encode(MutableDirectBuffer, KeptView, Member)} wrote. */
@@ -125,6 +121,7 @@ public final class PromiseFrame {
             Position.START,
             new Terms(
                 decoder.operationMaxLength(), decoder.sessionWindow(), decoder.digestInterval()),
+            WireVersions.UNKNOWN,
             null,
             false);
     Member own = ownPlace(claim);
@@ -138,8 +135,7 @@ public final class PromiseFrame {
         claim.at(home),
         decoder.registerId(),
         decoder.silentNs(),
-        new KeptView(
-            kept.registerId(), kept.view(), kept.former(), List.copyOf(seats), kept.forcedNodeId()),
+        kept.with(seats),
         decoder.newcomerId() == NOBODY
             ? null
             : new Member(decoder.newcomerId(), decoder.newcomerIncarnation()));

@@ -43,7 +43,7 @@ public final class ViewFrame {
       long targetIncarnation,
       long timestampNs,
       long hostTimeNs) {
-    KeptView kept = new KeptView(registerId, view, List.of(), List.of(), -1);
+    KeptView kept = new KeptView(registerId, view, List.of(), List.of(), -1, 0);
     encode(encoder, kept, new Member(targetId, targetIncarnation), 0, timestampNs, hostTimeNs);
   }
 
@@ -74,7 +74,8 @@ public final class ViewFrame {
         .registerId(kept.registerId())
         .hostTimeNs(hostTimeNs)
         .edition(edition)
-        .forcedNodeId(kept.forcedNodeId());
+        .forcedNodeId(kept.forcedNodeId())
+        .wireVersion(kept.wireVersion());
     List<Member> members = view.members();
     List<Member> former = kept.former();
     List<Seat> seats = kept.seats();
@@ -160,7 +161,8 @@ public final class ViewFrame {
         view,
         List.copyOf(former),
         List.copyOf(seats),
-        decoder.forcedNodeId());
+        decoder.forcedNodeId(),
+        decoder.wireVersion());
   }
 
   private static Home home(ViewDecoder.MembersDecoder entry) {

@@ -20,7 +20,7 @@ class KeptRegisterTest implements KeptRegister.Store {
 
   private static KeptView told(long version, Seat... seats) {
     return new KeptView(
-        1, new View(version, 1, 0, List.of(new Member(0, 4))), List.of(), List.of(seats), -1);
+        1, new View(version, 1, 0, List.of(new Member(0, 4))), List.of(), List.of(seats), -1, 4);
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
 import java.util.Set;
@@ -30,7 +32,12 @@ class OperatorQueueTest {
     try (FileRegister register = FileRegister.open(file, "demo", NODES)) {
       WatchdogProtocol protocol =
           new WatchdogProtocol(
-              register, (view, id, start) -> {}, WatchdogEvents.NONE, new WatchdogTimings(), 0);
+              register,
+              Roster.alone(SpeaksFrame.OWN),
+              (view, id, start) -> {},
+              WatchdogEvents.NONE,
+              new WatchdogTimings(),
+              0);
       long[] actedAtNs = {-1};
       CompletableFuture<View> answer = queue.ask((watchdog, nowNs) -> actedAtNs[0] = nowNs);
       queue.serve(protocol, MS);

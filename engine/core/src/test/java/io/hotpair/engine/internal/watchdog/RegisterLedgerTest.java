@@ -61,7 +61,7 @@ class RegisterLedgerTest {
         seats.add(new Seat(member, home(i, boot, address + i)));
       }
     }
-    return new Ledger(Long.MAX_VALUE, new Terms(4096, 1024, 64), seats, 1L << 40, 1);
+    return new Ledger(Long.MAX_VALUE, new Terms(4096, 1024, 64), seats, 1L << 40, 1, 5);
   }
 
   /** What the disk has now: a copy that nobody closed. */

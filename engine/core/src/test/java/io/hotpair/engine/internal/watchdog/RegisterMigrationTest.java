@@ -70,7 +70,7 @@ class RegisterMigrationTest {
     try (FileRegister register = open()) {
       assertEquals(VIEW, register.read());
       assertEquals(List.of(), register.former());
-      assertEquals(new Ledger(NODE_0.incarnation(), null, List.of(), 0, -1), register.ledger());
+      assertEquals(new Ledger(NODE_0.incarnation(), null, List.of(), 0, -1, 0), register.ledger());
       assertFalse(register.isMoved());
       clusterId = register.clusterId();
       id = register.id();

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 import io.hotpair.transport.sbe.WelcomeDecoder;
@@ -64,7 +65,20 @@ class ClaimFrameTest {
     Home home = new Home(uuid, uuid, "2001:db8::1:2:3:4", 1, 2, 3, true, label);
     return new ClaimFrame(
         clusterName,
-        new Claim(1, -2, 0, 0, 3, 4, 5, 6, new Position(7, 8), new Terms(9, 10, 11), home, true));
+        new Claim(
+            1,
+            -2,
+            0,
+            0,
+            3,
+            4,
+            5,
+            6,
+            new Position(7, 8),
+            new Terms(9, 10, 11),
+            new WireVersions(12, 13),
+            home,
+            true));
   }
 
   private ClaimFrame carry(ClaimFrame frame, int maxBodyLength) {

@@ -16,6 +16,7 @@ package io.hotpair.engine.internal.protocol.identity;
  * @param ownVersion of the last view that its directory keeps, 0 for none.
  * @param journal where its journal ends.
  * @param terms that it is set to.
+ * @param wire that its build speaks.
  * @param home of the process.
  * @param isObserver whether it only wants to watch.
  */
@@ -30,6 +31,7 @@ public record Claim(
     long ownVersion,
     Position journal,
     Terms terms,
+    WireVersions wire,
     Home home,
     boolean isObserver) {
   /** The same, said by a process that was let in. */
@@ -59,6 +61,7 @@ public record Claim(
         ownVersion,
         journal,
         terms,
+        wire,
         place,
         isObserver);
   }

@@ -13,11 +13,27 @@ import java.util.List;
  * @param former nodes that may be needed beside its members.
  * @param seats where the members and former ones are, and whoever else is let in.
  * @param forcedNodeId the node that an operator last forced without naming a version, -1 for none.
+ * @param wireVersion of the pair, 0 if it is not known.
  */
 public record KeptView(
-    long registerId, View view, List<Member> former, List<Seat> seats, int forcedNodeId) {
+    long registerId,
+    View view,
+    List<Member> former,
+    List<Seat> seats,
+    int forcedNodeId,
+    int wireVersion) {
   /** Of a directory that was never told one. */
-  public static final KeptView NONE = new KeptView(0, View.NONE, List.of(), List.of(), -1);
+  public static final KeptView NONE = new KeptView(0, View.NONE, List.of(), List.of(), -1, 0);
+
+  /** The same with another view. */
+  public KeptView with(View other) {
+    return new KeptView(registerId, other, former, seats, forcedNodeId, wireVersion);
+  }
+
+  /** The same with other seats. */
+  public KeptView with(List<Seat> others) {
+    return new KeptView(registerId, view, former, List.copyOf(others), forcedNodeId, wireVersion);
+  }
 
   /** Where a process is; null if it is not known. */
   public Home home(Member member) {

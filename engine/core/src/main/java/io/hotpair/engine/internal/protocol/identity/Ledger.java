@@ -11,29 +11,40 @@ import java.util.List;
  * @param followedId the id that the register had when all members of the view were heard to follow
  *     it; it grants nothing under another id.
  * @param forcedNodeId the node that an operator last forced without naming a version, -1 for none.
+ * @param wireVersion of the pair, 0 before the first node was let in.
  */
 public record Ledger(
-    long lastIncarnation, Terms terms, List<Seat> seats, long followedId, int forcedNodeId) {
+    long lastIncarnation,
+    Terms terms,
+    List<Seat> seats,
+    long followedId,
+    int forcedNodeId,
+    int wireVersion) {
   /** Of a new register. */
-  public static final Ledger NEW = new Ledger(0, null, List.of(), 0, -1);
+  public static final Ledger NEW = new Ledger(0, null, List.of(), 0, -1, 0);
 
   /** The same after another process was let in. */
   public Ledger with(long incarnation, Terms agreed) {
-    return new Ledger(incarnation, agreed, seats, followedId, forcedNodeId);
+    return new Ledger(incarnation, agreed, seats, followedId, forcedNodeId, wireVersion);
   }
 
   /** The same with other seats. */
   public Ledger with(List<Seat> others) {
-    return new Ledger(lastIncarnation, terms, others, followedId, forcedNodeId);
+    return new Ledger(lastIncarnation, terms, others, followedId, forcedNodeId, wireVersion);
   }
 
   /** The same once all members follow the register by this id. */
   public Ledger followedAs(long registerId) {
-    return new Ledger(lastIncarnation, terms, seats, registerId, forcedNodeId);
+    return new Ledger(lastIncarnation, terms, seats, registerId, forcedNodeId, wireVersion);
   }
 
   /** The same after an operator forced a node without naming a version. */
   public Ledger forced(int nodeId) {
-    return new Ledger(lastIncarnation, terms, seats, followedId, nodeId);
+    return new Ledger(lastIncarnation, terms, seats, followedId, nodeId, wireVersion);
+  }
+
+  /** The same with another version of the wire. */
+  public Ledger withWire(int version) {
+    return new Ledger(lastIncarnation, terms, seats, followedId, forcedNodeId, version);
   }
 }

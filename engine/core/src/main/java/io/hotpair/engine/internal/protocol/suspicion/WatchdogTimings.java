@@ -23,7 +23,6 @@ public final class WatchdogTimings {
   private long keepAliveIntervalNs = 10_000_000;
   private long noteIntervalNs = 1_000_000_000L;
   private long takeoverPatienceNs = 1_000_000_000L;
-  private int takeoverTurn;
 
   /**
    * Checks how the settings relate.
@@ -283,16 +282,5 @@ public final class WatchdogTimings {
    */
   public long takeoverPatienceNs() {
     return takeoverPatienceNs;
-  }
-
-  /** Sets this watchdog's place in the list of all. */
-  public WatchdogTimings takeoverTurn(int value) {
-    takeoverTurn = value;
-    return this;
-  }
-
-  /** Its place in the list of watchdogs: whoever is behind waits for a moment longer. Default 0. */
-  public int takeoverTurn() {
-    return takeoverTurn;
   }
 }

@@ -32,12 +32,19 @@ final class Fencing {
   private final Precedence precedence;
   private final WatchdogTimings timings;
   private final TermsRule termsRule;
+  private final WireRule wire;
   private final Map<Integer, Claim> refused = new HashMap<>();
   private final Map<Integer, Guest> guests = new HashMap<>();
 
   private record Guest(Claim claim, long incarnation, long letInAtNs) {}
 
-  Fencing(Register register, NodeTable nodes, Precedence precedence, WatchdogTimings timings) {
+  Fencing(
+      Register register,
+      NodeTable nodes,
+      Precedence precedence,
+      WireRule wire,
+      WatchdogTimings timings) {
+    this.wire = wire;
     this.register = register;
     this.nodes = nodes;
     this.precedence = precedence;
@@ -69,8 +76,8 @@ final class Fencing {
   }
 
   /** Answers a new process of a node that the register does not list. */
-  Welcome turnAway(Claim claim, View view) {
-    String objection = objectionToPair(claim, view);
+  Welcome turnAway(Claim claim, View view, long nowNs) {
+    String objection = objectionToPair(claim, view, nowNs);
     return welcome(
         0,
         objection != null
@@ -135,7 +142,12 @@ final class Fencing {
     Member member = new Member(nodeId, latest + 1);
     List<Seat> seats = kept(ledger.seats(), nodeId, view);
     seats.add(new Seat(member, claim.home()));
-    register.keep(ledger.with(member.incarnation(), claim.terms()).with(seats));
+    register.keep(
+        ledger
+            .with(member.incarnation(), claim.terms())
+            .with(seats)
+            .withWire(wire.versionWith(claim)));
+    wire.onLetIn(claim, member.incarnation(), nowNs);
     refused.remove(nodeId);
     guests.put(nodeId, new Guest(claim, member.incarnation(), nowNs));
     return welcome(member.incarnation(), "");
@@ -163,7 +175,7 @@ final class Fencing {
 
   /** Why a process is not let in now, and what goes on; null if it is. */
   private String objection(Claim claim, View view, long nowNs) {
-    String objection = objectionToPair(claim, view);
+    String objection = objectionToPair(claim, view, nowNs);
     objection = objection != null ? objection : objectionOfMembers(claim.nodeId(), view);
     return objection != null ? objection : objectionToPlace(claim, view, nowNs);
   }
@@ -185,7 +197,7 @@ final class Fencing {
   }
 
   /** Why a process does not fit this pair, wherever it runs; null if it does. */
-  String objectionToPair(Claim claim, View view) {
+  String objectionToPair(Claim claim, View view, long nowNs) {
     if (claim.clusterId() != 0 && claim.clusterId() != register.clusterId()) {
       return String.format(
           Locale.ROOT,
@@ -200,7 +212,8 @@ final class Fencing {
           + " follows a newer register than this one: stop this watchdog, its register was"
           + " replaced";
     }
-    return termsRule.difference(claim, view, refused);
+    String objection = wire.objection(claim, nowNs);
+    return objection != null ? objection : termsRule.difference(claim, view, refused);
   }
 
   private String objectionToPlace(Claim claim, View view, long nowNs) {

@@ -98,7 +98,7 @@ public final class Observers {
           + claim.home().label()
           + ": stop one of them, or give it another hotpair.node.id";
     }
-    return fencing.objectionToPair(claim, view);
+    return fencing.objectionToPair(claim, view, nowNs);
   }
 
   /**

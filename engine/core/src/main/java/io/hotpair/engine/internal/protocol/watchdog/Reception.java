@@ -39,7 +39,7 @@ final class Reception {
     } else if (nodes.find(claim.nodeId()) == null) {
       unlistedNodes.tell(claim.nodeId(), 0, nowNs);
       if (claim.incarnation() == 0) { // who was let in once may be right, and this list wrong
-        sender.answer(claim, fencing.turnAway(claim, view));
+        sender.answer(claim, fencing.turnAway(claim, view, nowNs));
       }
     } else if (claim.incarnation() == 0) {
       sender.answer(claim, letIn(claim, view, nowNs));

@@ -106,7 +106,8 @@ public interface Register {
   /** A view, and what nodes are to keep with it (W4). */
   default KeptView kept(View view) {
     Ledger ledger = ledger();
-    return new KeptView(id(), view, former(), ledger.seats(), ledger.forcedNodeId());
+    return new KeptView(
+        id(), view, former(), ledger.seats(), ledger.forcedNodeId(), ledger.wireVersion());
   }
 
   /** What was last noted of a node's directory. */

@@ -49,6 +49,7 @@ final class Takeover {
           + " start this watchdog again with %s";
 
   private final Register register;
+  private final Roster roster;
   private final ViewSender sender;
   private final long patienceNs;
   private final long intervalNs;
@@ -64,6 +65,7 @@ final class Takeover {
   private long agreedSinceNs;
   private long highestId;
   private long highestNumber;
+  private int keptWireVersion;
   private Verdict verdict = Verdict.NOT_YET;
   private boolean isDecidedElsewhere;
 
@@ -83,12 +85,13 @@ final class Takeover {
   /** What a register is to hold from now on. */
   record Found(long registerId, long clusterId, View view, List<Member> former, Ledger ledger) {}
 
-  Takeover(Register register, ViewSender sender, WatchdogTimings timings) {
+  Takeover(Register register, Roster roster, ViewSender sender, WatchdogTimings timings) {
     this.register = register;
+    this.roster = roster;
     this.sender = sender;
     patienceNs = timings.takeoverPatienceNs();
     intervalNs = patienceNs / 4;
-    turnNs = timings.takeoverTurn() * 2 * intervalNs;
+    turnNs = roster.number() * 2 * intervalNs;
   }
 
   /** What is to be said of a register that may be a copy, or is empty, if no node knows more. */
@@ -127,6 +130,7 @@ final class Takeover {
     isUrged = false;
     accepted.clear();
     answers.clear();
+    keptWireVersion = 0;
     startAnew();
   }
 
@@ -209,6 +213,7 @@ final class Takeover {
     highestId = Math.max(highestId, Math.max(promise.registerId(), kept.registerId()));
     highestNumber = Math.max(highestNumber, promise.claim().incarnation());
     highestNumber = Math.max(highestNumber, Math.max(kept.view().version(), kept.view().epoch()));
+    keptWireVersion = Math.max(keptWireVersion, kept.wireVersion());
     answers.put(promise.claim().processId(), new Answer(promise, nowNs));
     isNews = true;
     if (asked != 0 && promise.registerId() > asked) {
@@ -231,6 +236,11 @@ final class Takeover {
     if (last.view().version() == 0 && !isCopyOfNew()) {
       boolean isLost = nowNs - sinceNs > LOST * patienceNs && !isDecidedElsewhere;
       verdict = isLost ? fallback : Verdict.NOT_YET;
+      return null;
+    }
+    String objection = objectionToBuild();
+    if (objection != null) {
+      verdict = Verdict.refuse(objection);
       return null;
     }
     List<Integer> unlisted = unlisted(last);
@@ -272,6 +282,16 @@ final class Takeover {
     return last.view().version() > register.read().version()
         ? last.forcedNodeId()
         : register.ledger().forcedNodeId();
+  }
+
+  /** The pair's version of the wire: it only rises, so the highest that anybody keeps. */
+  int wireVersion() {
+    return Math.max(register.ledger().wireVersion(), keptWireVersion);
+  }
+
+  /** Why this watchdog may not decide with its build; null if it may. */
+  String objectionToBuild() {
+    return roster.objection(wireVersion());
   }
 
   /** Whether this is a copy of a register that never granted a view. */
@@ -414,6 +434,10 @@ final class Takeover {
    * @param primary process of the node; null if it is yet to be let in, as nobody else does.
    */
   Found forced(Member primary) {
+    String objection = objectionToBuild();
+    if (objection != null) {
+      throw new IllegalArgumentException(objection);
+    }
     long registerId = nextId();
     View view = primary == null ? View.NONE : NextView.forced(Ballot.base(registerId), primary);
     return new Found(registerId, clusterId(), view, List.of(), ledger(registerId, last()));
@@ -448,7 +472,8 @@ final class Takeover {
         terms,
         List.copyOf(seats),
         registerId,
-        forcedNodeId());
+        forcedNodeId(),
+        wireVersion());
   }
 
   /** Where a process was, or where its directory is now, says an operator. */

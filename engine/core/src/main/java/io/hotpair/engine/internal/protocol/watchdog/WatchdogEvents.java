@@ -46,6 +46,9 @@ public interface WatchdogEvents extends SuspicionEvents {
   /** Another watchdog has moved the register. */
   default void registerMoved(View view, long atNs) {}
 
+  /** The pair's version of the wire is another one, or what it waits for. */
+  default void wire(WireAwaited awaited, long atNs) {}
+
   /** This watchdog decides nothing while another one does. */
   default void standsBy(String why, long atNs) {}
 }

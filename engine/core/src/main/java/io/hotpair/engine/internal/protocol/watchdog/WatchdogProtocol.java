@@ -37,6 +37,7 @@ public final class WatchdogProtocol {
   private final Observers observers;
   private final Takeover takeover;
   private final Reception reception;
+  private final WireRule wire;
   private final Notes notes;
   private final ViewSender sender;
   private final UnlistedNodes unlistedNodes;
@@ -58,6 +59,7 @@ public final class WatchdogProtocol {
    */
   public WatchdogProtocol(
       Register register,
+      Roster roster,
       ViewSender sender,
       WatchdogEvents events,
       WatchdogTimings timings,
@@ -73,9 +75,10 @@ public final class WatchdogProtocol {
     ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register));
     survivors = new Survivors(nodes, coldStart, timings.endedPatienceNs());
     precedence = new Precedence(register);
-    fencing = new Fencing(register, nodes, precedence, timings);
+    wire = new WireRule(register, roster, events, timings, nowNs);
+    fencing = new Fencing(register, nodes, precedence, wire, timings);
     observers = new Observers(register, fencing, this::tell, events, timings);
-    takeover = new Takeover(register, sender, timings);
+    takeover = new Takeover(register, roster, sender, timings);
     notes = new Notes(register, nodes, timings.noteIntervalNs(), nowNs);
     unlistedNodes = new UnlistedNodes(events);
     reception = new Reception(register, nodes, fencing, observers, unlistedNodes, sender, events);
@@ -85,6 +88,9 @@ public final class WatchdogProtocol {
     progress.restart(suspicion.audibleNs(nowNs), nowNs);
     if (register.isMoved()) {
       standBy(Takeover.unknown(register), nowNs);
+    } else if (takeover.objectionToBuild() != null) {
+      // The version may have risen under another watchdog: then the nodes say so.
+      standBy(Verdict.refuse(takeover.objectionToBuild()), nowNs);
     }
   }
 
@@ -165,6 +171,11 @@ public final class WatchdogProtocol {
     }
   }
 
+  /** A process says which versions of the wire it speaks; for a watchdog a node does. */
+  public void onSpeaks(int speakerId, long incarnation, int oldest, int newest, long nowNs) {
+    wire.onSpeaks(speakerId, incarnation, oldest, newest, nowNs);
+  }
+
   /** A process says what it keeps of the register, and whom it follows. */
   public void onPromise(Promise promise, long nowNs) {
     if (takeover.isStandingBy() && nodes.find(promise.claim().nodeId()) != null) {
@@ -235,6 +246,9 @@ public final class WatchdogProtocol {
       }
     } else if (isNew) {
       decide(nowNs);
+    }
+    if (!takeover.isStandingBy()) {
+      wire.onTick(nowNs);
     }
     teller.onTick(view, nowNs);
     notes.onTick(view, nowNs);
@@ -345,8 +359,23 @@ public final class WatchdogProtocol {
     }
   }
 
+  /**
+   * Raises the pair's version of the wire though processes are away, because an operator says so.
+   *
+   * @param without those that need not be waited for, one bit for each speaker's id.
+   * @throws IllegalArgumentException if that version is not the one that waits.
+   * @throws IllegalStateException if it cannot be done now or here, with the reason.
+   */
+  public void raiseWire(int next, long without, long nowNs) {
+    if (takeover.isStandingBy()) {
+      throw new IllegalStateException("this watchdog stands by: say it where the other one runs");
+    }
+    wire.raise(next, without, nowNs);
+  }
+
   private void standBy(Verdict withoutAnswers, long nowNs) {
     takeover.standBy(withoutAnswers, nowNs);
+    wire.standBy();
     events.standsBy(withoutAnswers.why(), nowNs);
   }
 
@@ -472,6 +501,11 @@ public final class WatchdogProtocol {
   /** The view in force, as far as this watchdog knows. */
   public View view() {
     return view;
+  }
+
+  /** The pair's version of the wire, as far as this watchdog knows; 0 before the pair begins. */
+  public int wireVersion() {
+    return takeover.isStandingBy() ? takeover.wireVersion() : register.ledger().wireVersion();
   }
 
   /** Those that only watch. */

@@ -66,7 +66,13 @@ final class FakeCluster {
 
   void startWatchdog() {
     watchdog =
-        new WatchdogProtocol(register, this::tell, new RecordedEvents(events), timings, nowNs);
+        new WatchdogProtocol(
+            register,
+            Roster.alone(FakeProcess.FIRST_WIRE),
+            this::tell,
+            new RecordedEvents(events),
+            timings,
+            nowNs);
   }
 
   private void tell(View view, int nodeId, long incarnation) {

@@ -7,6 +7,7 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
 import java.util.Collection;
@@ -15,11 +16,13 @@ import java.util.List;
 /** A process that is started as a node: it asks to be let in, beats, and adopts views. */
 final class FakeProcess {
   static final Terms TERMS = new Terms(512, 64, 64);
+  static final WireVersions FIRST_WIRE = new WireVersions(4, 4);
 
   final int nodeId;
   final long processId;
   final FakeDirectory directory;
   Terms terms = TERMS;
+  WireVersions wire = FIRST_WIRE;
   long incarnation;
   View view = View.NONE;
   boolean isRunning = true;
@@ -49,6 +52,7 @@ final class FakeProcess {
         directory.ownVersion,
         directory.journal,
         terms,
+        wire,
         directory.home(processId),
         isObserver);
   }

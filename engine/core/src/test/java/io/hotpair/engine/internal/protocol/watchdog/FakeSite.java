@@ -23,6 +23,7 @@ final class FakeSite {
   final List<String> events = new ArrayList<>();
   private final List<Long> questions = new ArrayList<>();
   private final NodeReport report = new NodeReport();
+  Roster roster = Roster.alone(FakeProcess.FIRST_WIRE);
   MemoryRegister register;
   WatchdogProtocol watchdog;
   long nowNs = 7_000_000_000L;
@@ -81,7 +82,7 @@ final class FakeSite {
         };
     watchdog =
         new WatchdogProtocol(
-            register, sender, new RecordedEvents(events), FakeCluster.timings(), nowNs);
+            register, roster, sender, new RecordedEvents(events), FakeCluster.timings(), nowNs);
   }
 
   FakeProcess start(int nodeId, FakeDirectory directory) {
@@ -166,6 +167,10 @@ final class FakeSite {
       return;
     }
     watchdog.onHeartbeat(process.report(report, nowNs), nowNs);
+    if (nowNs % ASK_INTERVAL_NS == 0) {
+      watchdog.onSpeaks(
+          process.nodeId, process.incarnation, process.wire.oldest(), process.wire.newest(), nowNs);
+    }
     if (process.isPrimary() && process.view.equals(view())) {
       processes.stream()
           .filter(p -> p.isRunning && p.incarnation != 0 && p.view.equals(view()) && !p.isMember())

@@ -101,6 +101,11 @@ final class RecordedEvents implements WatchdogEvents {
   }
 
   @Override
+  public void wire(WireAwaited awaited, long atNs) {
+    lines.add("wire " + awaited.version() + " " + awaited.processes());
+  }
+
+  @Override
   public void registerMoved(View view, long atNs) {
     lines.add("moved " + view.version());
   }

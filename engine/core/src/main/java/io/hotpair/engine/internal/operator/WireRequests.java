@@ -1,0 +1,62 @@
+package io.hotpair.engine.internal.operator;
+
+import io.hotpair.engine.events.EventLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+/**
+ * How {@code hotpair wire} tells a watchdog on the same host not to wait for processes that are
+ * gone. Sets of them have one bit for each speaker's id.
+ */
+public final class WireRequests {
+  /** Raises the pair's version of the wire. */
+  @FunctionalInterface
+  public interface Raiser {
+    /** Completes once that is in the register, or with an exception that says why not. */
+    Future<?> raise(int next, long without);
+  }
+
+  private final OperatorRequests requests;
+
+  /** Of the watchdog with this directory. */
+  public WireRequests(Path directory) {
+    requests = new OperatorRequests(directory, "WIRE", "WIRE-ANSWER");
+  }
+
+  /**
+   * Asks, and waits for the answer.
+   *
+   * @throws NotDoneException if it was not raised; it says why.
+   */
+  public String ask(int next, long without, int seconds) {
+    return requests.ask("raised", next + " " + without, seconds);
+  }
+
+  /** Forgets a request that nobody has served. */
+  public void takeBack() throws IOException {
+    requests.takeBack();
+  }
+
+  /** Carries out what was asked, if anything was. */
+  public void serve(Raiser watchdog, EventLog log) {
+    requests.serve(text -> carryOut(watchdog, text), log);
+  }
+
+  private static String carryOut(Raiser watchdog, String text) {
+    try {
+      String[] parts = text.split(" ", -1);
+      int next = Integer.parseInt(parts[0]);
+      watchdog.raise(next, Long.parseLong(parts[1])).get();
+      return "raised: the pair's version of the wire is " + next;
+    } catch (ExecutionException e) {
+      return "not raised: " + e.getCause().getMessage();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      return "not raised: the request cannot be read: " + text;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "not raised: the watchdog ends";
+    }
+  }
+}

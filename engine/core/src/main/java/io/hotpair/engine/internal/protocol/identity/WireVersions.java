@@ -1,0 +1,42 @@
+package io.hotpair.engine.internal.protocol.identity;
+
+/** The versions of the wire that a build speaks, both included. */
+public record WireVersions(int oldest, int newest) {
+  /** Where a message does not say them. */
+  public static final WireVersions UNKNOWN = new WireVersions(0, 0);
+
+  /**
+   * Why a process of this build has no part in a pair, and the way out; null if it has. A build
+   * that cannot speak the pair's version would not hear a node that was away and comes back with
+   * it. One that speaks the version before is understood for one release more.
+   *
+   * @param pairVersion 0 for a pair that is yet to begin.
+   */
+  public String objection(String process, int pairVersion) {
+    if (pairVersion == 0 || (oldest <= pairVersion && newest >= pairVersion - 1)) {
+      return null;
+    }
+    String wayOut =
+        oldest > pairVersion
+            ? "start a build there that speaks "
+                + pairVersion
+                + ", and this one once the pair's version is "
+                + oldest
+                + "; 'hotpair status' on the deciding watchdog's host says what that waits for"
+            : "start a build there that speaks " + pairVersion;
+    return process
+        + " speaks "
+        + this
+        + ", and the pair's version is "
+        + pairVersion
+        + ": "
+        + wayOut;
+  }
+
+  @Override
+  public String toString() {
+    return (oldest == newest ? "version " : "versions " + oldest + " to ")
+        + newest
+        + " of the wire";
+  }
+}

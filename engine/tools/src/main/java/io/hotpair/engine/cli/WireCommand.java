@@ -1,0 +1,93 @@
+package io.hotpair.engine.cli;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.operator.NotDoneException;
+import io.hotpair.engine.internal.operator.WireRequests;
+import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.transport.Topology;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Raises the pair's version of the wire though processes are away. */
+@Command(
+    name = "wire",
+    description = {
+      "Raises the pair's version of the wire without processes that are gone for good. Run it where"
+          + " the deciding watchdog runs, with its settings; the notice there names version and"
+          + " processes.",
+      "Once the pair has that version it does nothing."
+    },
+    mixinStandardHelpOptions = true)
+final class WireCommand implements Runnable {
+  @Spec private CommandSpec spec;
+  @Mixin private SettingsOptions options;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "VERSION",
+      description = "As the notice names it, such as 5.")
+  private int version;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "COMPONENT",
+      description = "Which component is meant, with --system.")
+  private String component;
+
+  @Option(
+      names = "--without",
+      paramLabel = "PROCESS",
+      split = ",",
+      required = true,
+      description = "Who is not waited for: ids of nodes and observers, watchdogs as watchdog-1.")
+  private List<String> gone;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "How long to wait for the watchdog, ${DEFAULT-VALUE} by default.",
+      defaultValue = "10")
+  private int seconds;
+
+  @Override
+  public void run() {
+    long without = 0;
+    for (String process : gone) {
+      without |= 1L << speakerId(process);
+    }
+    Path directory = Path.of(options.watchdogSettings(component).get(Setting.DIR));
+    if (!Files.exists(directory.resolve("register"))) {
+      throw new CommandException(
+          directory + " has no register: give the settings of the watchdog, on its host");
+    }
+    try {
+      spec.commandLine()
+          .getOut()
+          .println(new WireRequests(directory).ask(version, without, seconds));
+    } catch (NotDoneException e) {
+      throw new CommandException(e.getMessage(), e);
+    }
+  }
+
+  private static int speakerId(String process) {
+    boolean isNode =
+        process.matches("[0-9]{1,2}") && Integer.parseInt(process) <= Topology.MAX_NODE_ID;
+    int id = isNode ? Integer.parseInt(process) : SpeakerIds.watchdogOf(process);
+    if (id < 0) {
+      throw new CommandException(
+          "'"
+              + process
+              + "' is no process: give a node's id, such as 1, or a watchdog, such as watchdog-1");
+    }
+    return id;
+  }
+}

@@ -1,0 +1,186 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Which build each process has, named by the newest version of the wire that it speaks, and the
+ * invariants on the pair's version. The operator here does not look at that version: he also
+ * installs builds that are too new or too old. A watchdog and a node whose builds are no neighbours
+ * do not hear each other.
+ */
+final class SimBuilds {
+  static final int FIRST = 4;
+  private static final int LAST = FIRST + 2;
+  private static final String NAME = "operator";
+
+  private final World world;
+  private final int[] installed;
+  private final int[] running;
+  private final int[] newestEverRun;
+
+  private long givenUp;
+
+  SimBuilds(World world, int endpoints) {
+    this.world = world;
+    installed = new int[endpoints];
+    Arrays.fill(installed, FIRST);
+    running = installed.clone();
+    newestEverRun = installed.clone();
+  }
+
+  /** A process starts with what is installed for it. */
+  WireVersions start(int endpoint) {
+    running[endpoint] = installed[endpoint];
+    newestEverRun[endpoint] = Math.max(newestEverRun[endpoint], running[endpoint]);
+    return new WireVersions(oldest(running[endpoint]), running[endpoint]);
+  }
+
+  private static int oldest(int build) {
+    return Math.max(FIRST, build - 1);
+  }
+
+  Roster roster(int turn, WireVersions wire) {
+    int nodes = world.swarm().nodes();
+    Set<Integer> observers = world.followers() > nodes ? Set.of(nodes) : Set.of();
+    boolean isLastLeftOut = world.sabotage().breaks(Break.RAISE_THE_WIRE_WITHOUT_A_WATCHDOG);
+    return new Roster(observers, world.watchdogs().size() - (isLastLeftOut ? 1 : 0), turn, wire);
+  }
+
+  boolean hear(Station from, int to) {
+    return Math.abs(running[from.endpoint()] - running[to]) <= 1;
+  }
+
+  /** One process gets another build, mostly the next; or the operator gives some up. */
+  void change(Chance chance) {
+    if (chance.happens(0.2)) {
+      if (world.watchdog().isUp()) {
+        givenUp = chance.anyLong();
+        world.watchdog().raiseWire(givenUp);
+        givenUp = 0;
+      }
+      return;
+    }
+    int which = chance.below(world.followers() + world.watchdogs().size());
+    int endpoint =
+        which < world.followers()
+            ? first(which).endpoint()
+            : world.watchdogs().get(which - world.followers()).endpoint();
+    int step = chance.happens(0.8) ? 1 : -1;
+    int build =
+        chance.happens(0.7) ? Math.max(FIRST, version()) + step : installed[endpoint] + step;
+    install(endpoint, Math.max(FIRST, Math.min(LAST, build)));
+  }
+
+  private SimNode first(int nodeId) {
+    return world.processes().stream().filter(each -> each.id() == nodeId).findFirst().orElseThrow();
+  }
+
+  private void install(int endpoint, int build) {
+    if (installed[endpoint] == build) {
+      return;
+    }
+    installed[endpoint] = build;
+    world.event(NAME, "installs the build of wire # at endpoint #", build, endpoint);
+    long downNs = world.swarm().stepNs();
+    for (SimNode node : world.processes()) {
+      if (node.endpoint() == endpoint && node.isUp()) {
+        node.crash(false, downNs);
+      }
+    }
+    for (SimWatchdog watchdog : world.watchdogs()) {
+      if (watchdog.endpoint() == endpoint && watchdog.isUp()) {
+        watchdog.crash(downNs);
+      }
+    }
+  }
+
+  /** All get the build in the middle, which fits every version that the pair can have. */
+  void heal() {
+    if (world.swarm().has(Fault.MIXED_WIRE)) {
+      for (int endpoint = 0; endpoint < installed.length; endpoint++) {
+        install(endpoint, FIRST + 1);
+      }
+    }
+  }
+
+  /** Whether the pair's version has followed the builds. */
+  boolean isWell() {
+    return !world.swarm().has(Fault.MIXED_WIRE) || version() > FIRST;
+  }
+
+  private int version() {
+    return world.watchdog().register().ledger().wireVersion();
+  }
+
+  /** A watchdog that decides writes another version into its register. */
+  void onWire(Set<Integer> listedIds, int before, int next) {
+    if (before == 0) {
+      return;
+    }
+    world.event(NAME, "sees the wire rise from # to #", before, next);
+    if (next < before) {
+      throw new Violation("wire-only-rises", "from " + before + " to " + next);
+    }
+    for (int id = 0; id < world.followers(); id++) {
+      int nodeId = id;
+      int newest =
+          world.processes().stream()
+              .filter(each -> each.id() == nodeId)
+              .mapToInt(each -> newestEverRun[each.endpoint()])
+              .max()
+              .orElseThrow();
+      if (listedIds.contains(id) || id >= world.swarm().nodes()) {
+        checkWaitedFor(id, newest, next);
+      }
+    }
+    for (int turn = 0; turn < world.watchdogs().size(); turn++) {
+      int endpoint = world.watchdogs().get(turn).endpoint();
+      checkWaitedFor(SpeakerIds.watchdog(turn), newestEverRun[endpoint], next);
+    }
+  }
+
+  /** What a process has said may be under way for long, so any build that it ever ran counts. */
+  private void checkWaitedFor(int speaker, int newest, int next) {
+    if (newest < next && (givenUp >>> speaker & 1) == 0) {
+      throw new Violation(
+          "wire-waits-for-all",
+          "it rose to " + next + ", which " + SpeakerIds.name(speaker) + " never spoke");
+    }
+  }
+
+  /** A watchdog goes on with a view: what its members kept when it had them promise counts. */
+  void onTakeover(View view, int version) {
+    for (Member member : view.isForced() ? List.<Member>of() : view.members()) {
+      SimNode process = world.processOf(member);
+      int kept = process.disk().kept().view().wireVersion();
+      if (process.isUp() && process.incarnation() == member.incarnation() && kept > version) {
+        throw new Violation(
+            "wire-only-rises",
+            process.name() + " keeps " + kept + ", and a watchdog goes on with " + version);
+      }
+    }
+  }
+
+  /** A watchdog lets a process in. */
+  void onLetIn(Claim claim, int version) {
+    int build = claim.wire().newest();
+    if (version < oldest(build)) {
+      throw new Violation(
+          "builds-speak-the-pairs-wire",
+          "node " + claim.nodeId() + " is let in with " + build + " at version " + version);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "; wire " + version();
+  }
+}

@@ -1,0 +1,28 @@
+package io.hotpair.engine.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What it does beside a watchdog, {@code UpgradeIT} shows. */
+class WireCommandTest {
+  @TempDir private Path directory;
+
+  private void assertRefused(String without, String why) {
+    CommandRun run =
+        CommandRun.of("wire", "5", "--without", without, "--set", "hotpair.dir=" + directory);
+    assertEquals(1, run.exitCode());
+    assertTrue(run.err().contains(why), run.err());
+  }
+
+  @Test
+  void shouldSayWhatCannotBeMeant() {
+    assertRefused("1,b", "'b' is no process");
+    assertRefused("32", "'32' is no process");
+    assertRefused("watchdog-10", "'watchdog-10' is no process");
+    assertRefused("1,watchdog-1", "has no register: give the settings of the watchdog");
+  }
+}
