@@ -19,10 +19,8 @@ final class PropertiesText {
   private PropertiesText() {}
 
   /**
-   * The file's lines.
+   * The file's texts by key, without blanks around the key; errors call the file {@code what}.
    *
-   * @param what the file is, for errors.
-   * @return text by key, without blanks around the key.
    * @throws SettingsException if it cannot be read.
    */
   static Map<String, String> read(String what, Path file) {

@@ -51,7 +51,6 @@ final class SystemFile {
   /**
    * One service with its replicas.
    *
-   * @param name of the component.
    * @param hosts that it has a replica on.
    * @param isPreferring whether the hosts are in the order in which they are to be primary.
    * @param own settings that only this component has.

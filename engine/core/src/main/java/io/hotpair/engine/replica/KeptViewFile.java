@@ -43,9 +43,8 @@ final class KeptViewFile implements KeptRegister.Store {
   }
 
   /**
-   * Opens it, or makes it.
+   * Opens it, or makes it, in a node's directory that this process has locked.
    *
-   * @param directory of the node, which this process has locked.
    * @throws JournalException if it cannot be used.
    */
   static KeptViewFile open(Path directory) {

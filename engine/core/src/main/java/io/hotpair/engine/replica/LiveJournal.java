@@ -4,12 +4,7 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.journal.Journal;
 
-/**
- * A running node's journal and digests, for its snapshotter. Snapshotter's thread.
- *
- * @param journal of the node.
- * @param node of the node.
- */
+/** A running node's journal and digests, for its snapshotter. Snapshotter's thread. */
 record LiveJournal(Journal journal, Node node) implements JournalSource {
   @Override
   public long committed() {

@@ -25,10 +25,8 @@ final class PeriodicForce implements Agent {
   private long unforcedSinceNs;
 
   /**
-   * Creates it.
-   *
-   * @param records that may be appended between two forces; 0: any number.
-   * @param intervalNs for which a record may stay unforced; 0: any time.
+   * So many records may be appended between two forces, and one may stay unforced for so long; 0
+   * for no such bound.
    */
   PeriodicForce(
       ChronicleJournal journal,

@@ -29,11 +29,7 @@ final class RehearsalAgent implements Agent {
   private final EventLog log;
   private final NanoClock clock;
 
-  /**
-   * Creates one.
-   *
-   * @param directory that is its own; deleted in the end.
-   */
+  /** The directory is its own, and deleted in the end. */
   RehearsalAgent(
       Path directory, EpochNanoClock epochClock, Place place, EventLog log, NanoClock clock) {
     this.directory = directory;

@@ -13,12 +13,7 @@ final class RoleChanges {
   private final RoleListener listener;
   private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
 
-  /**
-   * A view that was adopted.
-   *
-   * @param role of this node in it.
-   * @param view itself.
-   */
+  /** A view that was adopted, and this node's role in it. */
   record Change(NodeRole role, View view) {}
 
   /** For a listener; null if nobody wants to know. */

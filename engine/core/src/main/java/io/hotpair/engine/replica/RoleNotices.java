@@ -21,18 +21,14 @@ final class RoleNotices {
   private boolean isWatchdogMissed;
   private String missing = "";
 
-  /** Creates it. */
   RoleNotices(Notices notices, List<InetSocketAddress> watchdogs) {
     this.notices = notices;
     watchdogHosts = watchdogs.stream().map(InetSocketAddress::getHostString).toList();
   }
 
   /**
-   * Looks at the node's place.
-   *
-   * @param primarySilentNs the same of another node that is primary; 0 if there is none.
-   * @param appliedTo last record that was applied: who moves on lacks nothing.
-   * @param nowNs monotonic time.
+   * Looks at the node's role. {@code primarySilentNs} is of another node that is primary, 0 if
+   * there is none; who moves on in what it has applied lacks nothing.
    */
   void look(
       NodeRole role, long watchdogSilentNs, long primarySilentNs, long appliedTo, long nowNs) {

@@ -26,11 +26,7 @@ final class TransportPeerOutput implements PeerOutput {
   private ReplicaProtocol protocol;
   private NodeTransport transport;
 
-  /**
-   * Creates it.
-   *
-   * @param driver takes a turn of the media driver, if this thread drives it.
-   */
+  /** {@code driver} takes a turn of the media driver, if this thread drives it. */
   TransportPeerOutput(int nodeId, Runnable driver) {
     this.nodeId = nodeId;
     this.driver = driver;

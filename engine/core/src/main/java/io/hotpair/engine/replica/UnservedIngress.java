@@ -28,10 +28,8 @@ final class UnservedIngress implements IngressHandler {
   private long movedNs;
 
   /**
-   * Creates it.
-   *
-   * @param served takes what clients say once the node has its place.
-   * @param hearing has clients heard, or heard no more.
+   * {@code served} takes what clients say once the node serves; {@code hearing} has clients heard,
+   * or heard no more.
    */
   UnservedIngress(
       IngressHandler served,
@@ -47,11 +45,9 @@ final class UnservedIngress implements IngressHandler {
   }
 
   /**
-   * Time passes.
-   *
-   * @param isConnected whether the node hears clients to serve them.
-   * @param appliedTo last record that was applied: who replays has no time for clients.
-   * @param reason why nobody serves, as the watchdog has said it; empty if it has not.
+   * Time passes. It is connected if it hears clients to serve them; who replays, and so applies
+   * more, has no time for them. The reason why nobody serves is the watchdog's, empty if it has
+   * said none.
    */
   void onDuty(NodeRole role, boolean isConnected, long appliedTo, String reason, long nowNs) {
     if (role != NodeRole.RECOVERING || appliedTo != applied) {

@@ -13,23 +13,15 @@ public final class CounterSet implements AutoCloseable {
   private final List<Counter> counters = new ArrayList<>();
 
   /**
-   * Creates an empty set.
-   *
-   * @param aeron in whose counters file they appear.
-   * @param prefix of every label, such as "hotpair watchdog".
-   * @param group that they are about, where the file has those of several; else empty.
+   * Labels begin with the prefix, such as "hotpair watchdog". The group tells them apart where
+   * Aeron's counters file has those of several, and is empty else.
    */
   public CounterSet(Aeron aeron, String prefix, String group) {
     this.aeron = aeron;
     this.prefix = group.isEmpty() ? prefix : prefix + " of " + group;
   }
 
-  /**
-   * Opens a counter.
-   *
-   * @param label behind the prefix, with the unit.
-   * @return the counter, 0 at first.
-   */
+  /** Opens a counter, 0 at first; its label has the unit. */
   public Counter add(int typeId, String label) {
     Counter counter = aeron.addCounter(typeId, prefix + ": " + label);
     counters.add(counter);

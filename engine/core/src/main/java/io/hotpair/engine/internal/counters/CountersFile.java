@@ -31,9 +31,8 @@ public final class CountersFile implements AutoCloseable {
   }
 
   /**
-   * Opens it.
+   * Opens that of a process's media driver.
    *
-   * @param driverDirectory directory of the process's media driver.
    * @throws IOException if it cannot be read or is not ready.
    */
   public static CountersFile open(Path driverDirectory) throws IOException {
@@ -63,10 +62,8 @@ public final class CountersFile implements AutoCloseable {
   }
 
   /**
-   * Reads Hotpair's counters as they are now.
-   *
-   * @param group that they are about, where the file has those of several; else empty.
-   * @return value by name, for instance "node 0 held": labels without "hotpair", colons and notes.
+   * Hotpair's counters as they are now, by name, such as "node 0 held": labels without "hotpair",
+   * colons and notes. The group is empty unless the file has those of several.
    */
   public Map<String, Long> read(String group) {
     Map<String, Long> values = new TreeMap<>();

@@ -32,12 +32,7 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter followers;
   private final Counter outputs;
 
-  /**
-   * Opens them.
-   *
-   * @param aeron in whose counters file they appear.
-   * @param group whose node it is, where the file has those of several; else empty.
-   */
+  /** The group is empty unless Aeron's counters file has those of several. */
   public NodeCounters(Aeron aeron, int nodeId, String group, int nodes) {
     counters = new CounterSet(aeron, "hotpair node " + nodeId, group);
     int type = CounterTypes.NODE;
@@ -90,14 +85,7 @@ public final class NodeCounters implements AutoCloseable {
     followers.setRelease(followerCount);
   }
 
-  /**
-   * Shows how far the node has come.
-   *
-   * @param heldTo last sequence in its journal.
-   * @param committedTo highest sequence that it knows to be committed.
-   * @param appliedTo highest sequence that its service has applied.
-   * @param silentNs how long ago it last heard the watchdog.
-   */
+  /** Shows how far the node has come, and how long ago it last heard the watchdog. */
   public void progress(long heldTo, long committedTo, long appliedTo, long silentNs) {
     held.setRelease(heldTo);
     committed.setRelease(committedTo);
@@ -107,10 +95,8 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /**
-   * Shows what the node keeps on its disk.
-   *
-   * @param snapshotAt sequence of its newest snapshot, 0 for none.
-   * @param isLow whether that is so little that nothing is taken from clients.
+   * Shows the sequence of its newest snapshot (0 for none), and whether the disk has so little room
+   * that nothing is taken from clients.
    */
   public void storage(long journalFrom, long snapshotAt, long freeBytes, boolean isLow) {
     firstSequence.setRelease(journalFrom);

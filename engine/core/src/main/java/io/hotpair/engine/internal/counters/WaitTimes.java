@@ -67,11 +67,8 @@ public final class WaitTimes implements AutoCloseable {
   }
 
   /**
-   * Where they are.
-   *
-   * @param counters directory of the media driver.
-   * @param name of the process, such as node-0.
-   * @param group that it is about, where the driver has counters of several; else empty.
+   * Where those of a process such as node-0 are, in the directory of its media driver. The group is
+   * empty unless the driver has counters of several.
    */
   private static Path fileOf(Path counters, String name, String group) {
     return counters.resolve("hotpair-waits-" + name + (group.isEmpty() ? "" : "-" + group));

@@ -36,11 +36,8 @@ public final class Lifeline implements Agent {
   private boolean isRefused;
 
   /**
-   * Creates it; nothing is connected yet.
-   *
-   * @param port on which it listens ({@link Lifelines}).
-   * @param clusterId of the pair, known once there is an incarnation.
-   * @param keys that its host signs with; null if it does not.
+   * Connects nothing yet. The pair's id is known once there is an incarnation; the keys are null if
+   * the host does not sign.
    */
   public Lifeline(
       String host,

@@ -43,9 +43,8 @@ public final class Lifelines implements AutoCloseable {
   }
 
   /**
-   * Begins to listen.
+   * Begins to listen; the keys are null if nodes do not sign.
    *
-   * @param keys that nodes sign with; null if they do not.
    * @throws IOException if the address cannot be used.
    */
   public static Lifelines listen(

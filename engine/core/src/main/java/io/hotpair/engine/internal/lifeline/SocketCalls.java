@@ -62,9 +62,8 @@ final class SocketCalls {
 
   /**
    * From now on the calling thread has a table of files of its own, with the standard streams in it
-   * and nothing else. It can load no class any more that is not loaded yet.
-   *
-   * @return false if the system refuses; then nothing has changed.
+   * and nothing else. It can load no class any more that is not loaded yet. Returns false if the
+   * system refuses; then nothing has changed.
    */
   static boolean takeOwnTable() {
     return syscall(CLOSE_RANGE, FIRST_AFTER_STANDARD_STREAMS, LAST, UNSHARE) == 0;

@@ -5,21 +5,16 @@ import org.agrona.DirectBuffer;
 /** Where the outputs of a link become operations. Sequencing thread. */
 public interface LinkIngress {
   /**
-   * Opens the session of a link, where that is this node's business.
-   *
-   * @param source component and stream.
-   * @return whether it is open.
+   * Opens the session of a link (component and stream), where that is this node's business; returns
+   * whether it is open.
    */
   boolean openLink(long sessionId, String source);
 
   /**
    * Another component says something on a stream. Links do not wait for the reason that clients
-   * wait for: circles of components would block each other.
-   *
-   * @param before the output that comes before it; 0 for none.
-   * @param buffer that holds it, with its epoch behind it.
-   * @param length in bytes, from index 0 on.
-   * @return false if there is no room now.
+   * wait for: circles of components would block each other. {@code before} is the output that comes
+   * before it, 0 for none; the buffer has it from index 0 on, with its epoch behind it. Returns
+   * false if there is no room now.
    */
   boolean onLinked(long sessionId, long before, long number, DirectBuffer buffer, int length);
 

@@ -48,10 +48,8 @@ final class Admission {
   }
 
   /**
-   * How far of what this node holds may commit as far as newcomers are concerned.
-   *
-   * @param nodeId of this node: what it holds itself is known, but not what a later process of it
-   *     holds that is admitted in its place.
+   * How far of what this node holds may commit as far as newcomers are concerned. This node knows
+   * what it holds itself, but not what a later process of it holds that is admitted in its place.
    */
   long limit(int nodeId, View view, HoldTable holds, long held) {
     long limit = held;
@@ -66,11 +64,7 @@ final class Admission {
     return limit;
   }
 
-  /**
-   * Where the Admit of a newcomer that binds is.
-   *
-   * @return its sequence, 0 if there is none.
-   */
+  /** The sequence of the Admit that binds for a newcomer; 0 if there is none. */
   long sequenceOf(int newcomerId, long newcomerIncarnation, View view) {
     for (int i = admits.size() - 1; i >= 0; i--) {
       Admit admit = admits.get(i);

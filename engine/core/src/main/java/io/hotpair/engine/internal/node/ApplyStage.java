@@ -186,11 +186,7 @@ final class ApplyStage {
     return timestampNs;
   }
 
-  /**
-   * Sequence of the last record that was applied. Any thread.
-   *
-   * @return 0 if there is none.
-   */
+  /** Sequence of the last record that was applied; 0 if there is none. Any thread. */
   long applied() {
     return appliedRecord.get();
   }

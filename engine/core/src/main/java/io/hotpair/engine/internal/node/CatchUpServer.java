@@ -33,11 +33,7 @@ public final class CatchUpServer {
   /** Sends a record to one follower. */
   @FunctionalInterface
   public interface CatchUpSink {
-    /**
-     * Sends it.
-     *
-     * @return false if there is no room now.
-     */
+    /** Returns false if there is no room now. */
     boolean send(int followerId, long incarnation, long epoch, JournalCursor record);
   }
 
@@ -55,12 +51,7 @@ public final class CatchUpServer {
     }
   }
 
-  /**
-   * Creates it.
-   *
-   * @param sink sends the records.
-   * @param turn bounds {@link #poll}: records that are long, or on the disk only, take their time.
-   */
+  /** The turn bounds {@link #poll}: records that are long, or on the disk only, take their time. */
   CatchUpServer(Journal journal, ReplicaProtocol protocol, CatchUpSink sink, TurnLimit turn) {
     this.journal = journal;
     this.protocol = protocol;
@@ -122,11 +113,7 @@ public final class CatchUpServer {
     return journal.firstSequence();
   }
 
-  /**
-   * The first record that a follower still reads.
-   *
-   * @return {@link Long#MAX_VALUE} if none does.
-   */
+  /** The first record that a follower still reads; {@link Long#MAX_VALUE} if none does. */
   long heldFrom() {
     long least = Long.MAX_VALUE;
     if (active > 0) {
@@ -139,11 +126,7 @@ public final class CatchUpServer {
     return least;
   }
 
-  /**
-   * Sends what there is room for.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** Sends what there is room for. */
   public int poll(long nowNs) {
     if (active == 0) {
       return 0;

@@ -19,18 +19,16 @@ public final class ClientSequences {
   private final ClosedSessions closed = new ClosedSessions();
 
   /**
-   * The last client sequence of a session.
-   *
-   * @return {@link #UNKNOWN} if there is no such session; 0 if it has not offered anything.
+   * The last client sequence of a session; {@link #UNKNOWN} if there is no such session; 0 if it
+   * has not offered anything.
    */
   public long last(long sessionId) {
     return lastOf.get(sessionId);
   }
 
   /**
-   * Whether a session is over, so that what its client sent then must not open it again.
-   *
-   * @return true if it ended, and that is remembered.
+   * Whether a session is remembered to be over, so that what its client sent then must not open it
+   * again.
    */
   public boolean isClosed(long sessionId) {
     return closed.contains(sessionId);
@@ -46,11 +44,7 @@ public final class ClientSequences {
     return count;
   }
 
-  /**
-   * Visits the id of every session.
-   *
-   * @param visitor takes the ids, in no particular order.
-   */
+  /** Visits the id of every session, in no particular order. */
   public void forEachSession(LongConsumer visitor) {
     Long2LongHashMap.KeyIterator ids = lastOf.keySet().iterator();
     while (ids.hasNext()) {
@@ -76,9 +70,8 @@ public final class ClientSequences {
   }
 
   /**
-   * An operation arrived from its client.
-   *
-   * @return true if this node saw it arrive before, so that its client is repeating it.
+   * An operation arrived from its client. Returns true if this node saw it arrive before, so that
+   * its client is repeating it.
    */
   boolean onSeen(long sessionId, long clientSequence) {
     if (clientSequence <= seenOf.get(sessionId)) {

@@ -21,9 +21,8 @@ final class CommitRule {
   }
 
   /**
-   * The highest sequence that this node, a member of the view, knows to be held by all.
-   *
-   * @param held what it holds itself, aligned with the epoch of the view.
+   * The highest sequence that this node, a member of the view, knows to be held by all. {@code
+   * held} is what it holds itself, aligned with the epoch of the view.
    */
   long committed(View view, long held) {
     long committed = held;

@@ -28,10 +28,8 @@ final class DigestComparison {
   }
 
   /**
-   * A node's digest, as its heartbeat says it.
-   *
-   * @return sequence at which this node's state differs from the primary's, so that it must leave
-   *     the view; 0 if there is none.
+   * A node's digest, as its heartbeat says it. Returns the sequence at which this node's state
+   * differs from the primary's, so that it must leave the view; 0 if there is none.
    */
   long onDigest(int fromId, long sequence, long digest) {
     long differsAt = compareAhead();

@@ -17,11 +17,7 @@ public final class DigestLog {
   private final long interval;
   private volatile long lastSequence;
 
-  /**
-   * Creates an empty one.
-   *
-   * @param interval records between two digests.
-   */
+  /** With so many records between two digests. */
   public DigestLog(long interval) {
     this.interval = interval;
   }
@@ -38,20 +34,12 @@ public final class DigestLog {
     lastSequence = sequence;
   }
 
-  /**
-   * Sequence of the last digest.
-   *
-   * @return 0 if there is none.
-   */
+  /** Sequence of the last digest; 0 if there is none. */
   public long lastSequence() {
     return lastSequence;
   }
 
-  /**
-   * Digest at a sequence.
-   *
-   * @param sequence of the record after which it was taken.
-   */
+  /** The digest that was taken after a record. */
   public long digest(long sequence) {
     int index = (int) ((sequence / interval) % KEPT);
     if (sequences.get(index) != sequence) {

@@ -31,13 +31,7 @@ public final class Egress implements AnswerOutput {
   private boolean hasBacklog;
   private Iterable<Session> sessions;
 
-  /**
-   * Creates it.
-   *
-   * @param opener opens channels to clients.
-   * @param place tells whether answers are sent.
-   * @param settings of which clients are told what concerns them.
-   */
+  /** Clients are told what concerns them of the settings. */
   public Egress(
       AnswerChannel.Opener opener,
       Place place,
@@ -59,9 +53,8 @@ public final class Egress implements AnswerOutput {
   }
 
   /**
-   * Ties it to the sessions that exist when it becomes active.
-   *
-   * @param liveSessions of the replicated state.
+   * Ties it to the live sessions of the replicated state, to which it opens ways when it becomes
+   * active.
    */
   public void sessions(Iterable<Session> liveSessions) {
     sessions = liveSessions;

@@ -9,21 +9,13 @@ public final class FollowedRegister {
   private volatile long followed;
   private volatile long wanted;
 
-  /**
-   * Creates it.
-   *
-   * @param stored id of the register that the node follows, 0 for none.
-   */
+  /** With the id of the register that the node follows, 0 for none. */
   public FollowedRegister(long stored) {
     followed = stored;
     wanted = stored;
   }
 
-  /**
-   * A register speaks.
-   *
-   * @return whether the node listens to it.
-   */
+  /** A register speaks; returns whether the node listens to it. */
   public boolean hears(long registerId) {
     if (registerId > wanted) {
       wanted = registerId;

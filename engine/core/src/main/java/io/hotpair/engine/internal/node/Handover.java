@@ -35,10 +35,7 @@ public final class Handover {
 
   /**
    * Whether a view that is news is to wait, because it gives the primary's place to another member
-   * while both live, and this node is one of the two.
-   *
-   * @param nowNs monotonic time.
-   * @return true if {@link #due} will give it back.
+   * while both live, and this node is one of the two. Then {@link #due} gives it back.
    */
   public boolean isToWait(View view, View present, Member self, long nowNs) {
     int from = present.primaryId();
@@ -73,22 +70,12 @@ public final class Handover {
     last = message.lastSequence();
   }
 
-  /**
-   * Whether a view waits for the other one's word.
-   *
-   * @return true if {@link #due} is to give it back.
-   */
+  /** Whether a view waits for the other one's word; {@link #due} gives it back. */
   public boolean isWaiting() {
     return next != null;
   }
 
-  /**
-   * The view that has waited for long enough.
-   *
-   * @param held last sequence in this node's journal.
-   * @param nowNs monotonic time.
-   * @return null if there is none.
-   */
+  /** The view that has waited for long enough, given the journal's last sequence; null for none. */
   public View due(long held, long nowNs) {
     if (next == null) {
       return null;

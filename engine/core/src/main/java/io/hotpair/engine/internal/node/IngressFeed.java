@@ -13,7 +13,8 @@ import org.agrona.collections.Long2LongHashMap;
 /**
  * What clients send, on every node. The primary has it sequenced, each session's operations once
  * and in order; the others remember it until a record carries it. Methods that return false have
- * done nothing: the caller is to come again with the same. Sequencing thread.
+ * done nothing: the caller is to come again with the same, as there is no room now. Buffers are
+ * valid only during a call. Sequencing thread.
  */
 public final class IngressFeed implements LinkIngress {
   private static final long NEVER = Long.MIN_VALUE;
@@ -68,12 +69,7 @@ public final class IngressFeed implements LinkIngress {
     onPromoted();
   }
 
-  /**
-   * A client offers an operation.
-   *
-   * @param buffer that holds it; valid only during the call.
-   * @return false if there is no room now.
-   */
+  /** A client offers an operation. */
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     long last = clientSequences.last(sessionId);
@@ -166,14 +162,7 @@ public final class IngressFeed implements LinkIngress {
     return true;
   }
 
-  /**
-   * A client opens a session, or repeats that.
-   *
-   * @param sessionId chosen by the client; positive.
-   * @param responseStreamId stream on which it hears answers.
-   * @param responseChannel channel on which it hears answers.
-   * @return false if there is no room now.
-   */
+  /** A client opens a session, whose id it has chosen above 0, or repeats that. */
   public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     if (clientSequences.last(sessionId) != ClientSequences.UNKNOWN) {
       heardAtNs.put(sessionId, nowNs);
@@ -206,11 +195,8 @@ public final class IngressFeed implements LinkIngress {
 
   /**
    * A client asks something that changes nothing. If there is no room the question is forgotten,
-   * and comes again.
-   *
-   * @param atLeast sequence that the state must have reached.
-   * @param isAgain whether nobody has answered in time.
-   * @param buffer that holds it; valid only during the call.
+   * and comes again. The state must have reached {@code atLeast}; it is asked again if nobody has
+   * answered in time.
    */
   public void onQuery(
       long sessionId,
@@ -229,10 +215,6 @@ public final class IngressFeed implements LinkIngress {
    * A client asks something that changes nothing, and wants an answer that is no older than the
    * question. The primary gives it a place in the order of operations; on the others it is not
    * remembered, as it comes again.
-   *
-   * @param isAgain whether nobody has answered in time.
-   * @param buffer that holds it; valid only during the call.
-   * @return false if there is no room now.
    */
   public boolean onSequencedQuery(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
@@ -258,11 +240,7 @@ public final class IngressFeed implements LinkIngress {
     }
   }
 
-  /**
-   * A client closes its session.
-   *
-   * @return false if there is no room now.
-   */
+  /** A client closes its session. */
   public boolean onSessionClose(long sessionId) {
     long last = clientSequences.last(sessionId);
     if (last == ClientSequences.UNKNOWN || !protocol.isSequencing()) {
@@ -277,9 +255,7 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Has newcomers refused while something is lacking.
-   *
-   * @param lack gives one sentence with the way out, or null while there is room.
+   * Has newcomers refused while {@code lack} gives a sentence with the way out; null means room.
    */
   public void limitClients(Supplier<String> lack) {
     lackForClients = lack;
@@ -292,9 +268,7 @@ public final class IngressFeed implements LinkIngress {
 
   /**
    * Sequences what was remembered, if this node is the primary; forgets what records have carried,
-   * if not.
-   *
-   * @return true if new ingress may be polled: what was remembered goes first.
+   * if not. Returns true if new ingress may be polled: what was remembered goes first.
    */
   public boolean onDuty() {
     if (pending.isEmpty()) {

@@ -28,9 +28,8 @@ public final class KeptRegister implements AutoCloseable {
   /** Keeps it in the node's directory. */
   public interface Store extends AutoCloseable {
     /**
-     * Hands it to the system: from then on it survives the process. Waits for no disk.
-     *
-     * @param asked whom this node has asked to admit to that view, null for nobody.
+     * Hands it to the system: from then on it survives the process. Waits for no disk. With whom
+     * this node has asked to admit to that view, null for nobody.
      */
     void write(KeptView view, Member asked);
 
@@ -54,12 +53,7 @@ public final class KeptRegister implements AutoCloseable {
   public record Question(
       long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
 
-  /**
-   * Creates it.
-   *
-   * @param kept what was found in the directory.
-   * @param newcomer the same.
-   */
+  /** With what was found in the directory. */
   public KeptRegister(FollowedRegister followed, Store store, KeptView kept, Member newcomer) {
     this.followed = followed;
     this.store = store;
@@ -136,10 +130,9 @@ public final class KeptRegister implements AutoCloseable {
 
   /**
    * This node, the primary, is about to ask for a newcomer's admission. Whoever takes over must
-   * know of it, as the register may have admitted it without anybody hearing so.
-   *
-   * @return whether it may ask; false as long as this is not on the disk, and for good once the
-   *     node has promised to follow another register.
+   * know of it, as the register may have admitted it without anybody hearing so. Returns whether it
+   * may ask; false as long as this is not on the disk, and for good once the node has promised to
+   * follow another register.
    */
   boolean note(Member asked) {
     if (followed.id() != kept.registerId() || !isPlaceKnown(asked)) {
@@ -171,10 +164,8 @@ public final class KeptRegister implements AutoCloseable {
   }
 
   /**
-   * The answer to a watchdog that may have to decide.
-   *
-   * @param claim of this process, as what it was let in.
-   * @param silentNs for how long it has not heard the register that it follows.
+   * The answer to a watchdog that may have to decide, with this process's claim as what it was let
+   * in, and for how long it has not heard the register that it follows.
    */
   public Promise promise(Claim claim, long silentNs) {
     return new Promise(claim, followed.id(), silentNs, kept, newcomer);

@@ -23,10 +23,8 @@ public final class LogTail {
   private long sequence;
 
   /**
-   * Judges a record.
-   *
-   * @param previousEpoch what an EpochStart record names as the epoch before it; -1 for another
-   *     record.
+   * Judges a record. {@code previousEpoch} is what an EpochStart record names as the epoch before
+   * it, -1 for another record.
    */
   public Verdict judge(long recordEpoch, long recordSequence, long previousEpoch) {
     if (recordSequence <= sequence) {
@@ -46,11 +44,7 @@ public final class LogTail {
     sequence = lastSequence;
   }
 
-  /**
-   * Sequence of the last record.
-   *
-   * @return 0 if there is none.
-   */
+  /** Sequence of the last record; 0 if there is none. */
   public long sequence() {
     return sequence;
   }

@@ -48,10 +48,9 @@ public interface NodeEvents {
   default void onLinkStopped(String source, String reason) {}
 
   /**
-   * Two nodes have different digests at one sequence.
-   *
-   * @param agreedSequence last sequence at which a digest of another node was the same, 0 if none
-   *     was in this life: the operation that made the difference came after it.
+   * Two nodes have different digests at one sequence. The operation that made the difference came
+   * after {@code agreedSequence}, the last at which another node's digest was the same; 0 if none
+   * was in this life.
    */
   void onDivergence(
       long agreedSequence, long sequence, long ownDigest, int peerId, long peerDigest);

@@ -35,12 +35,7 @@ public final class OperationRing {
   private final int keptFreeOfRequests;
   private final int keptFreeOfRecords;
 
-  /**
-   * Allocates the ring.
-   *
-   * @param size slots; a power of two.
-   * @param maxPayloadLength longest payload of a record, in bytes.
-   */
+  /** Allocates {@code size} slots, a power of two. */
   public OperationRing(int size, int maxPayloadLength) {
     this.maxPayloadLength = maxPayloadLength;
     keptFree = size / 4;
@@ -73,9 +68,8 @@ public final class OperationRing {
    * Claims the next slot for something that a client, or the service, wants; it must be published,
    * or the ring stands still. A quarter of the ring is kept free of that: while an Admit record, or
    * a new epoch, waits for another node, nothing commits, and the record that ends the waiting must
-   * still find room, on this node and on those that follow it.
-   *
-   * @return its position, or {@link #FULL}.
+   * still find room, on this node and on those that follow it. Returns its position, or {@link
+   * #FULL}.
    */
   public long tryClaimForClient() {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
@@ -84,9 +78,7 @@ public final class OperationRing {
   /**
    * Claims the next slot for a request that concerns this node only; it must be published, or the
    * ring stands still. Such requests get an eighth of the ring at most, because the records of
-   * another node's ring must find room beside them.
-   *
-   * @return its position, or {@link #FULL}.
+   * another node's ring must find room beside them. Returns its position, or {@link #FULL}.
    */
   long tryClaimForRequest() {
     return ring.hasAvailableCapacity(keptFreeOfRequests) ? tryClaim() : FULL;
@@ -95,8 +87,7 @@ public final class OperationRing {
   /**
    * Claims the next slot for a record of another node, or out of this node's own journal; it must
    * be published, or the ring stands still. There must be {@link #freeForRecords room for it}.
-   *
-   * @return its position, or {@link #FULL}.
+   * Returns its position, or {@link #FULL}.
    */
   long tryClaimForRecord() {
     return freeForRecords() > 0 ? tryClaim() : FULL;
@@ -112,9 +103,8 @@ public final class OperationRing {
   }
 
   /**
-   * Claims the next slot; it must be published, or the ring stands still.
-   *
-   * @return its position, or {@link #FULL}.
+   * Claims the next slot; it must be published, or the ring stands still. Returns its position, or
+   * {@link #FULL}.
    */
   public long tryClaim() {
     try {

@@ -14,25 +14,16 @@ import org.agrona.DirectBuffer;
  * thread.
  */
 public interface PeerOutput {
-  /**
-   * Says what this node holds.
-   *
-   * @return false if there was no room.
-   */
+  /** Says what this node holds. Returns false if there was no room. */
   boolean ack(long epoch, long held, long committed);
 
   /**
-   * Sends a record to all followers.
-   *
-   * @return false if there was no room; true if it is on its way, or nobody listens.
+   * Sends a record to all followers. Returns false if there was no room; true if it is on its way,
+   * or nobody listens.
    */
   boolean record(DirectBuffer buffer, int offset, int length);
 
-  /**
-   * Sends a record out of the journal to one follower.
-   *
-   * @return false if there was no room.
-   */
+  /** Sends a record out of the journal to one follower. Returns false if there was no room. */
   boolean catchUp(int followerId, long followerIncarnation, long epoch, JournalCursor record);
 
   /** Says something that is rare. */
@@ -44,11 +35,7 @@ public interface PeerOutput {
   /** Puts what was said on its way at once, as somebody waits for it. */
   default void flush() {}
 
-  /**
-   * Sends a piece of a snapshot to one follower.
-   *
-   * @return false if there was no room.
-   */
+  /** Sends a piece of a snapshot to one follower. Returns false if there was no room. */
   default boolean snapshotPiece(Member follower, long epoch, SnapshotPiece piece) {
     return false;
   }

@@ -20,7 +20,6 @@ public final class PeerTable {
   /** Nodes that certain rules need not wait for, one bit for each id. */
   private record GivenUp(RuleVersions rules, long nodes) {}
 
-  /** Creates an empty one. */
   public PeerTable() {
     Arrays.fill(rules, RuleVersions.FIRST);
   }
@@ -38,20 +37,14 @@ public final class PeerTable {
   }
 
   /**
-   * An operator says that nodes are gone for good. Any thread.
-   *
-   * @param forRules rules that need not wait for them; others do.
-   * @param gone one bit for each id.
+   * An operator says that nodes, one bit for each id, are gone for good: these rules need not wait
+   * for them, others do. Any thread.
    */
   public void giveUp(RuleVersions forRules, long gone) {
     givenUp = new GivenUp(forRules, gone);
   }
 
-  /**
-   * The nodes that an operator has given up.
-   *
-   * @return one bit for each id.
-   */
+  /** The nodes that an operator has given up, one bit for each id. */
   public long givenUp(RuleVersions forRules) {
     GivenUp known = givenUp;
     return known.rules().equals(forRules) ? known.nodes() : 0;
@@ -75,12 +68,8 @@ public final class PeerTable {
   }
 
   /**
-   * A node was heard.
-   *
-   * @param incarnation of its process; one that is not the member's, or of a node that is none an
-   *     older one than heard before, is ignored.
-   * @param nowNs monotonic time.
-   * @return false if it was ignored.
+   * A node was heard. Returns false if it is ignored: an incarnation that is not the member's, or,
+   * of a node that is none, an older one than heard before.
    */
   public boolean onHeard(int nodeId, long incarnation, long nowNs) {
     boolean isMember = named[nodeId] != 0;
@@ -98,11 +87,8 @@ public final class PeerTable {
   }
 
   /**
-   * What was heard was a heartbeat.
-   *
-   * @param incarnation of its process; another one than heard last is ignored.
-   * @param beat counts the heartbeats of this incarnation; an earlier one changes nothing.
-   * @param version of the view that the node has adopted.
+   * What was heard was a heartbeat, with the version of the view that the node has adopted. One of
+   * another incarnation than heard last is ignored, and so is an earlier beat.
    */
   public void onBeat(int nodeId, long incarnation, long beat, long version) {
     if (incarnation == incarnations[nodeId]) {
@@ -112,11 +98,8 @@ public final class PeerTable {
   }
 
   /**
-   * A heartbeat says which rules a node can apply.
-   *
-   * @param incarnation of its process; another one than heard last is ignored.
-   * @param hotpair highest version of Hotpair's rules.
-   * @param service highest version of its service's rules.
+   * A heartbeat says the highest versions of rules that a node can apply. One of another
+   * incarnation than heard last is ignored.
    */
   public void onRules(int nodeId, long incarnation, int hotpair, int service) {
     RuleVersions known = rules[nodeId];
@@ -127,47 +110,28 @@ public final class PeerTable {
   }
 
   /**
-   * The rules that a node can apply, as far as it was heard.
-   *
-   * @return highest versions; the first ones if that incarnation has not said it.
+   * The highest rules that a node can apply; the first ones if that incarnation has not said it.
    */
   public RuleVersions rules(int nodeId, long incarnation) {
     return incarnation == incarnations[nodeId] ? rules[nodeId] : RuleVersions.FIRST;
   }
 
-  /**
-   * The view that a node's latest incarnation has adopted, as far as it was heard.
-   *
-   * @return version, 0 for none.
-   */
+  /** Version of the view that a node's latest incarnation was heard to have adopted; 0 for none. */
   public long version(int nodeId) {
     return versions[nodeId];
   }
 
-  /**
-   * The last heartbeat that was heard of a node's latest incarnation.
-   *
-   * @return 0 for none.
-   */
+  /** The last heartbeat that was heard of a node's latest incarnation; 0 for none. */
   public long beat(int nodeId) {
     return beats[nodeId];
   }
 
-  /**
-   * The latest incarnation heard of a node.
-   *
-   * @return 0 if it was never heard.
-   */
+  /** The latest incarnation heard of a node; 0 if it was never heard. */
   public long incarnation(int nodeId) {
     return incarnations[nodeId];
   }
 
-  /**
-   * For how long a node was not heard.
-   *
-   * @param nowNs monotonic time.
-   * @return nanoseconds; {@link Long#MAX_VALUE} if it was never heard.
-   */
+  /** For how long a node was not heard; {@link Long#MAX_VALUE} if it never was. */
   public long silentNs(int nodeId, long nowNs) {
     return incarnations[nodeId] == 0 ? Long.MAX_VALUE : Math.max(0, nowNs - heardAtNs[nodeId]);
   }

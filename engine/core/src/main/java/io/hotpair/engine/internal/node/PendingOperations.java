@@ -29,20 +29,13 @@ public final class PendingOperations {
   /** Takes operations that are to be sequenced. */
   @FunctionalInterface
   public interface Taker {
-    /**
-     * Takes an operation.
-     *
-     * @return false if there is no room now.
-     */
+    /** Takes an operation. Returns false if there is no room now. */
     boolean onPending(
         long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length);
   }
 
   /**
-   * Creates an empty one.
-   *
-   * @param capacity in bytes; a power of two.
-   * @param clientSequences knows what records have carried.
+   * The capacity is in bytes, a power of two; the client sequences say what records have carried.
    */
   public PendingOperations(int capacity, ClientSequences clientSequences) {
     this.clientSequences = clientSequences;
@@ -52,11 +45,7 @@ public final class PendingOperations {
                 ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
   }
 
-  /**
-   * Remembers an operation.
-   *
-   * @param buffer that holds it; the bytes are copied.
-   */
+  /** Remembers a copy of an operation. */
   public void add(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     int index = queue.tryClaim(TYPE, BYTES_OFFSET + length);
@@ -84,9 +73,7 @@ public final class PendingOperations {
   }
 
   /**
-   * Hands operations over, in order of arrival, to be sequenced.
-   *
-   * @return true if nothing is left.
+   * Hands operations over, in order of arrival, to be sequenced. Returns true if nothing is left.
    */
   public boolean drain(Taker next, int limit) {
     taker = next;
@@ -114,11 +101,6 @@ public final class PendingOperations {
         : ControlledMessageHandler.Action.ABORT;
   }
 
-  /**
-   * Whether nothing is remembered.
-   *
-   * @return true if empty.
-   */
   public boolean isEmpty() {
     return queue.size() == 0;
   }

@@ -72,11 +72,7 @@ public record PipelineSettings(
     }
   }
 
-  /**
-   * The same with another hold of acks.
-   *
-   * @param value in ns; 0 for none.
-   */
+  /** The same with another hold of acks; 0 for none. */
   public PipelineSettings withAckHoldNs(long value) {
     return new PipelineSettings(
         ringSize,

@@ -21,12 +21,7 @@ public final class Place {
   private volatile boolean isFirstToAnswer;
   private volatile long heldByPrimary;
 
-  /**
-   * Sets it. Sequencing thread.
-   *
-   * @param newSequencingEpoch epoch in which it gives out sequences; 0 if it does not.
-   * @param connected whether the ways from and to clients are open; so if answers are sent.
-   */
+  /** Sequencing thread. */
   public void set(NodeRole newRole, long newSequencingEpoch, boolean connected, boolean answering) {
     role = newRole;
     sequencingEpoch = newSequencingEpoch;
@@ -39,20 +34,15 @@ public final class Place {
     return role;
   }
 
-  /**
-   * Epoch in which this node gives out sequences.
-   *
-   * @return 0 if it does not.
-   */
+  /** Epoch in which this node gives out sequences; 0 if it does not. */
   public long sequencingEpoch() {
     return sequencingEpoch;
   }
 
   /**
-   * Whether the ways from and to clients are open. Opening them takes a thread tens of milliseconds
-   * at times, so a newcomer does it before anybody's commits wait for it.
-   *
-   * @return true on a member, and on a node that will soon be one.
+   * Whether the ways from and to clients are open: on a member, and on a node that will soon be
+   * one. Opening them takes a thread tens of milliseconds at times, so a newcomer does it before
+   * anybody's commits wait for it.
    */
   public boolean isConnected() {
     return isConnected;
@@ -67,31 +57,20 @@ public final class Place {
     return isAnswering;
   }
 
-  /**
-   * Stops, or resumes, taking what clients offer. Any thread.
-   *
-   * @param isStopped whether nothing more may be sequenced for clients, as when the disk is nearly
-   *     full.
-   */
+  /** Stops, or resumes, taking what clients offer. Any thread. */
   public void stopIntake(boolean isStopped) {
     stopIntake(isStopped ? "the primary takes nothing from clients now" : null);
   }
 
   /**
-   * Stops, or resumes, taking what clients offer. Any thread.
-   *
-   * @param why nothing more may be sequenced for clients, as when the disk is nearly full: clients
-   *     are told; null to resume.
+   * Stops taking what clients offer, as when the disk is nearly full, and tells them why; null
+   * resumes. Any thread.
    */
   public void stopIntake(String why) {
     whyIntakeIsStopped = why;
   }
 
-  /**
-   * Why what clients offer is to wait.
-   *
-   * @return null if it is not.
-   */
+  /** Why what clients offer is to wait; null if it is not. */
   public String whyIntakeIsStopped() {
     return whyIntakeIsStopped;
   }
@@ -102,19 +81,14 @@ public final class Place {
   }
 
   /**
-   * Has newcomers among the clients refused while something is lacking. Any thread.
-   *
-   * @param lack gives one sentence with the way out, or null while there is room.
+   * Has newcomers among the clients refused while {@code lack} gives a sentence with the way out;
+   * null means room. Any thread.
    */
   public void limitClients(Supplier<String> lack) {
     lackForClients = lack;
   }
 
-  /**
-   * Why no further client can be served.
-   *
-   * @return one sentence with the way out; null if one can.
-   */
+  /** Why no further client can be served, in one sentence with the way out; null if one can. */
   public String lackForClients() {
     return lackForClients.get();
   }
@@ -125,9 +99,8 @@ public final class Place {
   }
 
   /**
-   * The last record that the primary was heard to have, while this node catches up.
-   *
-   * @return 0 if it has not said so yet.
+   * The last record that the primary was heard to have, while this node catches up; 0 if it has not
+   * said so yet.
    */
   public long heldByPrimary() {
     return heldByPrimary;
@@ -138,11 +111,7 @@ public final class Place {
     incarnation = given;
   }
 
-  /**
-   * The number of this process's start.
-   *
-   * @return 0 until the watchdog has let it in.
-   */
+  /** The number of this process's start; 0 until the watchdog has let it in. */
   public long incarnation() {
     return incarnation;
   }
@@ -161,19 +130,14 @@ public final class Place {
   }
 
   /**
-   * Whether it is up to this node to answer at once, whoever else does.
-   *
-   * @return true on one member of a view.
+   * Whether it is up to this node to answer at once, whoever else does: so it is on one member of a
+   * view.
    */
   boolean isFirstToAnswer() {
     return isFirstToAnswer;
   }
 
-  /**
-   * Version of the last view that this node adopted.
-   *
-   * @return 0 for none.
-   */
+  /** Version of the last view that this node adopted; 0 for none. */
   public long version() {
     return version;
   }

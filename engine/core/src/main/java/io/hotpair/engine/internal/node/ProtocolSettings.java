@@ -40,9 +40,8 @@ public record ProtocolSettings(
   }
 
   /**
-   * The same for nodes whose code is warm and whose clients are in the same process.
-   *
-   * @return settings by which a newcomer is admitted once it is close.
+   * The same for nodes whose code is warm and whose clients are in the same process: a newcomer is
+   * admitted once it is close.
    */
   public ProtocolSettings withoutSettling() {
     return new ProtocolSettings(

@@ -22,7 +22,6 @@ public final class RecordFeed {
   private final EpochStartDecoder epochStart = new EpochStartDecoder();
   private long inProcessSequence;
 
-  /** Creates it. */
   public RecordFeed(OperationRing ring, ReplicaProtocol protocol, StageObserver observer) {
     this.ring = ring;
     this.protocol = protocol;
@@ -31,10 +30,8 @@ public final class RecordFeed {
   }
 
   /**
-   * A record of the live stream.
-   *
-   * @param buffer that holds it; valid only during the call.
-   * @return false if there is no room now, and the same record is to be given again.
+   * A record of the live stream, valid only during the call. Returns false if there is no room now,
+   * and the same record is to be given again.
    */
   public boolean onLive(DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
@@ -47,12 +44,7 @@ public final class RecordFeed {
     return true;
   }
 
-  /**
-   * A record out of the primary's journal.
-   *
-   * @param buffer that holds it; valid only during the call.
-   * @return false if there is no room now, and the same record is to be given again.
-   */
+  /** The same of a record out of the primary's journal. */
   public boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
       return false;

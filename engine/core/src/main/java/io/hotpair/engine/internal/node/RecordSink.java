@@ -6,9 +6,8 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 public interface RecordSink {
   /**
-   * Sends a record to all who listen.
-   *
-   * @return false if there is no room now; true if it is on its way, or nobody listens.
+   * Sends a record to all who listen. Returns false if there is no room now; true if it is on its
+   * way, or nobody listens.
    */
   boolean send(DirectBuffer buffer, int offset, int length);
 }

@@ -8,7 +8,6 @@ package io.hotpair.engine.internal.node;
 public final class ReplacedProcessException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates it. */
   public ReplacedProcessException(String why) {
     super("this process was replaced: " + why + "; launch the replica again, and it asks anew");
   }

@@ -20,11 +20,7 @@ public final class ReplayFeed {
   private long end;
   private boolean isCaughtUp;
 
-  /**
-   * Creates it; the journal's records as they are now are to be replayed.
-   *
-   * @param turn bounds {@link #poll}.
-   */
+  /** The journal's records as they are now are to be replayed; the turn bounds {@link #poll}. */
   ReplayFeed(OperationRing ring, Journal journal, TurnLimit turn) {
     this.journal = journal;
     this.turn = turn;
@@ -85,10 +81,8 @@ public final class ReplayFeed {
   }
 
   /**
-   * The journal was cut, and the ring emptied.
-   *
-   * @param lastSequence the last record that is left.
-   * @param firstMoved the first that the ring held and that is left; behind the last if none is.
+   * The journal was cut behind a record, and the ring emptied. {@code firstMoved} is the first that
+   * the ring held and that is left; behind the last if none is.
    */
   public void onCut(long lastSequence, long firstMoved) {
     close();

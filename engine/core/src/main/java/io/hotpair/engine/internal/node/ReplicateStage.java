@@ -40,9 +40,8 @@ final class ReplicateStage {
   }
 
   /**
-   * Sends what is in the journal and not sent yet, for as long as this turn may take.
-   *
-   * @return how many slots it went over.
+   * Sends what is in the journal and not sent yet, for as long as this turn may take. Returns how
+   * many slots it went over.
    */
   int poll() {
     return poll(false);

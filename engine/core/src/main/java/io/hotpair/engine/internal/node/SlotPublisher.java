@@ -27,11 +27,6 @@ public final class SlotPublisher {
   private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
   private final QueryEncoder query = new QueryEncoder();
 
-  /**
-   * Creates one.
-   *
-   * @param ring to put things into.
-   */
   public SlotPublisher(OperationRing ring) {
     this.ring = ring;
   }

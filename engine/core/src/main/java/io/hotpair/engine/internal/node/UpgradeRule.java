@@ -15,11 +15,7 @@ final class UpgradeRule {
   private long away;
   private long older;
 
-  /**
-   * Creates it.
-   *
-   * @param applicable highest versions that it can apply.
-   */
+  /** With the highest versions that this node can apply. */
   UpgradeRule(int nodeId, RuleVersions applicable, PeerTable peers) {
     this.nodeId = nodeId;
     this.applicable = applicable;
@@ -27,10 +23,8 @@ final class UpgradeRule {
   }
 
   /**
-   * The highest versions that may be in force now.
-   *
-   * @param without nodes that need not be waited for while they are no members.
-   * @return those in force where nothing may change.
+   * The highest versions that may be in force now; those in force where nothing may change. Nodes
+   * in {@code without} are not waited for while they are no members.
    */
   RuleVersions highest(View view, RuleVersions inForce, long without) {
     away = 0;

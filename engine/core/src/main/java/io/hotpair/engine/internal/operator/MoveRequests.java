@@ -15,25 +15,19 @@ public final class MoveRequests {
   /** Makes another node primary. */
   @FunctionalInterface
   public interface Mover {
-    /**
-     * Does it.
-     *
-     * @return completes with the new view, or with an exception that says why not.
-     */
+    /** Completes with the new view, or with an exception that says why not. */
     CompletableFuture<View> move(int from, int to);
   }
 
   private final OperatorRequests requests;
 
-  /** Creates it. */
   public MoveRequests(Path directory) {
     requests = new OperatorRequests(directory, "MOVE", "MOVED");
   }
 
   /**
-   * Asks, and waits for the answer.
+   * Asks, and waits for the answer: who is primary now, in words.
    *
-   * @return who is primary now, in words.
    * @throws NotDoneException if nobody was moved; it says why.
    */
   public String ask(int from, int to, int seconds) {

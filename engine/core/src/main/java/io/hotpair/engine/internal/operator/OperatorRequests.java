@@ -24,31 +24,20 @@ public final class OperatorRequests {
   private final Path request;
   private final Path answer;
 
-  /**
-   * Creates it.
-   *
-   * @param requestName of the file that asks.
-   */
+  /** With the names of the two files. */
   public OperatorRequests(Path directory, String requestName, String answerName) {
     request = directory.resolve(requestName);
     answer = directory.resolve(answerName);
   }
 
-  /**
-   * Those of hosts that are to carry no primary.
-   *
-   * @param directory of the watchdog of a whole system.
-   * @return for who asks and who serves.
-   */
+  /** Those of hosts that are to carry no primary, in the directory of a whole system's watchdog. */
   public static OperatorRequests ofDrains(Path directory) {
     return new OperatorRequests(directory, "DRAIN", "DRAINED");
   }
 
   /**
-   * Asks, and waits for the answer.
+   * Asks, and waits for the answer. {@code done} is what was done if all is well, as in "moved".
    *
-   * @param done what was done if all is well, as in "moved".
-   * @param text that the watchdog understands.
    * @throws NotDoneException if it was not done; it says why.
    */
   public String ask(String done, String text, int seconds) {

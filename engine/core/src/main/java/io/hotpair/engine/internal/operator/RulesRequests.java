@@ -12,25 +12,21 @@ public final class RulesRequests {
   @FunctionalInterface
   public interface Raiser {
     /**
-     * Does it, if that is all that is waited for.
-     *
-     * @param without nodes that need not be waited for, one bit for each id.
-     * @return what came of it; it begins with "not" where nothing did.
+     * Does it, if only the nodes in {@code without} are waited for, one bit for each id. Returns
+     * what came of it, which begins with "not" where nothing did.
      */
     String raise(RuleVersions next, long without);
   }
 
   private final OperatorRequests requests;
 
-  /** Creates it. */
   public RulesRequests(Path directory) {
     requests = new OperatorRequests(directory, "RULES", "RULES-ANSWER");
   }
 
   /**
-   * Asks, and waits for the answer.
+   * Asks, and waits for the answer; {@code without} is as for a {@link Raiser}.
    *
-   * @param without nodes that need not be waited for, one bit for each id.
    * @throws NotDoneException if they were not raised; it says why.
    */
   public String ask(RuleVersions next, long without, int seconds) {

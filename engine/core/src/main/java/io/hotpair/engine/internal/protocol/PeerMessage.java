@@ -5,7 +5,8 @@ import io.hotpair.engine.protocol.Member;
 /**
  * What a replica says to another one, or to the watchdog, now and then. Each message is one object
  * all the way from who says it to who hears it. Records and acks, of which there are many, are
- * calls instead and allocate nothing.
+ * calls instead and allocate nothing. A follower and its primary name the epoch of the view that
+ * both must have.
  */
 public sealed interface PeerMessage {
   /** In place of a node's id: the watchdog. */
@@ -21,24 +22,13 @@ public sealed interface PeerMessage {
     return toId() == node.nodeId();
   }
 
-  /**
-   * A follower asks the primary where their journals part (P6).
-   *
-   * @param from the follower.
-   * @param toId the primary.
-   * @param epoch of the view that both must have.
-   * @param lastEpoch of the last record in the follower's journal.
-   * @param lastSequence of that record.
-   */
+  /** A follower asks the primary where their journals part (P6), with its own last record. */
   record AlignRequest(Member from, int toId, long epoch, long lastEpoch, long lastSequence)
       implements PeerMessage {}
 
   /**
    * The primary's answer to it. With nothing asked it only says how far back its journal reaches.
    *
-   * @param fromId the primary.
-   * @param to the follower.
-   * @param epoch of the view that both must have.
    * @param askedEpoch last epoch of the request.
    * @param askedSequence last sequence of the request.
    * @param prefixEpoch the primary's greatest epoch that is not above the one asked about; 0 for
@@ -69,37 +59,20 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * A follower asks the primary for records out of its journal (P8 a).
-   *
-   * @param from the follower.
-   * @param toId the primary.
-   * @param epoch of the view that both must have.
-   * @param fromSequence first record wanted.
-   * @param toSequence last record that there is room for.
+   * A follower asks the primary for records out of its journal (P8 a): from the first one wanted to
+   * the last one that there is room for.
    */
   record CatchUpRequest(Member from, int toId, long epoch, long fromSequence, long toSequence)
       implements PeerMessage {}
 
   /**
-   * A follower that is about to take a snapshot asks for what the service said up to there (O4).
-   *
-   * @param from the follower.
-   * @param toId the primary.
-   * @param epoch of the view that both must have.
-   * @param fromPosition first record wanted of the output log.
-   * @param toPosition last one that there is room for.
+   * A follower that is about to take a snapshot asks for what the service said up to there (O4):
+   * records of the output log, as far as there is room.
    */
   record OutputsRequest(Member from, int toId, long epoch, long fromPosition, long toPosition)
       implements PeerMessage {}
 
-  /**
-   * The primary's output log begins behind what a follower asked for: nobody has more.
-   *
-   * @param fromId the primary.
-   * @param to the follower.
-   * @param epoch of the view that both must have.
-   * @param firstPosition where the log begins.
-   */
+  /** The primary's output log begins behind what a follower asked for: nobody has more. */
   record OutputsReply(int fromId, Member to, long epoch, long firstPosition)
       implements PeerMessage {
     @Override
@@ -114,30 +87,20 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * The member that is to be primary has heard of it, and waits for the present one to stop (P11).
-   *
-   * @param fromId the new primary.
-   * @param toId the present one.
-   * @param epoch that the new one is to begin.
+   * The member that is to be primary, and to begin an epoch, has heard of it, and waits for the
+   * present one to stop (P11).
    */
   record Ready(int fromId, int toId, long epoch) implements PeerMessage {}
 
   /**
-   * The former primary gives out no more sequences, as another member is primary now (P11).
-   *
-   * @param fromId the former primary.
-   * @param toId the new one.
-   * @param epoch that the new one is to begin.
-   * @param lastSequence the last one that was given out.
+   * The former primary has given out its last sequence, as another member is to begin an epoch
+   * (P11).
    */
   record Stopped(int fromId, int toId, long epoch, long lastSequence) implements PeerMessage {}
 
   /**
    * A follower asks the primary for a snapshot, or for more of one (P8 a).
    *
-   * @param from the follower.
-   * @param toId the primary.
-   * @param epoch of the view that both must have.
    * @param snapshotSequence of the snapshot that the follower has a part of; 0 for none.
    * @param offset first byte wanted.
    * @param endOffset behind the last byte that there is room for.
@@ -147,11 +110,8 @@ public sealed interface PeerMessage {
       implements PeerMessage {}
 
   /**
-   * The primary asks the watchdog to add a newcomer, which holds its Admit record (P8 c).
-   *
-   * @param from the primary.
-   * @param version of the view that it has.
-   * @param newcomer to be added.
+   * The primary, in the version of the view that it has, asks the watchdog to add a newcomer, which
+   * holds its Admit record (P8 c).
    */
   record AdmitRequest(Member from, long version, Member newcomer) implements PeerMessage {
     @Override

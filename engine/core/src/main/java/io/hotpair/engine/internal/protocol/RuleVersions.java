@@ -3,19 +3,12 @@ package io.hotpair.engine.internal.protocol;
 /**
  * By which rules records are applied: Hotpair's own, and those of the service. A node can apply all
  * from 1 to a highest version; those in force are raised by a sequenced record.
- *
- * @param hotpair version of Hotpair's rules, from 1.
- * @param service version of the service's rules, from 1.
  */
 public record RuleVersions(int hotpair, int service) {
   /** What is in force until a record raises it. */
   public static final RuleVersions FIRST = new RuleVersions(1, 1);
 
-  /**
-   * Whether a node that can apply these can apply others.
-   *
-   * @return true if neither is above.
-   */
+  /** Whether a node that can apply these can apply others: neither of them is above. */
   public boolean covers(RuleVersions other) {
     return hotpair >= other.hotpair && service >= other.service;
   }

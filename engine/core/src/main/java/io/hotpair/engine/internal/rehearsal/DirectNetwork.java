@@ -42,30 +42,18 @@ public final class DirectNetwork {
     void onAdmitRequest(long version, int newcomerId);
   }
 
-  /**
-   * Creates one without nodes.
-   *
-   * @param watchdog is asked to add newcomers.
-   */
+  /** Has no nodes yet; the watchdog is asked to add newcomers. */
   public DirectNetwork(Admissions watchdog, NanoClock clock) {
     this.watchdog = watchdog;
     this.clock = clock;
   }
 
-  /**
-   * The way out of a node that is about to join.
-   *
-   * @param answers gives the way to a client.
-   */
+  /** The way out of a node that is about to join, with what gives the way to a client. */
   public PeerOutput output(int nodeId, Supplier<AnswerChannel> answers) {
     return new Output(nodeId, answers);
   }
 
-  /**
-   * Adds a node.
-   *
-   * @param node made with the output of the next node id.
-   */
+  /** Adds a node that was made with the output of the next node id. */
   public void join(Node node) {
     nodes.add(node);
   }

@@ -74,10 +74,9 @@ public final class NodeRehearsal implements AutoCloseable {
   private long beats;
 
   /**
-   * Starts two made-up nodes.
+   * Starts two made-up nodes. What is in their directory is deleted, now and in the end. The pacer
+   * keeps it to a share of a core: the node that rehearses has work to do.
    *
-   * @param directory for their journals; what is there is deleted, now and in the end.
-   * @param pacer keeps it to a share of a core: the node that rehearses has work to do.
    * @throws io.hotpair.journal.JournalException if there can be no journal.
    */
   public NodeRehearsal(Path directory, RealParts parts, Pacer pacer) {
@@ -122,9 +121,9 @@ public final class NodeRehearsal implements AutoCloseable {
   }
 
   /**
-   * Rehearses ten failovers and as many moves under load.
+   * Rehearses ten failovers and as many moves under load. Returns how many operations were
+   * answered.
    *
-   * @return how many operations were answered.
    * @throws IllegalStateException if it does not come to its end, or the thread was interrupted.
    */
   public long rehearse() {

@@ -26,9 +26,8 @@ final class AnswerBuffers {
   private long freeBytes;
 
   /**
-   * A buffer that an answer fits into.
-   *
-   * @param held the one in use so far, which is given back if it does not suit; may be null.
+   * A buffer that an answer fits into. The one in use so far, if not null, is given back if it does
+   * not suit.
    */
   UnsafeBuffer exchange(UnsafeBuffer held, int length) {
     int needed = BitUtil.findNextPositivePowerOfTwo(Math.max(SMALLEST, length));
@@ -48,8 +47,6 @@ final class AnswerBuffers {
 
   /**
    * Takes a buffer back. What is more than a session keeps of its answers is left to the collector.
-   *
-   * @param held no longer used.
    */
   void giveBack(UnsafeBuffer held) {
     if (freeBytes + held.capacity() <= ReplyCache.MAX_BYTES) {

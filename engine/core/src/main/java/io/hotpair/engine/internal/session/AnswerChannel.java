@@ -7,12 +7,7 @@ public interface AnswerChannel extends AutoCloseable {
   /** Opens channels. */
   @FunctionalInterface
   interface Opener {
-    /**
-     * Begins to open a channel.
-     *
-     * @param responseStreamId stream on which the client hears answers.
-     * @param responseChannel channel on which the client hears answers.
-     */
+    /** Begins to open the channel on which a client hears answers. */
     AnswerChannel open(int responseStreamId, String responseChannel);
   }
 

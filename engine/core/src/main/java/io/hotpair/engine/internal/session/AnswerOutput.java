@@ -11,9 +11,8 @@ public interface AnswerOutput {
   AnswerOutput NONE = new AnswerOutput() {};
 
   /**
-   * An operation was applied. Its answer is in the session's reply cache as well.
-   *
-   * @param buffer that holds the answer at index 0; valid only during the call.
+   * An operation was applied. Its answer is at index 0 of the buffer, valid only during the call,
+   * and in the session's reply cache as well.
    */
   default void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {}
@@ -28,9 +27,8 @@ public interface AnswerOutput {
   default void onClosed(Session session) {}
 
   /**
-   * The service said something unasked.
-   *
-   * @param record of the output log, at index 0; valid only during the call.
+   * The service said something unasked: a record of the output log at index 0, valid only during
+   * the call.
    */
   default void onOutput(DirectBuffer record, int length) {}
 }

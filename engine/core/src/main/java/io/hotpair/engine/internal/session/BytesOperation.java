@@ -19,7 +19,6 @@ public final class BytesOperation implements Operation {
     this(false);
   }
 
-  /** Creates one. */
   public BytesOperation(boolean possibleRepeat) {
     this.possibleRepeat = possibleRepeat;
   }
@@ -35,11 +34,7 @@ public final class BytesOperation implements Operation {
     return this;
   }
 
-  /**
-   * Gives it a place in the order.
-   *
-   * @param timestampNs replicated time.
-   */
+  /** Gives it a place in the order, and its replicated time. */
   public BytesOperation at(long sequence, long timestampNs) {
     this.sequence = sequence;
     this.timestampNs = timestampNs;

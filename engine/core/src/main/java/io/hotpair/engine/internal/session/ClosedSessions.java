@@ -21,10 +21,8 @@ public final class ClosedSessions {
   private long count;
 
   /**
-   * A session ended.
-   *
-   * @param sessionId of the session; that of an in-process client is not remembered: it sends no
-   *     datagrams, and begins its session again after a failover.
+   * A session ended. That of an in-process client is not remembered: it sends no datagrams, and
+   * begins its session again after a failover.
    */
   public void add(long sessionId) {
     if (sessionId > 0 && ids.add(sessionId)) {
@@ -52,20 +50,12 @@ public final class ClosedSessions {
     return (int) number & (CAPACITY - 1);
   }
 
-  /**
-   * Whether a session is over.
-   *
-   * @return true if it ended, and that is remembered.
-   */
+  /** Whether a session is remembered to be over. */
   public boolean contains(long sessionId) {
     return ids.contains(sessionId);
   }
 
-  /**
-   * Visits all, the one that ended first before the others.
-   *
-   * @param visitor takes their ids.
-   */
+  /** Visits all ids, the one that ended first before the others. */
   public void forEach(LongConsumer visitor) {
     for (long at = Math.max(0, count - CAPACITY); at < count; at++) {
       long sessionId = inOrder[index(at)];

@@ -18,11 +18,7 @@ public final class LinkSession {
 
   private LinkSession() {}
 
-  /**
-   * The session of a stream.
-   *
-   * @param source component and stream, such as {@code matching.trades}.
-   */
+  /** The session of a component's stream, such as {@code matching.trades}. */
   public static long idOf(String source) {
     return Long.MIN_VALUE + Integer.toUnsignedLong(source.hashCode());
   }
@@ -33,10 +29,7 @@ public final class LinkSession {
   }
 
   /**
-   * How long an operation is for the service.
-   *
-   * @param payloadLength of its record, in bytes.
-   * @return length without what only links need, in bytes.
+   * How long an operation is for the service: its record's payload without what only links need.
    */
   public static int operationLength(long sessionId, int payloadLength) {
     return isLink(sessionId) ? payloadLength - EPOCH_LENGTH : payloadLength;

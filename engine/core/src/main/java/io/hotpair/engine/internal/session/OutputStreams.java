@@ -137,28 +137,18 @@ public final class OutputStreams implements Outputs {
   }
 
   /**
-   * Where the last output is in the output log.
-   *
-   * @return 0 if there is none; they are contiguous.
+   * Where the last output is in the output log, whose positions are contiguous; 0 if there is none.
    */
   public long position() {
     return position;
   }
 
-  /**
-   * Epoch of what is applied now.
-   *
-   * @return 0 if nothing was applied since the start.
-   */
+  /** Epoch of what is applied now; 0 if nothing was applied since the start. */
   public long epoch() {
     return epoch;
   }
 
-  /**
-   * Epoch of the last output.
-   *
-   * @return 0 if there is none.
-   */
+  /** Epoch of the last output; 0 if there is none. */
   public long lastEpoch() {
     long last = 0;
     for (Stream stream : streams.values()) {
@@ -167,21 +157,13 @@ public final class OutputStreams implements Outputs {
     return last;
   }
 
-  /**
-   * The last number of a stream.
-   *
-   * @return 0 if there is none.
-   */
+  /** The last number of a stream; 0 if there is none. */
   public long lastNumber(long streamId) {
     Stream stream = streams.get(streamId);
     return stream == null ? 0 : stream.number;
   }
 
-  /**
-   * Where the last output of a stream is in the output log.
-   *
-   * @return 0 if there is none.
-   */
+  /** Where the last output of a stream is in the output log; 0 if there is none. */
   public long lastPosition(long streamId) {
     Stream stream = streams.get(streamId);
     return stream == null ? 0 : stream.position;

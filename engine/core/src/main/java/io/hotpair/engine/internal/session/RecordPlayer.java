@@ -16,11 +16,7 @@ public final class RecordPlayer {
 
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
 
-  /**
-   * Creates one.
-   *
-   * @param record to be wrapped around each record before {@link #apply}.
-   */
+  /** The record is to be wrapped around each one before {@link #apply}. */
   public RecordPlayer(RecordFlyweight record) {
     this.record = record;
   }

@@ -50,10 +50,8 @@ public final class ReplicatedState implements ServiceContext {
   private long failedAt;
 
   /**
-   * Creates an empty state and starts the service.
-   *
-   * @param window operations that a client may have unanswered; a power of two, the same on all
-   *     nodes.
+   * Creates an empty state and starts the service. The window, how many operations a client may
+   * have unanswered, is a power of two, and the same on all nodes.
    */
   public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
     this.service = service;
@@ -126,31 +124,20 @@ public final class ReplicatedState implements ServiceContext {
     output.onAnswer(session, clientSequence, sequence, answer, length);
   }
 
-  /**
-   * Has the service answer a question that changes nothing.
-   *
-   * @param to in which the answer is written from index 0.
-   */
+  /** Has the service answer a question that changes nothing, into a buffer from index 0. */
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer to) {
     return service.onQuery(query, offset, length, to);
   }
 
   /**
-   * The operation on which the service threw: this state is not to be trusted.
-   *
-   * @return sequence of its record; 0 if there is none.
+   * Sequence of the operation on which the service threw, so that this state is not to be trusted;
+   * 0 if there is none.
    */
   public long failedAt() {
     return failedAt;
   }
 
-  /**
-   * Begins a session; one that exists stays as it is.
-   *
-   * @param sessionId chosen by the client.
-   * @param responseStreamId stream on which the client hears answers.
-   * @param responseChannel channel on which the client hears answers.
-   */
+  /** Begins a session; one that exists stays as it is. */
   public void onSessionOpen(
       long sessionId, int responseStreamId, String responseChannel, long timestampNs) {
     Session session = sessions.get(sessionId);
@@ -215,9 +202,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * A digest of the state and of all answers so far. Does not allocate.
-   *
-   * @return digest; equal on two nodes that have applied the same records deterministically.
+   * A digest of the state and of all answers so far: equal on two nodes that have applied the same
+   * records deterministically. Does not allocate.
    */
   public long digest() {
     return digest.with(service.digest());
@@ -226,8 +212,6 @@ public final class ReplicatedState implements ServiceContext {
   /**
    * Writes the whole state, the service's included, as a series of frames. Equal states give equal
    * bytes, if that holds for the service.
-   *
-   * @param out takes the frames in order.
    */
   public void writeSnapshot(SnapshotOutput out) {
     new StateSnapshotWriter(out).write(sessions, timers, digest, closed, outputs, rules);
@@ -235,9 +219,9 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Replaces the whole state, the service's included, by what {@link #writeSnapshot} wrote.
+   * Replaces the whole state, the service's included, by the frames that {@link #writeSnapshot}
+   * wrote, in their order.
    *
-   * @param input gives the frames in the same order.
    * @throws IllegalArgumentException if they are not such a snapshot, with the reason; the state is
    *     then not to be used before another snapshot was read.
    */
@@ -260,29 +244,17 @@ public final class ReplicatedState implements ServiceContext {
     return service.name();
   }
 
-  /**
-   * A session by its id.
-   *
-   * @return null if there is none.
-   */
+  /** A session by its id; null if there is none. */
   public Session session(long sessionId) {
     return sessions.get(sessionId);
   }
 
-  /**
-   * All sessions.
-   *
-   * @return live collection, in no order that may decide anything.
-   */
+  /** All sessions: a live collection, in no order that may decide anything. */
   public Iterable<Session> sessions() {
     return sessions.values();
   }
 
-  /**
-   * Sessions of remote clients that are over.
-   *
-   * @return those that are remembered.
-   */
+  /** Sessions of remote clients that are remembered to be over. */
   public ClosedSessions closedSessions() {
     return closed;
   }
@@ -312,11 +284,7 @@ public final class ReplicatedState implements ServiceContext {
     return outputs;
   }
 
-  /**
-   * What the service says unasked.
-   *
-   * @return null if it never does.
-   */
+  /** What the service says unasked; null if it never does. */
   public OutputStreams outputStreams() {
     return outputs;
   }

@@ -32,11 +32,7 @@ public final class ReplyCache {
   private long oldest = 1;
   private long bytes;
 
-  /**
-   * Creates an empty one.
-   *
-   * @param window how many answers it keeps; a power of two.
-   */
+  /** Keeps a window of answers, a power of two. */
   public ReplyCache(int window) {
     if (!BitUtil.isPowerOfTwo(window)) {
       throw new IllegalArgumentException("the session window must be a power of two: " + window);
@@ -79,11 +75,7 @@ public final class ReplyCache {
     return there != 0 && there != clientSequence;
   }
 
-  /**
-   * Keeps an answer, in place of the one that is a window older.
-   *
-   * @param buffer that holds the answer at index 0.
-   */
+  /** Keeps the answer at index 0 of a buffer, in place of the one that is a window older. */
   public void put(long clientSequence, long sequence, DirectBuffer buffer, int length) {
     if (length <= ReplicatedService.MAX_ANSWER_LENGTH) {
       keep(clientSequence, sequence, buffer, length, false);

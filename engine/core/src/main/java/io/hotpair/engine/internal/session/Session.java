@@ -10,13 +10,8 @@ public final class Session {
   private long linkEpoch;
 
   /**
-   * Begins a session.
-   *
-   * @param id chosen by the client.
-   * @param responseStreamId stream on which the client hears answers.
-   * @param responseChannel channel on which the client hears answers; empty for an in-process
-   *     client; of a link, component and stream.
-   * @param window how many operations the client may have unanswered; a power of two.
+   * The client chooses the id. The response channel is empty for an in-process client; of a link it
+   * is component and stream. The window is a power of two.
    */
   public Session(long id, int responseStreamId, String responseChannel, int window) {
     this.id = id;
@@ -36,9 +31,8 @@ public final class Session {
   }
 
   /**
-   * Whether its client is another process, which may ask for answers again.
-   *
-   * @return false if it is an engine that embeds a replica.
+   * Whether its client is another process, which may ask for answers again, and no engine that
+   * embeds a replica.
    */
   public boolean isRemote() {
     return id > 0;
@@ -49,11 +43,7 @@ public final class Session {
     return LinkSession.isLink(id);
   }
 
-  /**
-   * Epoch of the last output that a link has brought.
-   *
-   * @return 0 if there was none.
-   */
+  /** Epoch of the last output that a link has brought; 0 if there was none. */
   public long linkEpoch() {
     return linkEpoch;
   }
@@ -67,20 +57,12 @@ public final class Session {
     return responseStreamId;
   }
 
-  /**
-   * Channel on which the client hears answers.
-   *
-   * @return channel; empty for an in-process client.
-   */
+  /** Channel on which the client hears answers; empty for an in-process client. */
   public String responseChannel() {
     return responseChannel;
   }
 
-  /**
-   * Client sequence of the last operation that was applied.
-   *
-   * @return 0 if there was none.
-   */
+  /** Client sequence of the last operation that was applied; 0 if there was none. */
   public long lastClientSequence() {
     return lastClientSequence;
   }

@@ -8,9 +8,8 @@ public final class SnapshotRules {
   private SnapshotRules() {}
 
   /**
-   * Reads them.
-   *
-   * @param end frame behind the sessions and timers; that of an older format says nothing of rules.
+   * Reads them from the frame behind the sessions and timers; that of an older format says nothing
+   * of rules.
    */
   public static RuleVersions of(StateEndDecoder end) {
     return end.hotpairRules() == StateEndDecoder.hotpairRulesNullValue()

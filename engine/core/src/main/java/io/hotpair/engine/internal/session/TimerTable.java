@@ -22,19 +22,13 @@ public final class TimerTable {
   @FunctionalInterface
   public interface DueHandler {
     /**
-     * A timer is due.
-     *
-     * @param deadlineNs replicated time at which it was due.
-     * @return false if it cannot be sequenced now; it is handed over again.
+     * A timer is due, by replicated time. Returns false if it cannot be sequenced now; it is handed
+     * over again.
      */
     boolean onDue(long correlationId, long deadlineNs);
   }
 
-  /**
-   * Schedules a timer, or moves it.
-   *
-   * @param deadlineNs replicated time at which it is due.
-   */
+  /** Schedules a timer for a replicated time, or moves it. */
   public void schedule(long correlationId, long deadlineNs) {
     Timer timer = pending.get(correlationId);
     if (timer == null) {
@@ -48,11 +42,7 @@ public final class TimerTable {
     armed.add(timer);
   }
 
-  /**
-   * Takes a timer away.
-   *
-   * @return true if it was pending.
-   */
+  /** Takes a timer away. Returns true if it was pending. */
   public boolean cancel(long correlationId) {
     Timer timer = pending.remove(correlationId);
     if (timer == null) {
@@ -64,10 +54,8 @@ public final class TimerTable {
   }
 
   /**
-   * Takes a timer away if it is due. One that was moved on while its record was under way stays.
-   *
-   * @param nowNs replicated time.
-   * @return true if it fires.
+   * Takes a timer away if it is due by replicated time; returns whether it fires. One that was
+   * moved on while its record was under way stays.
    */
   boolean fire(long correlationId, long nowNs) {
     Timer timer = pending.get(correlationId);
@@ -81,10 +69,8 @@ public final class TimerTable {
   }
 
   /**
-   * Hands over the timers that are due, by deadline, those of one deadline by correlation id. One
-   * that was handed over is not again until {@link #rearm}.
-   *
-   * @param nowNs replicated time.
+   * Hands over the timers that are due by replicated time: by deadline, those of one deadline by
+   * correlation id. One that was handed over is not again until {@link #rearm}.
    */
   public int pollDue(long nowNs, DueHandler handler, int limit) {
     int count = 0;

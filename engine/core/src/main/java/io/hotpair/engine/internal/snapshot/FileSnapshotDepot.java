@@ -28,12 +28,9 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private long reportedTenths;
 
   /**
-   * Creates it, and looks for what an earlier process had received.
-   *
-   * @param cluster name of the pair.
-   * @param shortcutRecords that a follower must miss before it gets a snapshot in their place,
-   *     though the journal has them; 0: it gets the records.
-   * @param pacer of the thread that calls {@link #work}.
+   * Looks for what an earlier process had received. A follower that misses {@code shortcutRecords}
+   * gets a snapshot in their place, though the journal has them; with 0 it gets the records. The
+   * pacer is that of the thread that calls {@link #work}.
    */
   public FileSnapshotDepot(
       SnapshotStore store,
@@ -152,20 +149,14 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
     restoring = work;
   }
 
-  /**
-   * Looks whether there is anything that takes long. The thread of {@link #work}, or one that waits
-   * for it.
-   *
-   * @return whether {@link #work} would do something.
-   */
+  /** Whether {@link #work} would do something. Its thread, or one that waits for it. */
   public boolean hasWork() {
     return restoring != null || complete != null || wantedSequence != Long.MIN_VALUE;
   }
 
   /**
-   * Does what takes long. One thread, which may be slow.
+   * Does what takes long. One thread, which may be slow. Returns 0 if there was nothing to do.
    *
-   * @return 0 if there was nothing to do.
    * @throws SnapshotException if a snapshot from the primary is of another service or pair.
    */
   public int work() {

@@ -33,9 +33,8 @@ final class FrameReader implements AutoCloseable {
   }
 
   /**
-   * Moves to the next frame.
+   * Moves to the next frame; returns its kind, 0 if the file ends here.
    *
-   * @return its kind; 0 if the file ends here.
    * @throws SnapshotException if what is there is no whole frame.
    */
   int next() throws IOException {

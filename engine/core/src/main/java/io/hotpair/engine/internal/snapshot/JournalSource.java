@@ -10,25 +10,13 @@ public interface JournalSource {
   /** In place of a digest that is not known. */
   long NO_DIGEST = 0;
 
-  /**
-   * The journal.
-   *
-   * @return journal, of which only what any thread may call is used.
-   */
+  /** The journal, of which only what any thread may call is used. */
   Journal journal();
 
-  /**
-   * Up to which record everything is known to be committed.
-   *
-   * @return sequence; 0 for none.
-   */
+  /** Up to which record everything is known to be committed; 0 for none. */
   long committed();
 
-  /**
-   * The live node's digest after a record.
-   *
-   * @return {@link #NO_DIGEST} if it is not known, or no longer.
-   */
+  /** The live node's digest after a record; {@link #NO_DIGEST} if it is not known, or no longer. */
   long digest(long sequence);
 
   /** Forces the journal up to a record. */

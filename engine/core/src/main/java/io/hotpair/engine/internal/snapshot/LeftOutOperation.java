@@ -17,12 +17,7 @@ public final class LeftOutOperation {
   private final int sessionWindow;
   private final Journal journal;
 
-  /**
-   * Creates it.
-   *
-   * @param cluster name of the pair.
-   * @param services gives new, empty instances of what the node carries.
-   */
+  /** The supplier gives new, empty instances of what the node carries. */
   public LeftOutOperation(
       Journal journal,
       Path directory,
@@ -37,9 +32,8 @@ public final class LeftOutOperation {
   }
 
   /**
-   * Leaves an operation out.
+   * Leaves an operation out; returns what the service throws on it.
    *
-   * @return what the service throws on it.
    * @throws SnapshotException if it throws nothing, or the operation is not there, or the disk
    *     refuses; then nothing has changed.
    */

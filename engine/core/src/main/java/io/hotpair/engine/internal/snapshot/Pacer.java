@@ -21,11 +21,7 @@ public final class Pacer {
   private final LongConsumer rest;
   private long sliceStartNs;
 
-  /**
-   * Creates one.
-   *
-   * @param percent share of one core, 1 to 100.
-   */
+  /** With a share of one core, 1 to 100. */
   public Pacer(int percent, NanoClock clock) {
     this(percent, clock, LockSupport::parkNanos);
   }

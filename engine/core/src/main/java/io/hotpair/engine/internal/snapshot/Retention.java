@@ -23,11 +23,8 @@ public final class Retention {
   private long provenSequence;
 
   /**
-   * Creates it.
-   *
-   * @param keep how many snapshots stay; the journal is pruned only when there are so many.
-   * @param heldFrom first record that a follower still needs.
-   * @param pacer keeps the thread to its share of a core.
+   * So many snapshots stay, and the journal is pruned only when there are that many; {@code
+   * heldFrom} gives the first record that a follower still needs.
    */
   public Retention(
       SnapshotStore store,
@@ -45,9 +42,8 @@ public final class Retention {
   }
 
   /**
-   * Lets go what can go now.
-   *
-   * @return true if a follower holds some of it back: it is to be tried again later.
+   * Lets go what can go now. Returns true if a follower holds some of it back: it is to be tried
+   * again later.
    */
   public boolean run() {
     long last = journal.lastSequence();

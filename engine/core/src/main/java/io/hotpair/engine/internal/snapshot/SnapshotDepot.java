@@ -23,57 +23,42 @@ public interface SnapshotDepot {
     long length();
 
     /**
-     * Reads a piece.
-     *
-     * @param position where it begins in the file.
-     * @param target takes it at index 0.
-     * @return how much was read; -1 if it can no longer be read.
+     * Reads a piece of the file to index 0 of the target; returns its length, -1 if the file can no
+     * longer be read.
      */
     int read(long position, MutableDirectBuffer target, int length);
   }
 
   /**
-   * Whether a follower is level sooner with a snapshot than with all the records that it misses.
-   *
-   * @return sequence of the last record that is in the snapshot; 0 if there is none like that.
+   * The last sequence in a snapshot with which a follower is level sooner than with all the records
+   * that it misses; 0 if there is none like that.
    */
   default long shortcut(long lastSequence) {
     return 0;
   }
 
   /**
-   * The snapshot to be sent to a follower.
-   *
-   * @param leastSequence it must not be older: the journal goes on behind it.
-   * @param preferredSequence of the one that the follower has a part of; 0 for none.
-   * @return null if there is none, or none is ready yet.
+   * The snapshot to be sent to a follower: not older than {@code leastSequence}, so that the
+   * journal goes on behind it; by preference the one that the follower has a part of, 0 for none.
+   * Null if there is none, or none is ready yet.
    */
   default Served served(long leastSequence, long preferredSequence) {
     return null;
   }
 
-  /**
-   * Sequence of the snapshot of which a part has come.
-   *
-   * @return 0 if there is none.
-   */
+  /** Sequence of the snapshot of which a part has come; 0 if there is none. */
   default long partialSequence() {
     return 0;
   }
 
-  /**
-   * How much of that snapshot has come.
-   *
-   * @return bytes; they are the first ones of the file.
-   */
+  /** How many bytes of that snapshot have come: the first ones of the file. */
   default long partialLength() {
     return 0;
   }
 
   /**
-   * Whether pieces are wanted.
-   *
-   * @return false while one that came whole is being looked at, or is not used yet.
+   * Whether pieces are wanted: not while one that came whole is being looked at, or is not used
+   * yet.
    */
   default boolean isTakingPieces() {
     return false;
@@ -85,11 +70,7 @@ public interface SnapshotDepot {
    */
   default void onPiece(SnapshotPiece piece) {}
 
-  /**
-   * The snapshot that has come whole, was verified and is on the disk.
-   *
-   * @return null if there is none.
-   */
+  /** The snapshot that has come whole, was verified and is on the disk; null if there is none. */
   default StateSnapshot received() {
     return null;
   }

@@ -4,20 +4,12 @@ package io.hotpair.engine.internal.snapshot;
 public class SnapshotException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Creates it.
-   *
-   * @param message names the file, and what to do.
-   */
+  /** The message names the file, and what to do. */
   public SnapshotException(String message) {
     super(message);
   }
 
-  /**
-   * Creates it with a cause.
-   *
-   * @param message names the file, and what to do.
-   */
+  /** The same with a cause. */
   public SnapshotException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -42,7 +42,6 @@ public final class SnapshotFile implements StateSnapshot {
   /**
    * Reads a file from its first to its last byte.
    *
-   * @param pacer keeps the reading thread to its share of a core.
    * @throws SnapshotException if it is damaged or of a newer format, naming file and byte.
    * @throws UncheckedIOException if the disk refuses, or the thread was interrupted; nothing is
    *     known of the file then.
@@ -56,10 +55,9 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * The same for who can do without a snapshot that is damaged.
+   * The same for who can do without a snapshot that is damaged: he is told of the file, and why,
+   * and gets null.
    *
-   * @param onSkipped is told of the file, and why, if it cannot be used.
-   * @return the snapshot, or null.
    * @throws NewerSnapshotException if it is of a newer format.
    */
   public static SnapshotFile ifWhole(Path path, BiConsumer<Path, String> onSkipped) {
@@ -166,10 +164,9 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Puts the snapshot's state in place of another.
+   * Puts the snapshot's state in place of another whole one, which is not to be used if this
+   * throws.
    *
-   * @param state to be replaced whole; not to be used if this throws.
-   * @param pacer keeps the reading thread to its share of a core.
    * @throws SnapshotException if the service refuses it, or its digest is another afterwards.
    */
   public void restore(ReplicatedState state, Pacer pacer) {

@@ -41,11 +41,8 @@ public final class SnapshotKeeper {
   private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isPressing) {}
 
   /**
-   * Creates it.
-   *
-   * @param digestInterval records between two digests of the live node.
-   * @param journalBytes how many bytes were appended to the journal, from any beginning.
-   * @param factor on the intervals, by the node's role; 0: none are taken.
+   * {@code journalBytes} gives how many were appended, from any beginning; {@code factor} stretches
+   * the intervals by the node's role, and with 0 no snapshots are taken.
    */
   public SnapshotKeeper(
       SnapshotStore store,
@@ -75,20 +72,12 @@ public final class SnapshotKeeper {
     lastNs = clock.nanoTime();
   }
 
-  /**
-   * Looks whether anything is due.
-   *
-   * @return whether {@link #work} would do something.
-   */
+  /** Whether anything is due, so that {@link #work} would do something. */
   public boolean hasWork() {
     return isRetentionDue || goal != null || isDue() || Files.exists(request);
   }
 
-  /**
-   * Does a part of what is due: to be called again as long as there is work.
-   *
-   * @return 0 if nothing was.
-   */
+  /** Does a part of what is due: to be called again until it returns 0. */
   public int work() {
     int count = 0;
     if (goal == null) {

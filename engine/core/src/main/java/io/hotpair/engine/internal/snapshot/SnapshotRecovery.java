@@ -11,12 +11,7 @@ public final class SnapshotRecovery {
   private final String service;
   private final BiConsumer<Path, String> onSkipped;
 
-  /**
-   * Creates it.
-   *
-   * @param cluster name of the pair.
-   * @param onSkipped is told of each snapshot that cannot be used, and why.
-   */
+  /** {@code onSkipped} is told of each snapshot that cannot be used, and why. */
   public SnapshotRecovery(
       SnapshotStore store, String cluster, String service, BiConsumer<Path, String> onSkipped) {
     this.store = store;
@@ -26,9 +21,9 @@ public final class SnapshotRecovery {
   }
 
   /**
-   * The newest whole snapshot from which the journal goes on.
+   * The newest whole snapshot from which the journal goes on; null if there is none, and none is
+   * needed.
    *
-   * @return null if there is none, and none is needed.
    * @throws SnapshotException if one is needed and there is none, or if one is of a newer format,
    *     or of another pair, service or history.
    */

@@ -25,11 +25,7 @@ public record SnapshotSchedule(long operations, long bytes, long intervalNs, lon
             || isOver(elapsedNs, intervalNs, factor));
   }
 
-  /**
-   * Whether a start would take longer than it need.
-   *
-   * @return true if another one is worth it.
-   */
+  /** Whether a start would take longer than it need, so that another snapshot is worth it. */
   public boolean isReplayLong(long records, SnapshotStore.Newest newest) {
     return replayRecords > 0 && records >= replayRecords && newest.isWorth(records);
   }

@@ -28,13 +28,7 @@ public final class SnapshotStore {
   private final Path directory;
   private volatile Newest newest = Newest.NONE;
 
-  /**
-   * A snapshot by its name; nothing of its content is known.
-   *
-   * @param path of the file.
-   * @param sequence of the last record that is in it.
-   * @param epoch of that record.
-   */
+  /** A snapshot by its name, which says its last record; nothing of its content is known. */
   public record Entry(Path path, long sequence, long epoch) {}
 
   /**
@@ -58,20 +52,12 @@ public final class SnapshotStore {
     }
   }
 
-  /**
-   * Ties it to a node's directory; touches nothing.
-   *
-   * @param nodeDirectory that holds the node's journal.
-   */
+  /** Ties it to the directory that holds a node's journal; touches nothing. */
   public SnapshotStore(Path nodeDirectory) {
     directory = nodeDirectory.resolve(DIRECTORY_NAME);
   }
 
-  /**
-   * The directory of the snapshots.
-   *
-   * @return path; it need not exist.
-   */
+  /** The directory of the snapshots; it need not exist. */
   public Path directory() {
     return directory;
   }
@@ -102,9 +88,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * The newest snapshot. Any thread, once the directory was {@link #prepare prepared}.
-   *
-   * @return what was known after the last change.
+   * The newest snapshot, as known after the last change. Any thread, once the directory was {@link
+   * #prepare prepared}.
    */
   public Newest newest() {
     return newest;
@@ -148,11 +133,9 @@ public final class SnapshotStore {
   }
 
   /**
-   * Writes a state. The snapshot is there, whole and forced, or not at all.
+   * Writes a state, which must not change meanwhile; returns the file's length. The snapshot is
+   * there, whole and forced, or not at all.
    *
-   * @param state to be written; it must not change meanwhile.
-   * @param pacer keeps the writing thread to its share of a core.
-   * @return length of the file in bytes.
    * @throws SnapshotException if the disk refuses.
    */
   public long write(SnapshotHeader header, ReplicatedState state, Pacer pacer) {

@@ -37,11 +37,8 @@ public final class Snapshotter {
       long sequence, long epoch, long bytes, long replayed, long replayNs, long writeNs) {}
 
   /**
-   * Creates one; nothing is read before the first snapshot.
-   *
-   * @param services gives a new, empty instance of the service.
-   * @param cluster name of the pair.
-   * @param pacer keeps the thread to its share of a core.
+   * Nothing is read before the first snapshot. The supplier gives a new, empty instance of the
+   * service.
    */
   public Snapshotter(
       SnapshotStore store,
@@ -62,9 +59,9 @@ public final class Snapshotter {
   }
 
   /**
-   * Brings the second instance on towards a record.
+   * Brings the second instance on towards a record; with its whole share of a core if that is
+   * pressing.
    *
-   * @param isPressing whether it may have its whole share of a core.
    * @throws SnapshotDivergenceException if it has come to another state than the live one.
    * @throws SnapshotException if the journal does not reach so far; the next call begins anew.
    * @throws io.hotpair.journal.JournalException if the journal cannot be read.
@@ -87,9 +84,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Takes a snapshot.
+   * Takes a snapshot up to a record, which must be committed.
    *
-   * @param sequence of the last record to be in it; it must be committed.
    * @throws SnapshotDivergenceException if the second instance has come to another state than the
    *     live one.
    * @throws SnapshotException if it cannot be taken; the next call begins anew.
@@ -100,9 +96,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Takes a snapshot of a record whose digest may be forgotten meanwhile.
-   *
-   * @param liveDigest of the live node after that record, or {@link JournalSource#NO_DIGEST}.
+   * Takes a snapshot of a record whose digest may be forgotten meanwhile: with the live node's
+   * after that record, or {@link JournalSource#NO_DIGEST}.
    */
   Taken take(long sequence, long liveDigest) {
     boolean isDone = false;

@@ -13,28 +13,23 @@ public interface StateSnapshot {
   void forEachSession(SessionVisitor visitor);
 
   /**
-   * Visits the sessions that are over and remembered.
-   *
-   * @param visitor takes their ids, the one that ended first before the others.
+   * Visits the ids of sessions that are over and remembered, the one that ended first before the
+   * others.
    */
   void forEachClosedSession(LongConsumer visitor);
 
   /** The rules in force behind the last record that is in the state. */
   RuleVersions rules();
 
-  /**
-   * How much the service had said unasked by then.
-   *
-   * @return position of the last output in the log; 0 for none.
-   */
+  /** Position in the log of the last output that the service had said by then; 0 for none. */
   default long outputs() {
     return 0;
   }
 
   /**
-   * Puts the snapshot's state in place of another, at full speed.
+   * Puts the snapshot's state in place of another whole one, at full speed; that is not to be used
+   * if this throws.
    *
-   * @param state to be replaced whole; not to be used if this throws.
    * @throws SnapshotException if the service refuses it, or its digest is another afterwards.
    */
   void restore(ReplicatedState state);
@@ -42,11 +37,7 @@ public interface StateSnapshot {
   /** Takes a session. */
   @FunctionalInterface
   interface SessionVisitor {
-    /**
-     * A session of the state.
-     *
-     * @param lastClientSequence of the last operation that was applied.
-     */
+    /** A session of the state, with the client sequence of its last operation that was applied. */
     void onSession(long sessionId, long lastClientSequence);
   }
 }

@@ -14,9 +14,8 @@ public final class DiskAnswer {
   private DiskAnswer() {}
 
   /**
-   * Asks on a thread of its own, which is left behind if nothing comes.
-   *
-   * @return the answer; empty if there was none within some seconds.
+   * Asks on a thread of its own, which is left behind if nothing comes within some seconds: then
+   * the answer is empty.
    */
   public static <T> Optional<T> to(Supplier<T> question) {
     FutureTask<T> task = new FutureTask<>(question::get);

@@ -30,10 +30,8 @@ public final class DiskProbe implements Agent {
   private long nextNs = System.nanoTime();
 
   /**
-   * Creates it.
-   *
-   * @param waitsSinceNs shows since when the disk has not answered; 0 while it need not.
-   * @param notices of the process, which are told without a disk.
+   * The counter shows since when the disk has not answered, 0 while it need not; notices are told
+   * without a disk.
    */
   public DiskProbe(Path directory, AtomicCounter waitsSinceNs, Notices notices) {
     this.directory = directory.toAbsolutePath().normalize();

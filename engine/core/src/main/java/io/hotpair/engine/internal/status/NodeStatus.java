@@ -74,19 +74,14 @@ public record NodeStatus(String role, Map<String, Long> counters) {
     return rest;
   }
 
-  /**
-   * Whether it applies and answers as a member.
-   *
-   * @return true if it is hot or primary, and was heard just now.
-   */
+  /** Whether it applies and answers as a member: it is hot or primary, and was heard just now. */
   public boolean isServing() {
     return role.equals(PRIMARY) || role.equals(HOT);
   }
 
   /**
-   * Where a node is on its way, by its own counters.
-   *
-   * @return a name such as "catching up"; empty where the counters do not say it.
+   * Where a node is on its way, by its own counters, such as "catching up"; empty where they do not
+   * say it.
    */
   public String state() {
     int number = (int) value("state");
@@ -100,12 +95,7 @@ public record NodeStatus(String role, Map<String, Long> counters) {
     return role.equals(OBSERVER) || !counters.containsKey("patience ns");
   }
 
-  /**
-   * A counter.
-   *
-   * @param name without the process's.
-   * @return its value, 0 if there is none.
-   */
+  /** A counter, named without its process; 0 if there is none. */
   public long value(String name) {
     return counters.getOrDefault(name, 0L);
   }

@@ -50,7 +50,6 @@ public final class ProcessFile implements AutoCloseable {
    * A process, or the part of it that serves one component.
    *
    * @param name node-0, node-1, watchdog and so on.
-   * @param pid of the process.
    * @param isAlive false if it ended without a word: it was killed, or crashed.
    * @param directory hotpair.dir.
    * @param counters directory of its media driver.
@@ -70,12 +69,8 @@ public final class ProcessFile implements AutoCloseable {
 
   /**
    * Writes it, and keeps the process's notices in it. A process that cannot be shown serves all the
-   * same.
-   *
-   * @param counters directory of its media driver.
-   * @param group by which a component's counters are told apart, where the process serves several;
-   *     else empty.
-   * @return the file, to be closed when the process ends.
+   * same. To be closed when the process ends. {@code counters} and {@code group} are as in an
+   * {@link Entry}.
    */
   public static ProcessFile write(
       Settings settings, String name, String counters, String group, EventLog log) {
@@ -153,22 +148,12 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
-  /**
-   * The processes that run with a directory.
-   *
-   * @param directory hotpair.dir of the processes.
-   * @return those that are alive, by name.
-   */
+  /** The processes that are alive with a {@code hotpair.dir}, by name. */
   public static List<Entry> running(Path directory) {
     return of(directory).stream().filter(Entry::isAlive).toList();
   }
 
-  /**
-   * The processes that run with a directory, or did until they were killed.
-   *
-   * @param directory hotpair.dir of the processes.
-   * @return all that did not end in order, by name.
-   */
+  /** The processes that run with a {@code hotpair.dir}, or did until they were killed, by name. */
   public static List<Entry> of(Path directory) {
     Path absolute = directory.toAbsolutePath().normalize();
     List<Entry> found = of("directory", absolute);

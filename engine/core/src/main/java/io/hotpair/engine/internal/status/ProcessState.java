@@ -34,10 +34,8 @@ public record ProcessState(
   }
 
   /**
-   * Reads how the processes are that run with a directory, or did until they were killed.
-   *
-   * @param directory hotpair.dir of the processes.
-   * @return all that did not end in order, by name.
+   * Reads how the processes are that run with a {@code hotpair.dir}, or did until they were killed,
+   * by name.
    */
   public static List<ProcessState> of(Path directory) {
     List<ProcessState> states = new ArrayList<>();
@@ -109,21 +107,15 @@ public record ProcessState(
     return !process.name().equals("watchdog");
   }
 
-  /**
-   * For how long the process's disk has not answered.
-   *
-   * @return nanoseconds; 0 if it answers.
-   */
+  /** For how long the process's disk has not answered; 0 if it answers. */
   public long diskWaitNs() {
     long waitNs = own.value("disk wait ns");
     return waitNs >= NodeStatus.SILENT_NS ? waitNs : 0;
   }
 
   /**
-   * Why the pair is not whole, as far as this process knows: whole is a pair whose watchdog and
-   * nodes all run, hear each other, and serve.
-   *
-   * @return a sentence for each reason; none if the pair is whole.
+   * Why the pair is not whole, as far as this process knows, a sentence for each reason: whole is a
+   * pair whose watchdog and nodes all run, hear each other, and serve.
    */
   public List<String> troubles() {
     List<String> troubles = new ArrayList<>();
@@ -192,9 +184,8 @@ public record ProcessState(
   }
 
   /**
-   * The same for programs, as {@code status --json} prints it.
-   *
-   * @return names in camel case, and numbers, texts or maps of such; null for what never happened.
+   * The same as {@code status --json} prints it: names in camel case, and numbers, texts or maps of
+   * such; null for what never happened.
    */
   public Map<String, Object> toJson() {
     Map<String, Object> object = new LinkedHashMap<>();

@@ -18,10 +18,8 @@ public final class JsonReader {
   }
 
   /**
-   * Reads an object.
+   * The members, in order, of the one object that a text holds.
    *
-   * @param text that holds it, and nothing else.
-   * @return its members, in order.
    * @throws IllegalArgumentException if it is no JSON object, naming the position.
    */
   public static Map<String, Object> object(String text) {

@@ -17,10 +17,8 @@ public final class JsonText {
   }
 
   /**
-   * Appends a value.
-   *
-   * @param value a number, boolean, null, array of double, {@link Iterable} or {@link Map} of such,
-   *     or anything else as its text; a number that JSON cannot say becomes null.
+   * Appends a number, boolean, null, array of double, {@link Iterable} or {@link Map} of such, or
+   * anything else as its text; a number that JSON cannot say becomes null.
    */
   public static void append(StringBuilder out, Object value) {
     if (value == null || value instanceof Boolean) {

@@ -20,10 +20,9 @@ public final class SavedText {
   private SavedText() {}
 
   /**
-   * The content of a file as UTF-8.
+   * The content of a file without a byte-order mark, UTF-16 turned into UTF-8; anything else as it
+   * is, checked by nobody.
    *
-   * @return the content without a byte-order mark, UTF-16 turned into UTF-8; anything else as it
-   *     is, checked by nobody.
    * @throws IOException if it cannot be read.
    */
   public static InputStream utf8(InputStream content) throws IOException {

@@ -28,20 +28,14 @@ public final class Drains {
   private final SharedWatch watch;
   private Map<String, Map<String, Long>> kept = Map.of();
 
-  /**
-   * Creates it.
-   *
-   * @param watch whose scheduler moves primaries.
-   */
   public Drains(Path directory, SharedWatch watch) {
     file = directory.resolve(FILE);
     this.watch = watch;
   }
 
   /**
-   * The hosts that a watchdog keeps free.
+   * The hosts that the watchdog with a directory keeps free; it may be another process.
    *
-   * @param directory of the watchdog, which may be another process.
    * @throws IOException if they cannot be read.
    */
   public static List<String> of(Path directory) throws IOException {
@@ -105,10 +99,8 @@ public final class Drains {
   }
 
   /**
-   * Frees a host, and waits until it is free.
-   *
-   * @param host that is to carry no primary.
-   * @return what came of it; it begins with "drained" if all is well.
+   * Frees a host of primaries, and waits for that. Returns what came of it, which begins with
+   * "drained" if all is well.
    */
   public String drain(String host) {
     try {

@@ -59,7 +59,6 @@ public final class FileRegister implements Register, AutoCloseable {
   /**
    * Creates the file of a new cluster on a host whose address does not matter.
    *
-   * @param cluster its name, 1 to 64 bytes of UTF-8.
    * @throws RegisterException if the file exists or cannot be written.
    */
   public static void create(Path file, String cluster, SortedSet<Integer> nodeIds) {
@@ -68,9 +67,8 @@ public final class FileRegister implements Register, AutoCloseable {
 
   /**
    * Creates the file of a new cluster, with version 0. Either the whole file is there afterwards,
-   * or none.
+   * or none. Its name has 1 to 64 bytes of UTF-8.
    *
-   * @param cluster its name, 1 to 64 bytes of UTF-8.
    * @throws RegisterException if the file exists or cannot be written.
    */
   static void create(Path file, String cluster, SortedSet<Integer> nodeIds, HomeFinder finder) {
@@ -80,9 +78,8 @@ public final class FileRegister implements Register, AutoCloseable {
 
   /**
    * Creates a file that holds nothing yet: that of a watchdog which stands by, or whose register is
-   * lost for good. What it is to hold the nodes have.
+   * lost for good. What it is to hold the nodes have. With a cluster id of 0 they say that, too.
    *
-   * @param clusterId of the pair; 0 if the nodes are to say that, too.
    * @throws RegisterException if the file exists or cannot be written.
    */
   static void replaceLost(
@@ -126,7 +123,6 @@ public final class FileRegister implements Register, AutoCloseable {
   /**
    * Opens an existing file on a host whose address does not matter.
    *
-   * @param file that {@link #create} made.
    * @throws RegisterException if it is missing, damaged, in use, or of another cluster.
    */
   public static FileRegister open(Path file, String cluster, SortedSet<Integer> nodeIds) {
@@ -134,11 +130,10 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Opens an existing file. One of an older format is brought up to date, and one that lists other
-   * nodes lists these from now on.
+   * Opens a file that {@link #create} made; one that is missing is made, empty. One of an older
+   * format is brought up to date, and one that lists other nodes lists these from now on: none may
+   * miss that is needed.
    *
-   * @param file that {@link #create} made; one that is missing is made, empty.
-   * @param nodeIds the cluster's nodes: none may miss that is needed.
    * @throws RegisterException if it is damaged, in use, or of another cluster.
    */
   static FileRegister open(
@@ -183,10 +178,8 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Finds the home of a register on this host.
-   *
-   * @param isVolumeSingle whether the platform guarantees that the file's volume is in one place at
-   *     a time.
+   * Finds the home of a register on this host. The volume is single if the platform guarantees that
+   * it is in one place at a time.
    */
   static HomeFinder finder(String address, boolean isVolumeSingle) {
     return (path, id) -> HomeReader.read(path, address, id, isVolumeSingle);
@@ -422,10 +415,8 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * The slot that was found damaged on opening: by a write that was cut off, most likely. It is
-   * mended then.
-   *
-   * @return 0 or 1; -1 if both were sound.
+   * The slot, 0 or 1, that was found damaged on opening, and mended: by a write that was cut off,
+   * most likely. -1 if both were sound.
    */
   public int damagedSlot() {
     return damagedSlot;

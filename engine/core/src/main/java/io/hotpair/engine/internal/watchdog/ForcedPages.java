@@ -24,9 +24,8 @@ final class ForcedPages implements AutoCloseable {
   }
 
   /**
-   * Opens a file.
+   * Opens a file whose pages have a length that is a power of two.
    *
-   * @param pageLength length of each page, a power of two.
    * @throws IOException if the file cannot be opened for writing.
    */
   static ForcedPages open(Path file, int pageLength) throws IOException {
@@ -55,10 +54,8 @@ final class ForcedPages implements AutoCloseable {
   }
 
   /**
-   * Writes a page; when this returns it is durable.
+   * Writes a whole page, at a multiple of its length; when this returns it is durable.
    *
-   * @param bytes as many as a page has, from their beginning.
-   * @param offset in the file, a multiple of the page's length.
    * @throws IOException if it is not known what the page holds now.
    */
   void write(ByteBuffer bytes, long offset) throws IOException {

@@ -19,9 +19,8 @@ final class KeptLedger {
   private final byte[] bytes;
 
   /**
-   * Creates one.
+   * The home is where the register was made, or what an operator confirmed.
    *
-   * @param home of the register, in which it was made or that an operator confirmed.
    * @throws RegisterException if that is more than a slot can hold.
    */
   KeptLedger(long registerId, Home home, Ledger ledger) {

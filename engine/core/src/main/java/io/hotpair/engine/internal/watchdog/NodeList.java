@@ -17,10 +17,9 @@ final class NodeList {
   private NodeList() {}
 
   /**
-   * Has a register list other nodes.
+   * Has a register list other nodes; returns the one that took its place. If the file is moved it
+   * may be a copy: of its nodes, none may be overheard then.
    *
-   * @param isMoved whether the file may be a copy: of its nodes, none may be overheard then.
-   * @return the register that took its place.
    * @throws RegisterException if it needs a node that would be left out.
    * @throws IOException if it cannot be written; what was there before is there still.
    */

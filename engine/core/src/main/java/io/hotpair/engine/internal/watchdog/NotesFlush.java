@@ -14,12 +14,6 @@ final class NotesFlush implements Agent {
   private final EventLog log;
   private boolean isFailing;
 
-  /**
-   * Creates one.
-   *
-   * @param notes that lie beside the register.
-   * @param log is told when the disk refuses.
-   */
   NotesFlush(Flushable notes, EventLog log) {
     this.notes = notes;
     this.log = log;

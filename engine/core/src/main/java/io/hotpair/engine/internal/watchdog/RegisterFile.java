@@ -136,9 +136,9 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Brings a file of the old format up to date: it gets new ids, and its present home.
+   * Brings a file of the old format up to date: it gets new ids, and its present home. Returns the
+   * file that took its place, open; this one is closed.
    *
-   * @return the file that took its place, open; this one is closed.
    * @throws IOException if that fails; the old file is there still, or the new one, each whole.
    */
   RegisterFile migrate(HomeFinder finder) throws IOException {

@@ -31,14 +31,7 @@ final class RegisterLayout {
 
   private RegisterLayout() {}
 
-  /**
-   * What the header says.
-   *
-   * @param format of the file.
-   * @param cluster its name.
-   * @param nodeIds of the cluster.
-   * @param clusterId chosen at random, 0 in the old format.
-   */
+  /** What the header says; the cluster's id is chosen at random, and 0 in the old format. */
   record Header(int format, String cluster, SortedSet<Integer> nodeIds, long clusterId) {
     ByteBuffer toPage() {
       ByteBuffer page = body(PAGE_LENGTH);

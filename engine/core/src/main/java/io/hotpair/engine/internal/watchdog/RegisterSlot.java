@@ -11,7 +11,6 @@ import java.util.List;
  * One of the two places in the register's file for all that changes.
  *
  * @param sequence counts the writes: the sound slot with the greater one holds what is current.
- * @param view that it holds.
  * @param former nodes that may be needed beside the view's members.
  * @param kept beside the view; null in the old format.
  */

@@ -44,11 +44,7 @@ public final class RunningWatchdog implements AutoCloseable {
   private final MediaDriverLauncher driver;
   private final AutoCloseable[] parts;
 
-  /**
-   * Puts it together.
-   *
-   * @param parts closed with it, in this order; null where there is none.
-   */
+  /** The parts are closed with it, in this order; null where there is none. */
   RunningWatchdog(WatchdogAgent agent, MediaDriverLauncher driver, AutoCloseable... parts) {
     this.agent = agent;
     this.driver = driver;
@@ -59,7 +55,6 @@ public final class RunningWatchdog implements AutoCloseable {
    * Opens the register (or creates it, if that is asked for), the driver and the channels, and
    * starts.
    *
-   * @param context the settings; concluded here.
    * @throws IllegalArgumentException naming the wrong setting.
    * @throws io.hotpair.engine.internal.protocol.watchdog.RegisterException naming the register's
    *     file.
@@ -187,55 +182,41 @@ public final class RunningWatchdog implements AutoCloseable {
     return driver.directory();
   }
 
-  /**
-   * Which pair it watches. Any thread.
-   *
-   * @return the id that every frame of the pair carries.
-   */
+  /** Which pair it watches: the id that every frame of the pair carries. Any thread. */
   public long clusterId() {
     return agent.clusterId();
   }
 
   /**
    * Makes a node primary alone because an operator says so, whatever may be lost (P9); the events
-   * say what that is. Any thread.
-   *
-   * @return completes with the new view, or with an {@link IllegalArgumentException} or {@link
-   *     IllegalStateException} that says what is wrong.
+   * say what that is. Any thread. Completes with the new view, or with an {@link
+   * IllegalArgumentException} or {@link IllegalStateException} that says what is wrong.
    */
   public CompletableFuture<View> force(int nodeId) {
     return agent.ask((protocol, nowNs) -> protocol.force(nodeId, nowNs));
   }
 
   /**
-   * Makes another member primary while all live.
-   *
-   * @param fromId node that is not to be primary; -1 for whichever is.
-   * @param toId node that is to be; -1 for the one that holds most.
-   * @return completes with the new view, or with an exception that says why not.
+   * Makes another member primary while all live, as {@link
+   * io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol#move} does. Completes with the
+   * new view, or with an exception that says why not.
    */
   public CompletableFuture<View> move(int fromId, int toId) {
     return agent.move(fromId, toId);
   }
 
   /**
-   * Carries out what an operator decided, once. Any thread.
-   *
-   * @param decision and the version of the register that it was made for.
-   * @return completes with the view that is in force then, or with a {@link
-   *     io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException} if it counts no longer
-   *     or nothing waits for it, an {@link IllegalStateException} if it cannot be carried out yet,
-   *     or an {@link IllegalArgumentException} that says what is wrong.
+   * Carries out what an operator decided, once. Any thread. Completes with the view that is in
+   * force then, or with a {@link
+   * io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException} if it counts no longer or
+   * nothing waits for it, an {@link IllegalStateException} if it cannot be carried out yet, or an
+   * {@link IllegalArgumentException} that says what is wrong.
    */
   public CompletableFuture<View> carryOut(OperatorDecision decision) {
     return agent.ask((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
   }
 
-  /**
-   * Whether it still runs: it stops by itself when the register or the driver fails.
-   *
-   * @return false once it has stopped.
-   */
+  /** Whether it still runs: it stops by itself when the register or the driver fails. */
   public boolean isRunning() {
     return !agent.isClosed();
   }

@@ -23,11 +23,6 @@ public final class SchedulerAgent implements Agent {
   private final Map<String, View> seen = new HashMap<>();
   private long nextNs = System.nanoTime();
 
-  /**
-   * Creates it, with nothing watched yet.
-   *
-   * @param policy chooses among hosts.
-   */
   public SchedulerAgent(SystemSettings system, PlacementPolicy policy) {
     long seconds = system.returnAfterSeconds();
     scheduler =
@@ -42,9 +37,8 @@ public final class SchedulerAgent implements Agent {
   }
 
   /**
-   * Watches a component from now on. On the agent's thread.
-   *
-   * @return the one that watched it so far; null for none.
+   * Watches a component from now on; returns who did so far, null for nobody. On the agent's
+   * thread.
    */
   public RunningWatchdog add(String component, RunningWatchdog watchdog) {
     return watchdogs.put(component, watchdog);

@@ -32,10 +32,8 @@ public final class SharedWatch implements AutoCloseable {
   private AgentRunner drains;
 
   /**
-   * Starts it, with nothing watched yet.
+   * Starts it, with nothing watched yet; the handler is told what the scheduler throws.
    *
-   * @param policy chooses among hosts.
-   * @param errorHandler told what the scheduler throws.
    * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started.
    */
@@ -47,11 +45,7 @@ public final class SharedWatch implements AutoCloseable {
     process.start(agent, errorHandler);
   }
 
-  /**
-   * What the watchdogs run in.
-   *
-   * @return the process, open until this is closed.
-   */
+  /** What the watchdogs run in; open until this is closed. */
   public HostProcess process() {
     return process;
   }
@@ -62,9 +56,7 @@ public final class SharedWatch implements AutoCloseable {
   }
 
   /**
-   * Has the scheduler know a component from now on.
-   *
-   * @param watchdog that watches it, instead of the one so far if there is one.
+   * Has the scheduler know a component from now on, with this watchdog instead of the one so far.
    */
   public void add(String component, RunningWatchdog watchdog) {
     process.call(() -> agent.add(component, watchdog));

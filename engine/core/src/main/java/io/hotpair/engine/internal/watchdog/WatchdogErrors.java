@@ -14,11 +14,7 @@ public final class WatchdogErrors implements ErrorHandler {
   private final Consumer<Throwable> failureHandler;
   private final AtomicBoolean isFailed = new AtomicBoolean();
 
-  /**
-   * Creates it.
-   *
-   * @param failureHandler told once, of the first error that ends it.
-   */
+  /** The handler is told once, of the first error that ends the watchdog. */
   public WatchdogErrors(EventLog log, Consumer<Throwable> failureHandler) {
     warnings = new NetworkWarnings(log);
     this.failureHandler = failureHandler;

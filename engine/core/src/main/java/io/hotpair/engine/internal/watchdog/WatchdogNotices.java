@@ -107,9 +107,8 @@ final class WatchdogNotices {
 
   /**
    * Told also while another watchdog decides, as this one would be no spare. Its own register may
-   * be behind, until the nodes have answered.
-   *
-   * @param objection null if it can decide with its build.
+   * be behind, until the nodes have answered. The objection is null if it can decide with its
+   * build.
    */
   void onOwnBuild(String objection) {
     if (objection == null) {

@@ -54,9 +54,9 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   }
 
   /**
-   * Starts two made-up nodes.
+   * Starts two made-up nodes. The file of their register is replaced if it is there, and deleted in
+   * the end.
    *
-   * @param file for their register; replaced if it is there, deleted in the end.
    * @throws RegisterException if no register can be written there.
    */
   private static WatchdogRehearsal open(Path file, WatchdogTimings timings) {
@@ -71,12 +71,10 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   }
 
   /**
-   * Rehearses failovers on the disk of the real register, one at least.
+   * Rehearses failovers, one at least, in a file beside the real register, which is deleted again.
+   * After {@code longestNs} it begins no further one: a slow disk must not keep a watchdog from its
+   * work.
    *
-   * @param register file of the real register, which is not touched; a file is made beside it and
-   *     deleted again.
-   * @param longestNs begins no further one then: a slow disk must not keep a watchdog from its
-   *     work.
    * @throws RegisterException if no register can be written there.
    */
   static View run(Path register, WatchdogTimings timings, long longestNs) {

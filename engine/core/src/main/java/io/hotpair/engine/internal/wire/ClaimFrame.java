@@ -8,12 +8,7 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 
-/**
- * A process's claim to be let in, as a Join.
- *
- * @param clusterName that the process is set to.
- * @param claim of the process.
- */
+/** A process's claim to be let in, as a Join, with the cluster's name that it is set to. */
 public record ClaimFrame(String clusterName, Claim claim) {
   private static final int NAME_MAX_LENGTH = 128;
   private static final int TEXTS = 5;
@@ -28,11 +23,7 @@ public record ClaimFrame(String clusterName, Claim claim) {
     return Texts.cut(name, NAME_MAX_LENGTH).equals(Texts.cut(clusterName, NAME_MAX_LENGTH));
   }
 
-  /**
-   * Fills a frame. The label, which is for people, is cut where it is too long.
-   *
-   * @param encoder wrapped around it.
-   */
+  /** Fills a frame. The label, which is for people, is cut where it is too long. */
   public void encode(JoinEncoder encoder, int maxBodyLength) {
     Home home = claim.home();
     encoder
@@ -71,11 +62,7 @@ public record ClaimFrame(String clusterName, Claim claim) {
         .label(Texts.cut(home.label(), room));
   }
 
-  /**
-   * Reads a frame.
-   *
-   * @param decoder wrapped around it; its texts are not read yet.
-   */
+  /** Reads a frame whose texts are not read yet. */
   public static ClaimFrame decode(JoinDecoder decoder) {
     String clusterName = decoder.clusterName();
     String machineId = decoder.machineId();

@@ -32,11 +32,7 @@ public final class PeerFrame {
 
   private PeerFrame() {}
 
-  /**
-   * Writes a frame, with its header.
-   *
-   * @param buffer to write it to, from its beginning on.
-   */
+  /** Writes a frame, with its header, from the beginning of a buffer on. */
   public static int encode(PeerMessage message, MutableDirectBuffer buffer) {
     return MessageHeaderEncoder.ENCODED_LENGTH
         + encode(message, buffer, new MessageHeaderEncoder());
@@ -142,10 +138,8 @@ public final class PeerFrame {
   }
 
   /**
-   * Reads what {@link io.hotpair.transport.ControlHandler#onPeerMessage} was given.
-   *
-   * @param buffer that holds it, with its header.
-   * @param offset where its fields begin.
+   * Reads what {@link io.hotpair.transport.ControlHandler#onPeerMessage} was given: its fields
+   * begin at the offset, behind the header.
    */
   public static PeerMessage decode(int templateId, DirectBuffer buffer, int offset) {
     MessageHeaderDecoder header = new MessageHeaderDecoder();

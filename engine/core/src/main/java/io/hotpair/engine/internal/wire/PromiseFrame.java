@@ -30,8 +30,6 @@ public final class PromiseFrame {
   /**
    * Fills a frame. Of the processes that were let in and are not needed as many are left out as
    * there is no room for.
-   *
-   * @param encoder wrapped around it.
    */
   public static void encode(PromiseEncoder encoder, int maxBodyLength, Promise promise) {
     Claim claim = promise.claim();
@@ -69,11 +67,7 @@ public final class PromiseFrame {
     return new Member(claim.nodeId(), claim.incarnation() == 0 ? NOBODY : claim.incarnation());
   }
 
-  /**
-   * Writes what is kept as a View, with its header.
-   *
-   * @return its length.
-   */
+  /** Writes what is kept as a View, with its header; returns its length. */
   public static int encode(MutableDirectBuffer buffer, KeptView kept, Member target) {
     ViewEncoder view = new ViewEncoder();
     view.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -90,12 +84,7 @@ public final class PromiseFrame {
     return ViewFrame.decodeKept(view);
   }
 
-  /**
-   * Reads a frame.
-   *
-   * @param decoder wrapped around it; its data is not read yet.
-   * @return null if that is damaged: it is sent again.
-   */
+  /** Reads a frame whose data is not read yet; null if that is damaged: it is sent again. */
   public static Promise decode(PromiseDecoder decoder) {
     try {
       return read(decoder);

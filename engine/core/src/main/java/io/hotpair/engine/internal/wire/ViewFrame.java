@@ -28,13 +28,7 @@ public final class ViewFrame {
 
   private ViewFrame() {}
 
-  /**
-   * Fills a frame with a view and nothing beside it.
-   *
-   * @param encoder wrapped around it.
-   * @param timestampNs when, by the sender's monotonic clock.
-   * @param hostTimeNs when, by its wall clock, since 1970.
-   */
+  /** Fills a frame with a view and nothing beside it. */
   public static void encode(
       ViewEncoder encoder,
       long registerId,
@@ -48,12 +42,8 @@ public final class ViewFrame {
   }
 
   /**
-   * Fills a frame with all that nodes are to keep.
-   *
-   * @param encoder wrapped around it.
-   * @param edition of what is beside the view.
-   * @param timestampNs when, by the sender's monotonic clock.
-   * @param hostTimeNs when, by its wall clock, since 1970.
+   * Fills a frame with all that nodes are to keep, and the edition of what is beside the view. The
+   * times are by the sender's monotonic clock, and by its wall clock since 1970.
    */
   public static void encode(
       ViewEncoder encoder,
@@ -119,20 +109,12 @@ public final class ViewFrame {
         .volumeId(home.volumeId());
   }
 
-  /**
-   * Reads the view in a frame.
-   *
-   * @param decoder wrapped around it; its members are not read yet.
-   */
+  /** Reads the view in a frame whose members are not read yet. */
   public static View decode(ViewDecoder decoder) {
     return decodeKept(decoder).view();
   }
 
-  /**
-   * Reads all that nodes are to keep.
-   *
-   * @param decoder wrapped around it; its members are not read yet.
-   */
+  /** The same with all that nodes are to keep. */
   public static KeptView decodeKept(ViewDecoder decoder) {
     List<Member> members = new ArrayList<>();
     List<Member> former = new ArrayList<>();

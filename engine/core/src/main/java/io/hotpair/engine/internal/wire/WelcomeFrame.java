@@ -12,11 +12,7 @@ public final class WelcomeFrame {
 
   private WelcomeFrame() {}
 
-  /**
-   * Fills a frame. The reason is cut where it is too long.
-   *
-   * @param encoder wrapped around it.
-   */
+  /** Fills a frame. The reason is cut where it is too long. */
   public static void encode(
       WelcomeEncoder encoder, int maxBodyLength, Claim claim, Welcome answer) {
     Terms terms = answer.terms() == null ? NONE : answer.terms();
@@ -34,10 +30,8 @@ public final class WelcomeFrame {
   }
 
   /**
-   * Reads a frame.
-   *
-   * @param decoder wrapped around it; its reason is not read yet. Whose claim it answers its {@code
-   *     targetId} and {@code processId} say.
+   * Reads a frame whose reason is not read yet. Whose claim it answers its {@code targetId} and
+   * {@code processId} say.
    */
   public static Welcome decode(WelcomeDecoder decoder) {
     Terms terms =

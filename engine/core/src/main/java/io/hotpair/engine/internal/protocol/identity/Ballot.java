@@ -24,23 +24,15 @@ public final class Ballot {
   private Ballot() {}
 
   /**
-   * Another one.
-   *
-   * @param registerId the greatest that was heard of.
-   * @param highest version, epoch or incarnation that was heard of.
-   * @param draw at random, not negative.
-   * @return id of the register that is to be followed from then on.
+   * The id of a register that is to be followed from now on: above the greatest id, and the highest
+   * version, epoch or incarnation, that was heard of. The draw is random, and not negative.
    */
   public static long above(long registerId, long highest, int draw) {
     long round = Math.max(round(registerId), highest / ROUND) + 1;
     return FIRST + round << Integer.SIZE | draw;
   }
 
-  /**
-   * What a register counts from.
-   *
-   * @return 0 if it never took another one's place.
-   */
+  /** What a register counts from; 0 if it never took another one's place. */
   public static long base(long registerId) {
     long draw = (registerId & Integer.MAX_VALUE) * DRAWS >>> DRAW_BITS;
     long round = round(registerId);

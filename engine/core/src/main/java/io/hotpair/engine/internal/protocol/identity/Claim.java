@@ -17,7 +17,6 @@ package io.hotpair.engine.internal.protocol.identity;
  * @param journal where its journal ends.
  * @param terms that it is set to.
  * @param wire that its build speaks.
- * @param home of the process.
  * @param isObserver whether it only wants to watch.
  */
 public record Claim(

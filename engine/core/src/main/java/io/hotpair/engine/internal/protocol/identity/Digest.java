@@ -12,11 +12,7 @@ public final class Digest {
 
   private Digest() {}
 
-  /**
-   * The digest of a text, or of its short form.
-   *
-   * @return 0 only for an empty one.
-   */
+  /** The digest of a text, or of its short form; 0 only for an empty one. */
   public static long of(String text) {
     if (text.isEmpty()) {
       return 0;

@@ -27,9 +27,8 @@ public record Home(
 
   /**
    * Whether a process that holds the lock of its directory thereby proves that the process that was
-   * here is dead, and that it has the directory with which that one served.
-   *
-   * @return false if it may be another directory, or another host.
+   * here is dead, and that it has the directory with which that one served; not if it may be
+   * another directory, or another host.
    */
   public boolean isTakenOverBy(Home next) {
     if (isVolumeSingle && next.isVolumeSingle) {
@@ -46,10 +45,8 @@ public record Home(
   }
 
   /**
-   * This home where the disk refused writes: records may be gone as after a loss of power, so that
-   * the host still runs proves nothing.
-   *
-   * @return it, of no known boot.
+   * This home, of no known boot, where the disk refused writes: records may be gone as after a loss
+   * of power, so that the host still runs proves nothing.
    */
   public Home withLostWrites() {
     return new Home(machineId, "", address, fileSystem, inode, volumeId, isVolumeSingle, label);

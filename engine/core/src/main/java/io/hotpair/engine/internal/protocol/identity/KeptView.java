@@ -9,7 +9,6 @@ import java.util.List;
  * can go on without the register's disk.
  *
  * @param registerId of the register that it is from, 0 for none.
- * @param view that was told.
  * @param former nodes that may be needed beside its members.
  * @param seats where the members and former ones are, and whoever else is let in.
  * @param forcedNodeId the node that an operator last forced without naming a version, -1 for none.

@@ -1,11 +1,6 @@
 package io.hotpair.engine.internal.protocol.identity;
 
-/**
- * Where a journal ends, or a part of it.
- *
- * @param epoch of the record.
- * @param sequence of the record, 0 for none.
- */
+/** The record at which a journal ends, or a part of it; sequence 0 for none. */
 public record Position(long epoch, long sequence) implements Comparable<Position> {
   /** Before the first record. */
   public static final Position START = new Position(0, 0);

@@ -4,7 +4,6 @@ package io.hotpair.engine.internal.protocol.identity;
  * The watchdog's answer to a {@link Claim}.
  *
  * @param incarnation that the process has from now on; 0 if it is not let in.
- * @param clusterId of the pair.
  * @param registerId that it is to follow.
  * @param terms on which the pair agrees, null if there are none yet.
  * @param reason why it is not let in, and what goes on; if it is, why nobody serves yet, and empty

@@ -8,9 +8,8 @@ public record WireVersions(int oldest, int newest) {
   /**
    * Why a process of this build has no part in a pair, and the way out; null if it has. A build
    * that cannot speak the pair's version would not hear a node that was away and comes back with
-   * it. One that speaks the version before is understood for one release more.
-   *
-   * @param pairVersion 0 for a pair that is yet to begin.
+   * it. One that speaks the version before is understood for one release more. The version of a
+   * pair that is yet to begin is 0.
    */
   public String objection(String process, int pairVersion) {
     if (pairVersion == 0 || (oldest <= pairVersion && newest >= pairVersion - 1)) {

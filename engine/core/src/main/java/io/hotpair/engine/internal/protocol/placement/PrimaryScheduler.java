@@ -31,21 +31,12 @@ public final class PrimaryScheduler {
   private Move underWay;
   private long underWayUntilNs;
 
-  /**
-   * A primary that is to go elsewhere.
-   *
-   * @param component whose primary it is.
-   * @param nodeId that is to be primary.
-   * @param host that this node runs on.
-   */
+  /** A component's primary that is to go to another node, on that host. */
   public record Move(String component, int nodeId, String host) {}
 
   /**
-   * Creates it, with no component.
-   *
-   * @param policy chooses among hosts.
-   * @param returnAfterNs for how long a component is whole before its primary goes to a better
-   *     place, in ns; {@link Long#MAX_VALUE} for ever.
+   * A component is whole for {@code returnAfterNs} before its primary goes to a better place;
+   * {@link Long#MAX_VALUE} for ever.
    */
   public PrimaryScheduler(PlacementPolicy policy, long returnAfterNs) {
     this.policy = policy;
@@ -53,21 +44,14 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Adds a component.
-   *
-   * @param hosts that it has a replica on, by node id.
-   * @param preferred the hosts in the order in which they are to carry its primary; empty if any
-   *     will do.
+   * Adds a component, with the hosts of its replicas by node id, and those that are to carry its
+   * primary in their order; none if any will do.
    */
   public void add(String name, Map<Integer, String> hosts, List<String> preferred) {
     components.put(name, new PlacedComponent(name, hosts, preferred));
   }
 
-  /**
-   * What a component's register says now.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** What a component's register says now. */
   public void onView(String component, View view, long nowNs) {
     PlacedComponent placed = components.get(component);
     boolean isOwnMove =
@@ -88,12 +72,7 @@ public final class PrimaryScheduler {
     drained.values().removeIf(Map::isEmpty);
   }
 
-  /**
-   * What is to be done next.
-   *
-   * @param nowNs monotonic time.
-   * @return null if all is well, or a move is under way.
-   */
+  /** What is to be done next; null if all is well, or a move is under way. */
   public Move next(long nowNs) {
     if (underWay != null && nowNs - underWayUntilNs < 0) {
       return null;
@@ -135,11 +114,7 @@ public final class PrimaryScheduler {
     return new Candidate(host, component.rank(host), others);
   }
 
-  /**
-   * Who is to take over from a component's primary.
-   *
-   * @return compares its nodes, and keeps moves away from drained hosts.
-   */
+  /** Who is to take over from a component's primary; it keeps moves away from drained hosts. */
   public SuccessorPreference successors(String component) {
     PlacedComponent placed = components.get(component);
     return new SuccessorPreference() {
@@ -164,9 +139,9 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Keeps primaries away from a host, until its replicas have been started anew or this is ended.
+   * Keeps primaries away from a host, for a reboot or an upgrade, until its replicas have been
+   * started anew or this is ended.
    *
-   * @param host to be free for a reboot or an upgrade.
    * @throws IllegalArgumentException if no component has a replica there.
    */
   public void drain(String host) {
@@ -188,9 +163,7 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Hosts that are kept free.
-   *
-   * @return by host: the incarnation that each component's replica there had.
+   * Hosts that are kept free, each with the incarnation that each component's replica there had.
    */
   public Map<String, Map<String, Long>> drained() {
     Map<String, Map<String, Long>> copy = new TreeMap<>();

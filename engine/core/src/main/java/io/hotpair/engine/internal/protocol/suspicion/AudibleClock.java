@@ -23,9 +23,8 @@ final class AudibleClock {
   }
 
   /**
-   * Some node is heard.
-   *
-   * @param sentNothingNs for how long it had certainly sent nothing before; 0 if that is not known.
+   * Some node is heard, which had certainly sent nothing for so long before; 0 if that is not
+   * known.
    */
   void onHeard(long sentNothingNs, long nowNs) {
     long provedNs = Math.min(sentNothingNs, listenedNs);

@@ -30,11 +30,7 @@ public final class NodeReport {
   private long[] peerSilentNs = new long[8];
   private long[] peerBeats = new long[8];
 
-  /**
-   * Who speaks. Clears the peers.
-   *
-   * @param ofIncarnation of its process, above 0.
-   */
+  /** Who speaks, in an incarnation above 0. Clears the peers. */
   public NodeReport from(int id, NodeRole as, long ofIncarnation) {
     nodeId = id;
     role = as;
@@ -43,47 +39,28 @@ public final class NodeReport {
     return this;
   }
 
-  /**
-   * Which heartbeat this is.
-   *
-   * @param sentNs the node's own monotonic clock: it orders the heartbeats of one incarnation.
-   */
+  /** Which heartbeat this is; the node's own monotonic clock orders those of one incarnation. */
   public NodeReport beat(long count, long sentNs) {
     beat = count;
     timestampNs = sentNs;
     return this;
   }
 
-  /**
-   * The view that the node has adopted.
-   *
-   * @param ofVersion its version, 0 for none.
-   * @param ofEpoch its epoch, 0 for none.
-   */
+  /** The view that the node has adopted; both are 0 for none. */
   public NodeReport adopted(long ofVersion, long ofEpoch) {
     version = ofVersion;
     epoch = ofEpoch;
     return this;
   }
 
-  /**
-   * Where its journal ends.
-   *
-   * @param epochOfLast epoch of its last record, 0 if it is empty.
-   * @param last sequence of its last record, 0 if it is empty.
-   */
+  /** The last record of its journal; both are 0 if it is empty. */
   public NodeReport journal(long epochOfLast, long last) {
     lastEpoch = epochOfLast;
     held = last;
     return this;
   }
 
-  /**
-   * How far it has come.
-   *
-   * @param committedTo the highest sequence that it knows to be committed.
-   * @param appliedTo the highest sequence that its service has applied.
-   */
+  /** The highest sequence that it knows to be committed, and that its service has applied. */
   public NodeReport progress(long committedTo, long appliedTo) {
     committed = committedTo;
     applied = appliedTo;
@@ -91,9 +68,7 @@ public final class NodeReport {
   }
 
   /**
-   * Sets which register it follows, and the last view that its directory keeps on its disk.
-   *
-   * @param versionKept of that view, 0 for none.
+   * Which register it follows, and the last view that its directory keeps on its disk, 0 for none.
    */
   public NodeReport follows(long ofRegister, long versionKept) {
     registerId = ofRegister;
@@ -101,11 +76,7 @@ public final class NodeReport {
     return this;
   }
 
-  /**
-   * Sets what its disk has of what is committed.
-   *
-   * @param forcedTo its sequence, 0 for none.
-   */
+  /** What its disk has of what is committed; sequence 0 for nothing. */
   public NodeReport forced(long epochOfCommitted, long epochOfForced, long forcedTo) {
     committedEpoch = epochOfCommitted;
     forcedEpoch = epochOfForced;
@@ -114,10 +85,8 @@ public final class NodeReport {
   }
 
   /**
-   * How long ago the node last heard a peer.
-   *
-   * @param silentNs at the moment of sending.
-   * @param heardBeat the last heartbeat of the peer's latest incarnation that it heard; 0 for none.
+   * How long ago, at the moment of sending, the node last heard a peer, and which heartbeat of its
+   * latest incarnation; 0 for none.
    */
   public NodeReport addPeer(int peerId, long silentNs, long heardBeat) {
     if (peerCount == peerIds.length) {
@@ -146,9 +115,8 @@ public final class NodeReport {
   }
 
   /**
-   * Compares where two journals end: by epoch first, then by sequence (P9).
-   *
-   * @return below, at or above 0 as this journal is behind, level with or ahead of the other.
+   * Compares where two journals end: by epoch first, then by sequence (P9). Below 0 if this one is
+   * behind.
    */
   public int compareJournal(NodeReport other) {
     int byEpoch = Long.compare(lastEpoch, other.lastEpoch);
@@ -156,9 +124,8 @@ public final class NodeReport {
   }
 
   /**
-   * How long the node had not heard a peer when it sent this.
-   *
-   * @return nanoseconds; {@link Long#MAX_VALUE} if the report says nothing of that peer.
+   * How long the node had not heard a peer when it sent this; {@link Long#MAX_VALUE} if the report
+   * says nothing of that peer.
    */
   public long peerSilentNs(int peerId) {
     int index = indexOf(peerId);
@@ -166,9 +133,8 @@ public final class NodeReport {
   }
 
   /**
-   * The last heartbeat of a peer that the node had heard when it sent this.
-   *
-   * @return its number; 0 if the report says nothing of that peer.
+   * The last heartbeat of a peer that the node had heard when it sent this; 0 if the report says
+   * nothing of that peer.
    */
   public long peerBeat(int peerId) {
     int index = indexOf(peerId);

@@ -67,10 +67,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Takes over a report of the same incarnation.
-   *
-   * @param isSettled whether no other node starts or catches up, or did so just now.
-   * @return whether a suspicion proved false.
+   * Takes over a report of the same incarnation; returns whether a suspicion proved false. Things
+   * are settled if no other node starts or catches up, or did so just now.
    */
   boolean onBeat(NodeReport next, boolean isSettled, long nowNs, long audibleNs) {
     estimator.onGap(audibleNs - heardAtAudibleNs, nowNs, isSettled);
@@ -120,10 +118,8 @@ public final class NodeWatch {
   }
 
   /**
-   * It is silent for too long.
-   *
-   * @param isOrdinary whether no other node starts or catches up meanwhile: else it costs nothing
-   *     if it proves false, and is no reason to be more patient later.
+   * It is silent for too long. That is not ordinary while another node starts or catches up: then
+   * it costs nothing if it proves false, and is no reason to be more patient later.
    */
   void suspect(boolean isOrdinary, long nowNs) {
     isSuspicionOrdinary = isOrdinary;

@@ -58,9 +58,8 @@ final class PatienceEstimator {
   }
 
   /**
-   * A gap between two heartbeats was seen, of any length.
-   *
-   * @param isSettled whether no other node starts or catches up, or did so just now.
+   * A gap between two heartbeats was seen, of any length. Things are settled if no other node
+   * starts or catches up, or did so just now.
    */
   void onGap(long gapNs, long nowNs, boolean isSettled) {
     long boundedNs = Math.max(0, Math.min(gapNs, timings.patienceCeilingNs()));

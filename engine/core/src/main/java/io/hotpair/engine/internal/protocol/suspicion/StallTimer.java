@@ -7,11 +7,8 @@ final class StallTimer {
   private long sinceNs;
 
   /**
-   * Looks at the position.
-   *
-   * @param newLow the position's second part.
-   * @param nowNs the time that stalls are measured in.
-   * @return for how long it has been behind without moving.
+   * For how long a position of two parts has been behind without moving, by the time that stalls
+   * are measured in.
    */
   long look(boolean isBehind, long newHigh, long newLow, long nowNs) {
     if (!isBehind || newHigh != high || newLow != low) {

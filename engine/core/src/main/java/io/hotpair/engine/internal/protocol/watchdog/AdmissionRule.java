@@ -9,9 +9,8 @@ final class AdmissionRule {
   private AdmissionRule() {}
 
   /**
-   * The answer to a request that the current primary made in the current version.
-   *
-   * @param watch what is known of its node, null if that is not configured.
+   * The answer to a request that the current primary made in the current version. The newcomer's
+   * watch is null if its node is not configured.
    */
   static Verdict answer(View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {
     boolean isGranted =

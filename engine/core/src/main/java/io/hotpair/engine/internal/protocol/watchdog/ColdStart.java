@@ -27,10 +27,8 @@ final class ColdStart {
   }
 
   /**
-   * Judges a view whose members are all dead.
-   *
-   * @param former nodes of earlier views that may be needed.
-   * @param isRollCalled whether what nodes report with this view was said after all had died.
+   * Judges a view whose members are all dead, with the nodes of earlier views that may be needed.
+   * The roll is called if what nodes report with this view was said after all had died.
    */
   Verdict judge(View view, List<Member> former, boolean isRollCalled, long nowNs) {
     NodeWatch last = nodes.get(view.primaryId());

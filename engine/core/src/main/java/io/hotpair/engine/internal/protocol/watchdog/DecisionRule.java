@@ -7,12 +7,10 @@ final class DecisionRule {
   private DecisionRule() {}
 
   /**
-   * Checks it.
+   * Since {@code unchangedSince} nothing but the roll was called: a watchdog that is started with a
+   * decision may call it first. The pair is served if the view's primary is alive, and waits if
+   * nothing goes on without an operator, or a node that is missing.
    *
-   * @param unchangedSince version from which on nothing but the roll was called: a watchdog that is
-   *     started with a decision may call it first.
-   * @param isServed whether the view's primary is alive.
-   * @param isWaiting whether nothing goes on without an operator, or a node that is missing.
    * @throws SpentDecisionException if it counts no longer, or there is nothing to decide.
    * @throws IllegalStateException if that is not known yet.
    */

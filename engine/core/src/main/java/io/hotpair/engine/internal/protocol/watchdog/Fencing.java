@@ -91,9 +91,7 @@ final class Fencing {
 
   /**
    * A process that was let in says who it is: this register may not know it, being a copy, and it
-   * may not know that a later one has its place.
-   *
-   * @return null if there is nothing to say.
+   * may not know that a later one has its place. Returns null if there is nothing to say.
    */
   Welcome know(Claim claim, View view, long nowNs) {
     Ledger ledger = register.ledger();

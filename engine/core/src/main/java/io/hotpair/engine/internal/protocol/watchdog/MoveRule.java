@@ -15,9 +15,8 @@ final class MoveRule {
   private MoveRule() {}
 
   /**
-   * Judges the wish for another primary.
+   * Judges the wish for another primary; -1 for the one that holds most.
    *
-   * @param toId node that is to be primary; -1 for the one that holds most.
    * @throws IllegalArgumentException if that one is primary already, or no member.
    * @throws IllegalStateException if it cannot carry on at once, or is not to.
    */

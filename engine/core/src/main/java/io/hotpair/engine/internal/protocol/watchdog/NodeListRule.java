@@ -15,10 +15,8 @@ public final class NodeListRule {
   private NodeListRule() {}
 
   /**
-   * Looks for a node that may hold answers that no other one has.
-   *
-   * @param former who may be needed beside its members.
-   * @return one that is not listed; empty if the list may be.
+   * A member, or former one, that is not listed and may hold answers that no other node has; empty
+   * if the list may be.
    */
   public static OptionalInt missing(Set<Integer> nodeIds, View view, List<Member> former) {
     return Stream.concat(view.members().stream(), former.stream())

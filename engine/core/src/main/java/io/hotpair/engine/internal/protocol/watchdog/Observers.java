@@ -144,21 +144,14 @@ public final class Observers {
   }
 
   /**
-   * What was last heard of an observer.
-   *
-   * @return its report, not to be kept; with incarnation 0 if it was never heard.
+   * What was last heard of an observer, not to be kept; with incarnation 0 if it was never heard.
    */
   public NodeReport report(int nodeId) {
     Watched observer = find(nodeId);
     return observer == null ? NOTHING : observer.report;
   }
 
-  /**
-   * For how long an observer has been silent.
-   *
-   * @param nowNs monotonic time.
-   * @return nanoseconds; {@link Long#MAX_VALUE} if it was never heard.
-   */
+  /** For how long an observer has been silent; {@link Long#MAX_VALUE} if it was never heard. */
   public long silentNs(int nodeId, long nowNs) {
     Watched observer = find(nodeId);
     return observer == null || observer.report.incarnation() == 0

@@ -5,7 +5,6 @@ package io.hotpair.engine.internal.protocol.watchdog;
  * the register for which it was made, or acts only while the register waits for just that; left in
  * a start script it does nothing the second time.
  *
- * @param kind of decision.
  * @param nodeId whom it is about, -1 for the register.
  * @param version for which it was made, {@link #UNNAMED} for none.
  */

@@ -24,18 +24,16 @@ public interface Register {
 
   /**
    * Nodes of earlier views that may still be needed: as long as nobody was heard to have taken up
-   * the current view, they may hold what its members have lost.
-   *
-   * @return them, none of which the current view names; empty once the view was taken up.
+   * the current view, they may hold what its members have lost. The current view names none of
+   * them; once it was taken up there are none.
    */
   List<Member> former();
 
   /**
    * Replaces the view if nobody else has. When this returns true the new view is durable: it
-   * survives the loss of the process and of the host's power.
+   * survives the loss of the process and of the host's power. The former members are kept with it.
+   * Returns false, and changes nothing, if the register has another version.
    *
-   * @param former nodes that may still be needed, kept with the view.
-   * @return false, and nothing changed, if the register has another version.
    * @throws IllegalArgumentException if the next version is not above the expected one.
    * @throws RegisterException if it is not known whether the view was kept: the watchdog must stop
    *     and read the register afresh.
@@ -50,8 +48,7 @@ public interface Register {
 
   /**
    * Which pair this is: made at random with the register, and carried by every frame of the pair.
-   *
-   * @return the id, never 0 for a register that is kept.
+   * Never 0 for a register that is kept.
    */
   default long clusterId() {
     return 0;
@@ -59,9 +56,8 @@ public interface Register {
 
   /**
    * Which register this is: a node takes views only from the one that it follows, and follows a
-   * greater id than the one that it knows, never a smaller one.
-   *
-   * @return the id, a greater one after each {@link #takeOver}; 0 if nothing is in it yet.
+   * greater id than the one that it knows, never a smaller one. It is greater after each {@link
+   * #takeOver}, and 0 if nothing is in the register yet.
    */
   default long id() {
     return 0;
@@ -76,11 +72,9 @@ public interface Register {
   }
 
   /**
-   * Takes the place of every register before it: all that it holds is replaced at once. Durable
-   * when this returns.
+   * Takes the place of every register before it, with an id above all of theirs: all that it holds
+   * is replaced at once. Durable when this returns.
    *
-   * @param nextId greater than that of each of them.
-   * @param clusterId of the pair.
    * @throws RegisterException as {@link #compareAndSet}.
    */
   default void takeOver(

@@ -4,7 +4,6 @@ package io.hotpair.engine.internal.protocol.watchdog;
 public class RegisterException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates it. */
   public RegisterException(String message) {
     super(message);
   }

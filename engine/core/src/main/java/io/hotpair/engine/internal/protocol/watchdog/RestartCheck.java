@@ -53,9 +53,7 @@ final class RestartCheck {
 
   /**
    * What a node lacks of that which it, or another node, was heard to have: it was put back from a
-   * copy, or emptied.
-   *
-   * @return null if it lacks nothing.
+   * copy, or emptied; null if it lacks nothing.
    */
   String lack(NodeWatch chosen, List<NodeWatch> heard) {
     if (isMadeAnew(chosen)) {

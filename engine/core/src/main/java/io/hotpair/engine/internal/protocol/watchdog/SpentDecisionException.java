@@ -4,11 +4,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 public final class SpentDecisionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Creates it.
-   *
-   * @param message says why, and how to decide it again if that is meant.
-   */
+  /** The message says why, and how to decide it again if that is meant. */
   public SpentDecisionException(String message) {
     super(message);
   }

@@ -6,18 +6,10 @@ public interface SuccessorPreference {
   /** Whoever is asked about first. */
   SuccessorPreference NONE = (nodeId, otherId) -> false;
 
-  /**
-   * Compares two members.
-   *
-   * @return whether the first is the better choice.
-   */
+  /** Whether the first of two members is the better choice. */
   boolean isPreferred(int nodeId, int otherId);
 
-  /**
-   * Why a member is not to be made primary on purpose, though it could be.
-   *
-   * @return the reason; empty if there is none.
-   */
+  /** Why a member is not to be made primary on purpose, though it could be; empty if it may. */
   default String objection(int nodeId) {
     return "";
   }

@@ -22,12 +22,9 @@ final class Survivors {
   private SuccessorPreference preference = SuccessorPreference.NONE;
 
   /**
-   * Creates it.
-   *
-   * @param signOfLifeNs a survivor that was heard no longer than this before another was found dead
-   *     counts as alive: its next heartbeat need not be waited for, as the system may keep the
-   *     cores busy with what the dead one left. If it is dead as well, no answer is lost (former
-   *     members).
+   * A survivor that was heard no longer than {@code signOfLifeNs} before another was found dead
+   * counts as alive: its next heartbeat need not be waited for, as the system may keep the cores
+   * busy with what the dead one left. If it is dead as well, no answer is lost (former members).
    */
   Survivors(NodeTable nodes, ColdStart coldStart, long signOfLifeNs) {
     this.nodes = nodes;
@@ -36,11 +33,8 @@ final class Survivors {
   }
 
   /**
-   * Judges.
-   *
-   * @param former who may be needed beside its members.
-   * @param grantedAtNs when this watchdog granted the view; {@link NodeWatch#NEVER} if another did.
-   * @param nowNs monotonic time.
+   * {@code grantedAtNs} is when this watchdog granted the view; {@link NodeWatch#NEVER} if another
+   * did.
    */
   Verdict judge(View view, List<Member> former, long grantedAtNs, long nowNs) {
     long evidenceNs = NodeWatch.NEVER;

@@ -111,11 +111,7 @@ final class Takeover {
     return isStandingBy;
   }
 
-  /**
-   * Does not decide from now on.
-   *
-   * @param withoutAnswers what is to be said if no node knows anything.
-   */
+  /** Does not decide from now on; with what is to be said if no node knows anything. */
   void standBy(Verdict withoutAnswers, long nowNs) {
     isStandingBy = true;
     fallback = withoutAnswers;
@@ -429,9 +425,8 @@ final class Takeover {
   }
 
   /**
-   * What to go on with where an operator forces a node, whoever has promised anything.
-   *
-   * @param primary process of the node; null if it is yet to be let in, as nobody else does.
+   * What to go on with where an operator forces a node, whoever has promised anything. The primary
+   * is null if its process is yet to be let in, as nobody else does that.
    */
   Found forced(Member primary) {
     String objection = objectionToBuild();

@@ -24,9 +24,7 @@ final class TermsRule {
    * What differs from the terms in force. They change only while nobody takes part, and once every
    * member of the view comes with the same new ones, so that one that was set up wrongly changes
    * nothing for the others. Operations never become shorter: journals hold the long ones, and a
-   * node has no room for those.
-   *
-   * @return null if nothing does.
+   * node has no room for those. Returns null if nothing does.
    */
   String difference(Claim claim, View view, Map<Integer, Claim> refused) {
     Terms inForce = register.ledger().terms();

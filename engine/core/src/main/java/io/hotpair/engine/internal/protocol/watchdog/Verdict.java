@@ -6,7 +6,6 @@ import java.util.List;
 /**
  * What the rules say to the present state.
  *
- * @param kind of verdict.
  * @param next the view to grant, null for none.
  * @param reason for the view, null for none.
  * @param nodeId whom it is about, -1 for nobody.

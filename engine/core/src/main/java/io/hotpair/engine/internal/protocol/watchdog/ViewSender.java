@@ -8,10 +8,8 @@ import io.hotpair.engine.protocol.View;
 @FunctionalInterface
 public interface ViewSender {
   /**
-   * Sends the view to one incarnation of one node (P2). Must not block.
-   *
-   * @param view to tell; version 0 only says that the watchdog lives.
-   * @param incarnation that the watchdog last heard of it; any other ignores the view.
+   * Sends the view to the incarnation of a node that was heard last; any other ignores it (P2).
+   * Version 0 only says that the watchdog lives. Must not block.
    */
   void tell(View view, int nodeId, long incarnation);
 
@@ -21,10 +19,8 @@ public interface ViewSender {
   default void flush() {}
 
   /**
-   * Asks all nodes what they keep of the register ({@link
-   * io.hotpair.engine.internal.protocol.identity.Promise}).
-   *
-   * @param registerId that they are to follow alone from now on; 0 if they are only asked.
+   * Asks all nodes what they keep of the register, and, unless the id is 0, to follow that one
+   * alone from now on.
    */
   default void ask(long registerId) {}
 

@@ -49,14 +49,7 @@ public final class WatchdogProtocol {
   /** A node that an operator has forced, and that has to be let in first; -1 for none. */
   private int beingForcedId = -1;
 
-  /**
-   * Creates it, with nobody heard yet.
-   *
-   * @param sender carries views to nodes.
-   * @param events told what is noticed and decided.
-   * @param timings settings, concluded here.
-   * @param nowNs monotonic time.
-   */
+  /** Nobody is heard yet. The timings are concluded here. */
   public WatchdogProtocol(
       Register register,
       Roster roster,
@@ -95,10 +88,8 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Sets who is to take over, where several could.
-   *
-   * @param preference compares those that hold equally much, of which by default the one with the
-   *     lowest id takes over, and says who is not to be made primary on purpose.
+   * Sets who is to take over of those that hold equally much, by default the one with the lowest
+   * id, and who is not to be made primary on purpose.
    */
   public void prefer(SuccessorPreference preference) {
     survivors.prefer(preference);
@@ -111,11 +102,7 @@ public final class WatchdogProtocol {
     }
   }
 
-  /**
-   * A node's heartbeat came.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** A node's heartbeat came. */
   public void onHeartbeat(NodeReport report, long nowNs) {
     NodeWatch node = nodes.find(report.nodeId());
     if (node == null) {
@@ -187,8 +174,6 @@ public final class WatchdogProtocol {
    * A primary asks to admit a newcomer that holds its Admit record (P8 c). A request of another
    * than the current primary, or for another than the current version, changes nothing; the asking
    * node is told the current view.
-   *
-   * @param nowNs monotonic time.
    */
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
     Member from = request.from();
@@ -215,8 +200,6 @@ public final class WatchdogProtocol {
   /**
    * The system on which a node runs says whether its process has ended: a hint, so that its silence
    * need not be waited for. It may be wrong, and it may be missing.
-   *
-   * @param nowNs monotonic time.
    */
   public void onProcess(int nodeId, long incarnation, boolean hasEnded, long nowNs) {
     NodeWatch node = nodes.find(nodeId);
@@ -256,10 +239,8 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Carries out what an operator decided.
+   * Carries out what an operator decided, which counts once.
    *
-   * @param decision that counts once.
-   * @param nowNs monotonic time.
    * @throws IllegalArgumentException if the node is not configured, or the decision counts no
    *     longer or is not needed.
    * @throws IllegalStateException if it cannot be carried out yet: say it again in a moment.
@@ -308,7 +289,6 @@ public final class WatchdogProtocol {
    * longer counts then is told as an event. This register is the one that counts from then on, also
    * if another one did until now (I8).
    *
-   * @param nowNs monotonic time.
    * @throws IllegalArgumentException if the node is not configured.
    * @throws IllegalStateException if the node is not heard, or another watchdog moved the register.
    */
@@ -332,11 +312,9 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Makes another member primary while all live (P11).
+   * Makes another member primary while all live (P11): away from a node, -1 for whichever is
+   * primary, and to a node, -1 for the one that holds most.
    *
-   * @param fromId node that is not to be primary; -1 for whichever is.
-   * @param toId node that is to be; -1 for the one that holds most.
-   * @param nowNs monotonic time.
    * @throws IllegalArgumentException if a node is not configured, or the primary is the right one.
    * @throws IllegalStateException if it cannot be done now or here, with the reason.
    */
@@ -360,9 +338,9 @@ public final class WatchdogProtocol {
   }
 
   /**
-   * Raises the pair's version of the wire though processes are away, because an operator says so.
+   * Raises the pair's version of the wire because an operator says so, without the processes named,
+   * one bit for each speaker's id.
    *
-   * @param without those that need not be waited for, one bit for each speaker's id.
    * @throws IllegalArgumentException if that version is not the one that waits.
    * @throws IllegalStateException if it cannot be done now or here, with the reason.
    */
@@ -483,12 +461,7 @@ public final class WatchdogProtocol {
     return suspicion.isCalm(nowNs);
   }
 
-  /**
-   * Whether the next look is to follow at once: this one came too late to judge a silence.
-   *
-   * @param nowNs monotonic time.
-   * @return false if it may wait for a moment.
-   */
+  /** Whether the next look is to follow at once: this one came too late to judge a silence. */
   public boolean isPressing(long nowNs) {
     return suspicion.isPressing(nowNs);
   }
@@ -513,11 +486,7 @@ public final class WatchdogProtocol {
     return observers;
   }
 
-  /**
-   * What was last heard of a node.
-   *
-   * @return its report, not to be kept; with incarnation 0 if it was never heard.
-   */
+  /** What was last heard of a node, not to be kept; with incarnation 0 if it was never heard. */
   public NodeReport report(int nodeId) {
     return nodes.get(nodeId).report();
   }
@@ -528,12 +497,7 @@ public final class WatchdogProtocol {
     return node.isSuspected() || node.isStuck();
   }
 
-  /**
-   * For how long a node has been silent.
-   *
-   * @param nowNs monotonic time.
-   * @return nanoseconds since it was last heard, or since the start.
-   */
+  /** For how long a node has been silent; since the start, if it was never heard. */
   public long silentNs(int nodeId, long nowNs) {
     return nowNs - nodes.get(nodeId).heardAtNs();
   }
