@@ -4,8 +4,10 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,7 +22,7 @@ final class TestWatchdog implements AutoCloseable {
   private volatile Throwable failure;
 
   TestWatchdog(Settings settings) {
-    RunningWatchdog.Context context = new RunningWatchdog.Context(settings);
+    WatchdogSettings read = WatchdogSettings.read(settings);
     try {
       log = EventLog.open(Path.of(settings.get(Setting.DIR)).resolve("events.jsonl"), "watchdog");
     } catch (IOException e) {
@@ -29,12 +31,8 @@ final class TestWatchdog implements AutoCloseable {
     HostProcess started = null;
     try {
       started = HostProcess.ofWatchdogs(settings, 1);
-      running =
-          RunningWatchdog.launch(
-              context
-                  .process(started)
-                  .eventLog(log)
-                  .errorHandler(new WatchdogErrors(log, error -> failure = error)));
+      WatchdogErrors errors = new WatchdogErrors(log, error -> failure = error);
+      running = RunningWatchdog.launch(read, log, errors, started, SuccessorPreference.NONE);
     } catch (RuntimeException e) {
       CloseHelper.quietCloseAll(started, log);
       throw e;

@@ -23,13 +23,8 @@ public final class SystemWatchdog implements AutoCloseable {
     watch = new SharedWatch(system, guarded, this::onSchedulerError);
     try {
       for (String component : system.components()) {
-        Watchdog watchdog =
-            Watchdog.launch(
-                new WatchdogContext()
-                    .settings(system.watchdog(component))
-                    .process(watch.process(), watch.preference(component)));
-        watchdogs.put(component, watchdog);
-        watch.add(component, watchdog.running());
+        WatchdogContext context = new WatchdogContext().settings(system.watchdog(component));
+        watchdogs.put(component, Watchdog.launch(context, watch.launcher(component)));
       }
       watch.serveOperators();
     } catch (RuntimeException e) {

@@ -5,6 +5,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.protocol.View;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
@@ -45,27 +46,23 @@ public final class Watchdog implements AutoCloseable {
    * @throws RuntimeException if the register cannot be used; it names the file and the way out.
    */
   public static Watchdog launch(WatchdogContext context) {
-    // Before anything is written: settings that cannot be used must leave no trace.
-    RunningWatchdog.Context running =
-        new RunningWatchdog.Context(context.settings())
-            .process(context.process())
-            .preference(context.preference());
+    return launch(context, RunningWatchdog::launch);
+  }
+
+  static Watchdog launch(WatchdogContext context, RunningWatchdog.Launcher launcher) {
+    WatchdogSettings settings = WatchdogSettings.read(context.settings());
     EventLog log = context.openEventLog();
     EventLog ownLog = context.isOwnEventLog() ? log : null;
     if (!context.settings().warnings().isEmpty()) {
       log.notices().raise("settings", String.join("; ", context.settings().warnings()));
     }
     try {
-      running.eventLog(log).errorHandler(new WatchdogErrors(log, context.failureHandler()));
-      return new Watchdog(RunningWatchdog.launch(running), ownLog);
+      WatchdogErrors errors = new WatchdogErrors(log, context.failureHandler());
+      return new Watchdog(launcher.launch(settings, log, errors), ownLog);
     } catch (RuntimeException e) {
       CloseHelper.quietClose(ownLog);
       throw e;
     }
-  }
-
-  RunningWatchdog running() {
-    return running;
   }
 
   /**

@@ -5,8 +5,6 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeListener;
-import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -16,8 +14,6 @@ public final class WatchdogContext {
   private Settings settings = Settings.defaults();
   private EventLog eventLog;
   private NoticeListener noticeListener;
-  private HostProcess process;
-  private SuccessorPreference preference = SuccessorPreference.NONE;
   private Consumer<Throwable> failureHandler = WatchdogContext::reportToStandardError;
 
   /**
@@ -79,21 +75,6 @@ public final class WatchdogContext {
   public WatchdogContext failureHandler(Consumer<Throwable> value) {
     failureHandler = value;
     return this;
-  }
-
-  /** Has it share a process with the watchdogs of other components. */
-  WatchdogContext process(HostProcess value, SuccessorPreference successors) {
-    process = value;
-    preference = successors;
-    return this;
-  }
-
-  SuccessorPreference preference() {
-    return preference;
-  }
-
-  HostProcess process() {
-    return process;
   }
 
   Settings settings() {

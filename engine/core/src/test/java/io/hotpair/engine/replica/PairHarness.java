@@ -11,6 +11,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
@@ -88,10 +89,10 @@ public final class PairHarness implements AutoCloseable {
 
   private RunningWatchdog launchWatchdog(Path itsDirectory, boolean isNew) {
     return RunningWatchdog.launch(
-        new RunningWatchdog.Context(
-                settings.with(Setting.DIR, itsDirectory).with(Setting.REGISTER_CREATE, isNew))
-            .eventLog(watchdogLog)
-            .errorHandler(Throwable::printStackTrace));
+        WatchdogSettings.read(
+            settings.with(Setting.DIR, itsDirectory).with(Setting.REGISTER_CREATE, isNew)),
+        watchdogLog,
+        Throwable::printStackTrace);
   }
 
   /** The watchdog is gone with its disk, and another one starts with an empty directory. */

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.watchdog.RunningWatchdog;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class ReleasedSettingsTest {
   @ValueSource(strings = {"released-defaults", "released-others"})
   void shouldTakeAllAndTellOnceOfEachThatHasNoEffect(String name) throws Exception {
     Settings settings = load(name);
-    new RunningWatchdog.Context(settings);
+    WatchdogSettings.read(settings);
     ReplicaContext context =
         new ReplicaContext().settings(settings).service(new TallyService()).conclude();
     context.eventLog().close();

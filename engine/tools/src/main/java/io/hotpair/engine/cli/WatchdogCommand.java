@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.SharedWatch;
+import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.protocol.PlacementPolicy;
@@ -57,12 +58,15 @@ final class WatchdogCommand implements Callable<Integer> {
       watchSystem(out);
       return 0;
     }
-    Settings settings = created(options.watchdogSettings(null));
-    // Before anything is written: settings that cannot be used must leave no trace.
-    RunningWatchdog.Context context =
-        new RunningWatchdog.Context(settings).lostClusterId(lostClusterId);
+    WatchdogSettings settings = read(options.watchdogSettings(null));
     Servers.serveAlone(
-        new ServingWatchdog(settings, context, decisions, new Lifetime(isTied), out));
+        new ServingWatchdog(
+            "the watchdog",
+            settings,
+            RunningWatchdog::launch,
+            decisions,
+            new Lifetime(isTied),
+            out));
     return 0;
   }
 
@@ -74,27 +78,25 @@ final class WatchdogCommand implements Callable<Integer> {
     }
     SystemSettings system = options.system();
     // Before anything is written: settings that cannot be used must leave no trace.
-    system.components().forEach(each -> new RunningWatchdog.Context(system.watchdog(each)));
+    system.components().forEach(each -> read(system.watchdog(each)));
     Lifetime lifetime = new Lifetime(isTied);
     try (SharedWatch watch =
         new SharedWatch(system, PlacementPolicy.PREFERRED_THEN_IDLEST, lifetime::fail)) {
       List<Server> servers = new ArrayList<>();
       for (String name : system.components()) {
-        Settings each = created(system.watchdog(name));
-        RunningWatchdog.Context context =
-            new RunningWatchdog.Context(each)
-                .process(watch.process())
-                .preference(watch.preference(name));
+        WatchdogSettings each = read(system.watchdog(name));
+        String title = "the watchdog of " + each.all().get(Setting.CLUSTER);
         servers.add(
-            new ServingWatchdog(each, context, decisions, lifetime.part(), out)
-                .onLaunched(it -> watch.add(name, it)));
+            new ServingWatchdog(
+                title, each, watch.launcher(name), decisions, lifetime.part(), out));
       }
       watch.serveOperators();
       new Servers(spec.commandLine().getErr()).serve(servers);
     }
   }
 
-  private Settings created(Settings settings) {
-    return isCreating ? settings.with(Setting.REGISTER_CREATE, true) : settings;
+  private WatchdogSettings read(Settings settings) {
+    return WatchdogSettings.read(
+        isCreating ? settings.with(Setting.REGISTER_CREATE, true) : settings, lostClusterId);
   }
 }

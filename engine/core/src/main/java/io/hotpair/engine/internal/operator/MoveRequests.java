@@ -5,7 +5,6 @@ import io.hotpair.engine.protocol.View;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 /** How {@code hotpair move} asks a watchdog on the same host to make another node primary. */
 public final class MoveRequests {
@@ -45,21 +44,12 @@ public final class MoveRequests {
 
   /** Carries out what was asked, if anything was. */
   public void serve(Mover watchdog, EventLog log) {
-    requests.serve(text -> carryOut(watchdog, text), log);
-  }
-
-  private static String carryOut(Mover watchdog, String text) {
-    try {
-      String[] nodes = text.split(" ", -1);
-      View view = watchdog.move(Integer.parseInt(nodes[0]), Integer.parseInt(nodes[1])).get();
-      return "moved: node " + view.primaryId() + " is primary, in view " + view.version();
-    } catch (ExecutionException e) {
-      return "not moved: " + e.getCause().getMessage();
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      return "not moved: the request cannot be read: " + text;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return "not moved: the watchdog ends";
-    }
+    requests.serveNumbers(
+        "moved",
+        nodes -> {
+          View view = watchdog.move(Math.toIntExact(nodes[0]), Math.toIntExact(nodes[1])).get();
+          return "moved: node " + view.primaryId() + " is primary, in view " + view.version();
+        },
+        log);
   }
 }

@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * How a command asks a watchdog on the same host for something: by a file in its directory, which
@@ -23,6 +25,11 @@ public final class OperatorRequests {
 
   private final Path request;
   private final Path answer;
+
+  /** Does what was asked, maybe on another thread, and says what came of it. */
+  interface Work {
+    String carryOut(long[] numbers) throws ExecutionException, InterruptedException;
+  }
 
   /** With the names of the two files. */
   public OperatorRequests(Path directory, String requestName, String answerName) {
@@ -88,6 +95,24 @@ public final class OperatorRequests {
       // nobody asks
     } catch (IOException e) {
       log.event("requestNotRead", "file", request, "why", e.toString());
+    }
+  }
+
+  /** The same for a request of numbers; what is not done is said as "not {@code done}". */
+  void serveNumbers(String done, Work work, EventLog log) {
+    serve(text -> carryOut(done, work, text), log);
+  }
+
+  private static String carryOut(String done, Work work, String text) {
+    try {
+      return work.carryOut(Stream.of(text.split(" ", -1)).mapToLong(Long::parseLong).toArray());
+    } catch (ExecutionException e) {
+      return "not " + done + ": " + e.getCause().getMessage();
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | ArithmeticException e) {
+      return "not " + done + ": the request cannot be read: " + text;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "not " + done + ": the watchdog ends";
     }
   }
 

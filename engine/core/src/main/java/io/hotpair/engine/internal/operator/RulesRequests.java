@@ -35,16 +35,11 @@ public final class RulesRequests {
 
   /** Carries out what was asked, if anything was. */
   public void serve(Raiser node, EventLog log) {
-    requests.serve(text -> carryOut(node, text), log);
-  }
-
-  private static String carryOut(Raiser node, String text) {
-    try {
-      String[] parts = text.split(" ", -1);
-      RuleVersions next = new RuleVersions(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
-      return node.raise(next, Long.parseLong(parts[2]));
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      return "not raised: the request cannot be read: " + text;
-    }
+    requests.serveNumbers(
+        "raised",
+        said ->
+            node.raise(
+                new RuleVersions(Math.toIntExact(said[0]), Math.toIntExact(said[1])), said[2]),
+        log);
   }
 }

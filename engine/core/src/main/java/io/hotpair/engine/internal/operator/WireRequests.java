@@ -3,7 +3,6 @@ package io.hotpair.engine.internal.operator;
 import io.hotpair.engine.events.EventLog;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /**
@@ -41,22 +40,12 @@ public final class WireRequests {
 
   /** Carries out what was asked, if anything was. */
   public void serve(Raiser watchdog, EventLog log) {
-    requests.serve(text -> carryOut(watchdog, text), log);
-  }
-
-  private static String carryOut(Raiser watchdog, String text) {
-    try {
-      String[] parts = text.split(" ", -1);
-      int next = Integer.parseInt(parts[0]);
-      watchdog.raise(next, Long.parseLong(parts[1])).get();
-      return "raised: the pair's version of the wire is " + next;
-    } catch (ExecutionException e) {
-      return "not raised: " + e.getCause().getMessage();
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      return "not raised: the request cannot be read: " + text;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return "not raised: the watchdog ends";
-    }
+    requests.serveNumbers(
+        "raised",
+        said -> {
+          watchdog.raise(Math.toIntExact(said[0]), said[1]).get();
+          return "raised: the pair's version of the wire is " + said[0];
+        },
+        log);
   }
 }

@@ -1,20 +1,13 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.host.IdleMode;
-import io.hotpair.engine.internal.host.WatchdogHosts;
-import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
-import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
-import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.Topology;
@@ -51,43 +44,69 @@ public final class RunningWatchdog implements AutoCloseable {
     this.parts = parts;
   }
 
+  /** Starts a watchdog, alone in its process or not. */
+  @FunctionalInterface
+  public interface Launcher {
+    /**
+     * Opens the register (or creates it, if that is asked for), the driver and the channels, and
+     * starts. The log is not closed with the watchdog; the handler hears of errors on its threads,
+     * and must not throw.
+     *
+     * @throws RegisterException naming the register's file.
+     * @throws io.hotpair.transport.TransportException naming the channel or driver.
+     */
+    RunningWatchdog launch(WatchdogSettings settings, EventLog log, ErrorHandler errors);
+  }
+
+  /** The {@link Launcher} of one with a media driver and a thread of its own. */
+  public static RunningWatchdog launch(
+      WatchdogSettings settings, EventLog log, ErrorHandler errors) {
+    return launch(settings, log, errors, null, SuccessorPreference.NONE);
+  }
+
   /**
-   * Opens the register (or creates it, if that is asked for), the driver and the channels, and
-   * starts.
-   *
-   * @throws IllegalArgumentException naming the wrong setting.
-   * @throws io.hotpair.engine.internal.protocol.watchdog.RegisterException naming the register's
-   *     file.
-   * @throws io.hotpair.transport.TransportException naming the channel or driver.
+   * The same in a process that it shares with others, or null; the preference says who takes over.
    */
-  public static RunningWatchdog launch(Context context) {
-    context.conclude();
-    FileRegister register = openRegister(context);
+  public static RunningWatchdog launch(
+      WatchdogSettings settings,
+      EventLog log,
+      ErrorHandler errors,
+      HostProcess process,
+      SuccessorPreference preference) {
+    FileRegister register = openRegister(settings);
     MediaDriverLauncher ownDriver = null;
     AutoCloseable warnings = null;
     try {
-      rehearse(context);
-      if (context.process == null) {
-        ownDriver = context.host.driver().forWatchdog(context.errorHandler);
+      rehearse(settings, log);
+      if (process == null) {
+        ownDriver = settings.host().driver().forWatchdog(errors);
       } else {
-        warnings = context.process.listen(context.errorHandler);
+        warnings = process.listen(errors);
       }
-      MediaDriverLauncher driver = ownDriver == null ? context.process.driver() : ownDriver;
-      Callable<WatchdogAgent> opening = () -> new WatchdogAgent(context, driver, register);
-      WatchdogAgent agent =
-          context.process == null ? HostProcess.inPlace(opening) : context.process.call(opening);
-      tellStart(context, register);
+      MediaDriverLauncher driver = ownDriver == null ? process.driver() : ownDriver;
+      String group = process == null ? "" : register.cluster();
+      Callable<WatchdogAgent> opening =
+          () -> new WatchdogAgent(settings, log, errors, driver, register, group, preference);
+      WatchdogAgent agent = process == null ? HostProcess.inPlace(opening) : process.call(opening);
+      tellStart(log, register);
       AutoCloseable turns =
-          context.process == null
-              ? run(agent, context.idle.newStrategy(driver), context.errorHandler)
-              : context.process.start(agent, context.errorHandler);
+          process == null
+              ? run(agent, settings.idle().newStrategy(driver), errors)
+              : process.start(agent, errors);
+      Path directory = settings.directory();
       return new RunningWatchdog(
           agent,
           driver,
-          show(context, driver),
+          ProcessFile.write(settings.all(), "watchdog", driver.directory(), group, log),
           turns,
-          serveInBackground(context, agent, register),
-          probeDisk(context, agent),
+          run(
+              background(directory, agent, register, log),
+              new SleepingIdleStrategy(BACKGROUND_NS),
+              errors),
+          run(
+              new DiskProbe(directory, agent.diskWaitsSinceNs(), log.notices()),
+              new SleepingIdleStrategy(DiskProbe.IDLE_NS),
+              errors),
           warnings,
           ownDriver);
     } catch (RuntimeException e) {
@@ -102,61 +121,42 @@ public final class RunningWatchdog implements AutoCloseable {
     return runner;
   }
 
-  private static ProcessFile show(Context context, MediaDriverLauncher driver) {
-    String group = context.process == null ? "" : context.settings.get(Setting.CLUSTER);
-    return ProcessFile.write(
-        context.settings, "watchdog", driver.directory(), group, context.eventLog);
-  }
-
   /** What waits for the disk: the register's notes, and what operators ask for. */
-  private static AgentRunner serveInBackground(
-      Context context, WatchdogAgent agent, FileRegister register) {
+  private static Agent background(
+      Path directory, WatchdogAgent agent, FileRegister register, EventLog log) {
     register.notes().flushInBackground();
-    Path directory = Path.of(context.settings.get(Setting.DIR));
-    return run(
-        new CompositeAgent(
-            new NotesFlush(register.notes(), context.eventLog),
-            new RequestAgent(directory, agent, context.eventLog)),
-        new SleepingIdleStrategy(BACKGROUND_NS),
-        context.errorHandler);
+    return new CompositeAgent(
+        new NotesFlush(register.notes(), log), new RequestAgent(directory, agent, log));
   }
 
-  private static AgentRunner probeDisk(Context context, WatchdogAgent agent) {
-    Path directory = Path.of(context.settings.get(Setting.DIR));
-    return run(
-        new DiskProbe(directory, agent.diskWaitsSinceNs(), context.eventLog.notices()),
-        new SleepingIdleStrategy(DiskProbe.IDLE_NS),
-        context.errorHandler);
-  }
-
-  static FileRegister openRegister(Context context) {
-    Path file = context.registerFile();
-    String cluster = context.settings.get(Setting.CLUSTER);
-    SortedSet<Integer> nodeIds = context.host.topology().nodeIds();
-    String address = context.host.topology().host(Topology.WATCHDOG_ID);
-    RegisterFile.HomeFinder finder = FileRegister.finder(address, context.isVolumeSingle);
-    if (context.lostClusterId != 0) {
-      FileRegister.replaceLost(file, cluster, context.lostClusterId, nodeIds, finder);
-    } else if (context.isRegisterNew) {
+  static FileRegister openRegister(WatchdogSettings settings) {
+    Path file = settings.directory().resolve(REGISTER);
+    String cluster = settings.all().get(Setting.CLUSTER);
+    SortedSet<Integer> nodeIds = settings.host().topology().nodeIds();
+    String address = settings.host().topology().host(Topology.WATCHDOG_ID);
+    RegisterFile.HomeFinder finder = FileRegister.finder(address, settings.isVolumeSingle());
+    if (settings.lostClusterId() != 0) {
+      FileRegister.replaceLost(file, cluster, settings.lostClusterId(), nodeIds, finder);
+    } else if (settings.isRegisterNew()) {
       FileRegister.create(file, cluster, nodeIds, finder);
     }
     return FileRegister.open(file, cluster, nodeIds, finder);
   }
 
-  static void rehearse(Context context) {
+  static void rehearse(WatchdogSettings settings, EventLog log) {
     try {
       // With the register locked: another watchdog cannot be at it.
-      WatchdogRehearsal.run(
-          context.registerFile().toAbsolutePath(), context.timings, LONGEST_REHEARSAL_NS);
+      Path register = settings.directory().resolve(REGISTER).toAbsolutePath();
+      WatchdogRehearsal.run(register, settings.timings(), LONGEST_REHEARSAL_NS);
     } catch (RegisterException e) {
       // The register itself never grows: on a full disk the watchdog can still do its work.
-      context.eventLog.event("notRehearsed", "why", e.getMessage());
+      log.event("notRehearsed", "why", e.getMessage());
     }
   }
 
-  static void tellStart(Context context, FileRegister register) {
+  static void tellStart(EventLog log, FileRegister register) {
     View view = register.read();
-    context.eventLog.event(
+    log.event(
         "started",
         "cluster",
         register.cluster(),
@@ -224,130 +224,5 @@ public final class RunningWatchdog implements AutoCloseable {
   @Override
   public void close() {
     CloseHelper.closeAll(parts);
-  }
-
-  /** What a watchdog is launched with. */
-  public static final class Context {
-    private final Settings settings;
-    private final Host host;
-    private final WatchdogTimings timings;
-    private final Roster roster;
-    private final IdleMode idle;
-    private final boolean isRegisterNew;
-    private final boolean isVolumeSingle;
-    private long lostClusterId;
-    private EventLog eventLog;
-    private HostProcess process;
-    private SuccessorPreference preference = SuccessorPreference.NONE;
-    private ErrorHandler errorHandler;
-
-    /**
-     * Reads what the settings say. Nothing is written yet.
-     *
-     * @throws io.hotpair.engine.config.SettingsException if one of them cannot be used.
-     */
-    public Context(Settings settings) {
-      this.settings = settings;
-      host = Host.ofWatchdog(settings);
-      timings = WatchdogSettings.timings(settings);
-      Topology topology = host.topology();
-      roster =
-          new Roster(
-              topology.observerIds(),
-              topology.watchdogs().size(),
-              WatchdogHosts.own(settings),
-              SpeaksFrame.OWN);
-      idle = IdleMode.of(settings, Setting.WATCHDOG_IDLE);
-      isRegisterNew = settings.getBoolean(Setting.REGISTER_CREATE);
-      isVolumeSingle = settings.getBoolean(Setting.VOLUME_SINGLE);
-    }
-
-    /**
-     * Checks that all is there.
-     *
-     * @throws IllegalArgumentException naming what is missing.
-     */
-    public Context conclude() {
-      required("eventLog", eventLog);
-      required("errorHandler", errorHandler);
-      return this;
-    }
-
-    private static void required(String name, Object value) {
-      if (value == null) {
-        throw new IllegalArgumentException(name + " is not set; set it");
-      }
-    }
-
-    private Path registerFile() {
-      return Path.of(settings.get(Setting.DIR)).resolve(REGISTER);
-    }
-
-    /** What it runs on. */
-    Host host() {
-      return host;
-    }
-
-    /**
-     * Sets the id of a pair whose register is lost for good, and for which one is to be created;
-     * default 0: none. An operator has to force one of its nodes then.
-     */
-    public Context lostClusterId(long value) {
-      lostClusterId = value;
-      return this;
-    }
-
-    Roster roster() {
-      return roster;
-    }
-
-    /** Intervals and patience. */
-    WatchdogTimings timings() {
-      return timings;
-    }
-
-    /** Sets where events go; it is not closed with the watchdog. Required. */
-    public Context eventLog(EventLog value) {
-      eventLog = value;
-      return this;
-    }
-
-    /** Where events go. */
-    EventLog eventLog() {
-      return eventLog;
-    }
-
-    /** Sets what it shares with the watchdogs of other components; default null: nothing. */
-    public Context process(HostProcess value) {
-      process = value;
-      return this;
-    }
-
-    /** Sets who is to take over, where several hold equally much; default: the lowest id. */
-    public Context preference(SuccessorPreference value) {
-      preference = value;
-      return this;
-    }
-
-    /** Who is to take over. */
-    SuccessorPreference preference() {
-      return preference;
-    }
-
-    /** What it shares with others; null if it is alone. */
-    public HostProcess process() {
-      return process;
-    }
-
-    /** Sets who hears of errors on the watchdog's thread. Required; must not throw. */
-    public Context errorHandler(ErrorHandler value) {
-      errorHandler = value;
-      return this;
-    }
-
-    /** Who hears of errors. */
-    ErrorHandler errorHandler() {
-      return errorHandler;
-    }
   }
 }

@@ -45,21 +45,20 @@ public final class SharedWatch implements AutoCloseable {
     process.start(agent, errorHandler);
   }
 
-  /** What the watchdogs run in; open until this is closed. */
-  public HostProcess process() {
-    return process;
-  }
-
-  /** Who is to follow a component's primary. */
-  public SuccessorPreference preference(String component) {
-    return agent.scheduler().successors(component);
-  }
-
-  /**
-   * Has the scheduler know a component from now on, with this watchdog instead of the one so far.
-   */
-  public void add(String component, RunningWatchdog watchdog) {
-    process.call(() -> agent.add(component, watchdog));
+  /** Starts a component's watchdog here, which the scheduler knows instead of the one so far. */
+  public RunningWatchdog.Launcher launcher(String component) {
+    SuccessorPreference preference = agent.scheduler().successors(component);
+    return (settings, events, errors) -> {
+      RunningWatchdog watchdog =
+          RunningWatchdog.launch(settings, events, errors, process, preference);
+      try {
+        process.call(() -> agent.add(component, watchdog));
+      } catch (RuntimeException e) {
+        CloseHelper.quietClose(watchdog);
+        throw e;
+      }
+      return watchdog;
+    };
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
+import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.OtherClusters;
@@ -10,6 +11,7 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
+import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PeerFrame;
@@ -36,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -56,7 +59,9 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
   private static final long SHOW_INTERVAL_NS = 1_000_000;
   private static final long MIRROR_DELAY_NS = 200_000_000;
 
-  private final RunningWatchdog.Context context;
+  private final Topology topology;
+  private final EventLog log;
+  private final ErrorHandler errors;
   private final MediaDriverLauncher driver;
   private final FileRegister register;
   private final WatchdogTransport transport;
@@ -65,7 +70,7 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
   private final ViewWriter writer;
   private final WatchdogProtocol protocol;
   private final ClusterId cluster;
-  private final PairFinder pairs;
+  private final PairByName pairs;
   private Lifelines lifelines;
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
   private final ClockNotices clockNotices;
@@ -79,46 +84,50 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
   private boolean isBehind;
   private volatile boolean isClosed;
 
+  /** The group tells its counters apart where the driver has those of several; else it is empty. */
   WatchdogAgent(
-      RunningWatchdog.Context context, MediaDriverLauncher driver, FileRegister register) {
-    this.context = context;
+      WatchdogSettings settings,
+      EventLog log,
+      ErrorHandler errors,
+      MediaDriverLauncher driver,
+      FileRegister register,
+      String group,
+      SuccessorPreference preference) {
+    this.log = log;
+    this.errors = errors;
     this.driver = driver;
     this.register = register;
-    Topology topology = context.host().topology();
-    clockNotices = new ClockNotices(context.eventLog().notices(), clocks, topology);
-    cluster = new ClusterId(new OtherClusters(context.eventLog()));
+    topology = settings.host().topology();
+    clockNotices = new ClockNotices(log.notices(), clocks, topology);
+    cluster = new ClusterId(new OtherClusters(log));
     if (register.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(register.clusterId());
     }
-    pairs = new PairFinder(cluster, context.eventLog().notices(), register.cluster());
+    pairs = new PairByName(cluster, log.notices(), register.cluster());
     transport =
         WatchdogTransport.launch(
             driver.aeron(),
             topology,
             this,
-            new FrameRejections(new OtherVersions(context.eventLog().notices())),
+            new FrameRejections(new OtherVersions(log.notices())),
             cluster);
     try {
-      counters =
-          new WatchdogCounters(
-              driver.aeron(),
-              register.nodeIds(),
-              context.process() != null ? register.cluster() : "");
-      counters.observers(topology.observerIds(), context.eventLog().notices());
-      Roster roster = context.roster();
-      events = new LoggedEvents(context.eventLog(), register, counters, roster);
+      counters = new WatchdogCounters(driver.aeron(), register.nodeIds(), group);
+      counters.observers(topology.observerIds(), log.notices());
+      Roster roster = settings.roster();
+      events = new LoggedEvents(log, register, counters, roster);
       writer = new ViewWriter(transport.control(), register, roster, cluster, clocks, this::flush);
       protocol =
           new WatchdogProtocol(
-              register, roster, writer, events, context.timings(), System.nanoTime());
-      protocol.prefer(context.preference());
+              register, roster, writer, events, settings.timings(), System.nanoTime());
+      protocol.prefer(preference);
     } catch (RuntimeException e) {
       transport.close();
       throw e;
     }
     view = protocol.view();
     listenOnce();
-    if (context.timings().patienceFloorNs() >= PATIENT_NS) {
+    if (settings.timings().patienceFloorNs() >= PATIENT_NS) {
       // What nodes say can wait for a millisecond. The end of one cannot.
       for (int port : transport.ports()) {
         driver.endWaitsOn(port, false);
@@ -136,7 +145,6 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
 
   /** Null if there can be none: patience does without. */
   private Lifelines listen() {
-    Topology topology = context.host().topology();
     if (topology.mode() == Topology.Mode.IPC) {
       return null;
     }
@@ -145,10 +153,8 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
     try {
       return Lifelines.listen(address, cluster.get(), driver.keys(), this);
     } catch (IOException | UnresolvedAddressException e) {
-      context.eventLog().event("noLifelines", "address", address, "why", e.getMessage());
-      context
-          .eventLog()
-          .notices()
+      log.event("noLifelines", "address", address, "why", e.getMessage());
+      log.notices()
           .raise(
               "lifelines",
               "no lifelines on TCP "
@@ -183,8 +189,8 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
       // Heartbeats alone are no work: with one of some node in each turn it would never idle.
       return protocol.isCalm(nowNs) && !isBehind ? 0 : work;
     } catch (RegisterException e) {
-      context.eventLog().event("registerFailed", "why", e.getMessage());
-      context.errorHandler().onError(e);
+      log.event("registerFailed", "why", e.getMessage());
+      errors.onError(e);
       throw new AgentTerminationException(e);
     } catch (TransportException e) {
       throw new AgentTerminationException(e); // the media driver is gone

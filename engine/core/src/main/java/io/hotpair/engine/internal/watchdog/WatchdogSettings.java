@@ -4,54 +4,95 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.engine.internal.host.WatchdogHosts;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.transport.Topology;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the settings say about a watchdog's intervals and patience. What is not said follows from
- * the rest; what is said has to fit to it.
+ * What the settings say about a watchdog, checked: they are read before anything is written, so
+ * that those that cannot be used leave no trace.
+ *
+ * @param lostClusterId of a pair whose register is lost for good, and for which an empty one is to
+ *     be made; 0 for none.
  */
-public final class WatchdogSettings {
+public record WatchdogSettings(
+    Settings all,
+    Host host,
+    Roster roster,
+    WatchdogTimings timings,
+    IdleMode idle,
+    boolean isRegisterNew,
+    boolean isVolumeSingle,
+    long lostClusterId) {
   private static final long MAX_MS = TimeUnit.HOURS.toMillis(1);
   private static final long MAX_US = TimeUnit.MINUTES.toMicros(1);
 
   /** What of a time without any news counts as silence, where the patience is long enough. */
   private static final long MOST_STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  private final Settings settings;
-
-  private WatchdogSettings(Settings settings) {
-    this.settings = settings;
-  }
-
   /**
-   * Intervals and patience.
+   * Reads them.
    *
    * @throws SettingsException if one of them cannot be used, or two that are given contradict each
    *     other.
    */
-  public static WatchdogTimings timings(Settings settings) {
-    return new WatchdogSettings(settings).read();
+  public static WatchdogSettings read(Settings settings) {
+    return read(settings, 0);
   }
 
-  private WatchdogTimings read() {
+  /** The same for a pair whose register is lost. */
+  public static WatchdogSettings read(Settings settings, long lostClusterId) {
+    Host host = Host.ofWatchdog(settings);
+    WatchdogTimings timings = timingsOf(settings);
+    Topology topology = host.topology();
+    int number = WatchdogHosts.own(settings);
+    return new WatchdogSettings(
+        settings,
+        host,
+        new Roster(topology.observerIds(), topology.watchdogs().size(), number, SpeaksFrame.OWN),
+        timings,
+        IdleMode.of(settings, Setting.WATCHDOG_IDLE),
+        settings.getBoolean(Setting.REGISTER_CREATE),
+        settings.getBoolean(Setting.VOLUME_SINGLE),
+        lostClusterId);
+  }
+
+  Path directory() {
+    return Path.of(all.get(Setting.DIR));
+  }
+
+  /** What is not said follows from the rest; what is said has to fit to it. */
+  static WatchdogTimings timingsOf(Settings settings) {
     long heartbeatNs = HeartbeatInterval.ofNs(settings);
     long floorNs =
         notBelow(
+            settings,
             HeartbeatInterval.IN_PATIENCE * heartbeatNs,
             "four times " + Setting.HEARTBEAT_INTERVAL_US.key(),
             Setting.PATIENCE_FLOOR_US,
-            micros(Setting.PATIENCE_FLOOR_US));
+            micros(settings, Setting.PATIENCE_FLOOR_US));
     String floor = Setting.PATIENCE_FLOOR_US.key();
     long ceilingNs =
-        notBelow(floorNs, floor, Setting.PATIENCE_CEILING_US, micros(Setting.PATIENCE_CEILING_US));
+        notBelow(
+            settings,
+            floorNs,
+            floor,
+            Setting.PATIENCE_CEILING_US,
+            micros(settings, Setting.PATIENCE_CEILING_US));
     long startNs =
         notBelow(
+            settings,
             ceilingNs,
             Setting.PATIENCE_CEILING_US.key(),
             Setting.PATIENCE_START_MS,
-            millis(Setting.PATIENCE_START_MS, 1));
-    long progressNs = millis(Setting.PROGRESS_TIMEOUT_MS, 0);
+            millis(settings, Setting.PATIENCE_START_MS, 1));
+    long progressNs = millis(settings, Setting.PROGRESS_TIMEOUT_MS, 0);
     return new WatchdogTimings()
         .heartbeatIntervalNs(heartbeatNs)
         .patienceFloorNs(floorNs)
@@ -61,11 +102,14 @@ public final class WatchdogSettings {
         .startPatienceNs(startNs)
         .ownStallNs(Math.max(2 * heartbeatNs, Math.min(MOST_STALL_NS, floorNs / 2)))
         .progressTimeoutNs(
-            progressNs == 0 ? 0 : notBelow(floorNs, floor, Setting.PROGRESS_TIMEOUT_MS, progressNs))
+            progressNs == 0
+                ? 0
+                : notBelow(settings, floorNs, floor, Setting.PROGRESS_TIMEOUT_MS, progressNs))
         .conclude();
   }
 
-  private long notBelow(long leastNs, String of, Setting setting, long valueNs) {
+  private static long notBelow(
+      Settings settings, long leastNs, String of, Setting setting, long valueNs) {
     if (valueNs >= leastNs) {
       return valueNs;
     }
@@ -80,11 +124,11 @@ public final class WatchdogSettings {
         setting, "must not be below " + of + ", " + least + "; left out, it follows by itself");
   }
 
-  private long micros(Setting setting) {
+  private static long micros(Settings settings, Setting setting) {
     return TimeUnit.MICROSECONDS.toNanos(settings.getLong(setting, 1, MAX_US));
   }
 
-  private long millis(Setting setting, long least) {
+  private static long millis(Settings settings, Setting setting, long least) {
     return TimeUnit.MILLISECONDS.toNanos(settings.getLong(setting, least, MAX_MS));
   }
 }

@@ -7,6 +7,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.transport.MediaDriverContext;
 import io.hotpair.transport.MediaDriverLauncher;
 import java.io.IOException;
@@ -32,18 +33,20 @@ final class WatchdogRig implements AutoCloseable {
     this.timings = timings;
     log = EventLog.open(directory().resolve("events.jsonl"), "watchdog");
     driver = MediaDriverLauncher.launch(driverContext("watchdog-test"));
-    start(context(true));
+    start(true);
   }
 
   private Path directory() {
     return Path.of(settings.get(Setting.DIR));
   }
 
-  private void start(RunningWatchdog.Context context) {
-    FileRegister register = RunningWatchdog.openRegister(context.conclude());
-    RunningWatchdog.rehearse(context);
-    WatchdogAgent agent = new WatchdogAgent(context, driver, register);
-    RunningWatchdog.tellStart(context, register);
+  private void start(boolean create) {
+    WatchdogSettings read = read(settings.with(Setting.REGISTER_CREATE, create));
+    FileRegister register = RunningWatchdog.openRegister(read);
+    RunningWatchdog.rehearse(read, log);
+    WatchdogAgent agent =
+        new WatchdogAgent(read, log, errors::add, driver, register, "", SuccessorPreference.NONE);
+    RunningWatchdog.tellStart(log, register);
     turns = new AgentInvoker(errors::add, null, agent);
     turns.start();
     watchdog = new RunningWatchdog(agent, driver, turns);
@@ -61,20 +64,24 @@ final class WatchdogRig implements AutoCloseable {
         .errorHandler(errors::add);
   }
 
-  RunningWatchdog.Context context(boolean create) {
-    return context(settings.with(Setting.REGISTER_CREATE, create));
+  /** Another one with the rig's directory, on a thread and driver of its own. */
+  RunningWatchdog launch(boolean create) {
+    return launch(settings.with(Setting.REGISTER_CREATE, create));
   }
 
-  RunningWatchdog.Context context(Settings other) {
-    RunningWatchdog.Context context =
-        new RunningWatchdog.Context(other).eventLog(log).errorHandler(errors::add);
-    timings.accept(context.timings());
-    return context;
+  RunningWatchdog launch(Settings other) {
+    return RunningWatchdog.launch(read(other), log, errors::add);
+  }
+
+  private WatchdogSettings read(Settings given) {
+    WatchdogSettings read = WatchdogSettings.read(given);
+    timings.accept(read.timings());
+    return read;
   }
 
   void restart() {
     watchdog.close();
-    start(context(false));
+    start(false);
   }
 
   /** What the watchdog shows; -1 if there is no such counter. */

@@ -17,7 +17,7 @@ class WatchdogSettingsTest {
   @Test
   void shouldHaveTheDefaultsOfTheTimingsThemselves() throws ReflectiveOperationException {
     WatchdogTimings own = new WatchdogTimings();
-    WatchdogTimings set = WatchdogSettings.timings(Settings.defaults());
+    WatchdogTimings set = WatchdogSettings.timingsOf(Settings.defaults());
     for (Method method : WatchdogTimings.class.getDeclaredMethods()) {
       if (method.getParameterCount() == 0 && method.getName().endsWith("Ns")) {
         assertEquals(method.invoke(own), method.invoke(set), method.getName());
@@ -34,7 +34,7 @@ class WatchdogSettingsTest {
         Settings.defaults()
             .with(Setting.HEARTBEAT_INTERVAL_US, heartbeatUs)
             .with(Setting.PATIENCE_FLOOR_US, floorUs);
-    assertEquals(stallNs, WatchdogSettings.timings(settings).ownStallNs());
+    assertEquals(stallNs, WatchdogSettings.timingsOf(settings).ownStallNs());
   }
 
   /** What is not said follows from what is. */
@@ -54,7 +54,7 @@ class WatchdogSettingsTest {
       long ceilingMs,
       long startMs,
       long progressMs) {
-    WatchdogTimings timings = WatchdogSettings.timings(Settings.defaults().with(setting, value));
+    WatchdogTimings timings = WatchdogSettings.timingsOf(Settings.defaults().with(setting, value));
     assertEquals(1_000 * heartbeatUs, timings.heartbeatIntervalNs());
     assertEquals(1_000 * floorUs, timings.patienceFloorNs());
     assertEquals(1_000_000 * ceilingMs, timings.patienceCeilingNs());
@@ -73,7 +73,7 @@ class WatchdogSettingsTest {
       Setting low, long lowValue, Setting high, long highValue, String least) {
     Settings settings = Settings.defaults().with(low, lowValue).with(high, highValue);
     String refusal =
-        assertThrows(SettingsException.class, () -> WatchdogSettings.timings(settings))
+        assertThrows(SettingsException.class, () -> WatchdogSettings.timingsOf(settings))
             .getMessage();
     assertTrue(refusal.startsWith(low.key() + " = '" + lowValue + "'"), refusal);
     assertTrue(refusal.contains(high.key() + ", " + least + ";"), refusal);

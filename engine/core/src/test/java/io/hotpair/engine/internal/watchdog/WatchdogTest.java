@@ -185,24 +185,13 @@ class WatchdogTest {
   @Test
   void shouldRefuseASecondWatchdogAndASecondCreation() {
     assertTrue(
-        assertThrows(RegisterException.class, () -> RunningWatchdog.launch(rig.context(false)))
+        assertThrows(RegisterException.class, () -> rig.launch(false))
             .getMessage()
             .contains("is in use"));
     assertTrue(
-        assertThrows(RegisterException.class, () -> RunningWatchdog.launch(rig.context(true)))
+        assertThrows(RegisterException.class, () -> rig.launch(true))
             .getMessage()
             .contains("exists already"));
-  }
-
-  @Test
-  void shouldNameTheSettingThatIsMissing() {
-    assertEquals(
-        "eventLog is not set; set it",
-        assertThrows(
-                IllegalArgumentException.class, () -> rig.context(false).eventLog(null).conclude())
-            .getMessage());
-    assertThrows(
-        IllegalArgumentException.class, () -> rig.context(false).errorHandler(null).conclude());
   }
 
   @Test
@@ -212,7 +201,7 @@ class WatchdogTest {
             .with(Setting.CLUSTER, "demo")
             .with(Setting.DIR, directory.resolve("own"))
             .with(Setting.REGISTER_CREATE, true);
-    RunningWatchdog own = RunningWatchdog.launch(rig.context(other));
+    RunningWatchdog own = rig.launch(other);
     assertTrue(own.isRunning());
     assertEquals(View.NONE, own.view());
     own.close();

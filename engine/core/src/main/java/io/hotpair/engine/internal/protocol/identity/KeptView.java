@@ -36,11 +36,6 @@ public record KeptView(
 
   /** Where a process is; null if it is not known. */
   public Home home(Member member) {
-    for (int i = 0; i < seats.size(); i++) {
-      if (seats.get(i).member().equals(member)) {
-        return seats.get(i).home();
-      }
-    }
-    return null;
+    return Seat.homeOf(member, seats);
   }
 }

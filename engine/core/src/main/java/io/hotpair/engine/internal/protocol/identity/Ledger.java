@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.protocol.identity;
 
+import io.hotpair.engine.protocol.Member;
 import java.util.List;
 
 /**
@@ -33,9 +34,20 @@ public record Ledger(
     return new Ledger(lastIncarnation, terms, others, followedId, forcedNodeId, wireVersion);
   }
 
-  /** The same once all members follow the register by this id. */
-  public Ledger followedAs(long registerId) {
-    return new Ledger(lastIncarnation, terms, seats, registerId, forcedNodeId, wireVersion);
+  /** The home of a process, null if it is not known: it was let in before homes were kept. */
+  public Home home(Member member) {
+    return Seat.homeOf(member, seats);
+  }
+
+  /** The latest incarnation of a node that was let in, 0 if none was. */
+  public long latestIncarnation(int nodeId) {
+    long latest = 0;
+    for (Seat seat : seats) {
+      if (seat.member().nodeId() == nodeId) {
+        latest = Math.max(latest, seat.member().incarnation());
+      }
+    }
+    return latest;
   }
 
   /** The same after an operator forced a node without naming a version. */

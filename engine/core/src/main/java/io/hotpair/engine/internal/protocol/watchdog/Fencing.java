@@ -97,18 +97,18 @@ final class Fencing {
     Ledger ledger = register.ledger();
     Member member = new Member(claim.nodeId(), claim.incarnation());
     // Others may have heard a later one, also if this watchdog has not: they listen to that only.
-    long later = Seats.latest(ledger, claim.nodeId());
+    long later = ledger.latestIncarnation(claim.nodeId());
     NodeWatch node = nodes.get(claim.nodeId());
     boolean isInVain = !precedence.isHeard(node, claim.incarnation(), view, nowNs);
     if ((later > claim.incarnation() || isInVain) && !isNeeded(member, view)) {
       long present = isInVain ? node.report().incarnation() : later;
-      Home home = Seats.home(ledger, new Member(claim.nodeId(), present));
-      return welcome(0, "node " + claim.nodeId() + " is " + Seats.label(home) + " now");
+      Home home = ledger.home(new Member(claim.nodeId(), present));
+      return welcome(0, "node " + claim.nodeId() + " is " + label(home) + " now");
     }
     if (claim.incarnation() < Ballot.base(register.id()) && !isNeeded(member, view)) {
       return null; // another watchdog let it in: it asks anew once it follows this one
     }
-    if (Seats.home(ledger, member) == null) {
+    if (ledger.home(member) == null) {
       List<Seat> seats = kept(ledger.seats(), claim.nodeId(), view);
       seats.add(new Seat(member, claim.home()));
       long last = Math.max(ledger.lastIncarnation(), claim.incarnation());
@@ -217,11 +217,11 @@ final class Fencing {
   private String objectionToPlace(Claim claim, View view, long nowNs) {
     NodeWatch node = nodes.get(claim.nodeId());
     Member needed = FormerMembers.neededAs(claim.nodeId(), view, register.former());
-    Home served = needed == null ? null : Seats.home(register.ledger(), needed);
+    Home served = needed == null ? null : register.ledger().home(needed);
     boolean isRightful = served == null || served.isTakenOverBy(claim.home());
     long incarnation = presentIncarnation(node, nowNs);
     if (incarnation != 0) {
-      Home present = Seats.home(register.ledger(), new Member(claim.nodeId(), incarnation));
+      Home present = register.ledger().home(new Member(claim.nodeId(), incarnation));
       boolean isPresentDead = present != null && present.isTakenOverBy(claim.home());
       boolean isPresentRightful =
           served == null
@@ -233,7 +233,7 @@ final class Fencing {
             "node %d is there already: %s; this is %s: stop one of them, or give it another"
                 + " hotpair.node.id",
             claim.nodeId(),
-            Seats.label(present),
+            label(present),
             claim.home().label());
       }
       return null;
@@ -247,7 +247,20 @@ final class Fencing {
         claim.nodeId(),
         served.label(),
         claim.home().label(),
-        Seats.wayOut(claim.nodeId(), view));
+        wayOut(claim.nodeId(), view));
+  }
+
+  static String label(Home home) {
+    return home == null ? "a process whose place is not known" : home.label();
+  }
+
+  /** What an operator does where a node came back with another home than the one that served. */
+  static String wayOut(int nodeId, View view) {
+    return "start it there, with its volume mounted, or, if this directory is the one that served,"
+        + " start the watchdog again with --accept "
+        + nodeId
+        + '@'
+        + view.version();
   }
 
   /** Who is there as a node: it is heard, or was let in a moment ago; 0 for nobody. */

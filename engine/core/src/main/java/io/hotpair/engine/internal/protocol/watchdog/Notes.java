@@ -41,7 +41,7 @@ final class Notes {
   }
 
   private void note(Member member, NodeReport report) {
-    Home home = Seats.home(register.ledger(), member);
+    Home home = register.ledger().home(member);
     LastSeen before = register.lastSeen(member.nodeId());
     LastSeen now =
         new LastSeen(

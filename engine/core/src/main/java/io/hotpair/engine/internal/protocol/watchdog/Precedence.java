@@ -40,12 +40,12 @@ final class Precedence {
 
   /** Whether a process was let in by another register only: nobody knows which directory it has. */
   private boolean isStranger(Member process) {
-    return register.id() >>> Integer.SIZE != 0 && Seats.home(register.ledger(), process) == null;
+    return register.id() >>> Integer.SIZE != 0 && register.ledger().home(process) == null;
   }
 
   private boolean isElsewhere(int nodeId, long earlier, long later) {
-    Home served = Seats.home(register.ledger(), new Member(nodeId, earlier));
-    Home next = Seats.home(register.ledger(), new Member(nodeId, later));
+    Home served = register.ledger().home(new Member(nodeId, earlier));
+    Home next = register.ledger().home(new Member(nodeId, later));
     return served != null && next != null && !served.isTakenOverBy(next);
   }
 }

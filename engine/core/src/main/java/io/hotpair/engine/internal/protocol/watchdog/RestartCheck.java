@@ -24,14 +24,14 @@ final class RestartCheck {
     if (!node.isGone(member)) {
       return false;
     }
-    Home served = Seats.home(register.ledger(), member);
+    Home served = register.ledger().home(member);
     Home present = presentHome(node);
     return served == null || (present != null && served.isTakenOverBy(present));
   }
 
   /** Whether it is back, on a host that has not booted since: it has all that it ever had. */
   boolean hasKeptAll(Member member, NodeWatch node) {
-    Home served = Seats.home(register.ledger(), member);
+    Home served = register.ledger().home(member);
     Home present = presentHome(node);
     return isBack(member, node)
         && served != null
@@ -44,11 +44,11 @@ final class RestartCheck {
     return "node "
         + member.nodeId()
         + " last served as "
-        + Seats.label(Seats.home(register.ledger(), member))
+        + Fencing.label(register.ledger().home(member))
         + ", and came back as "
-        + Seats.label(presentHome(node))
+        + Fencing.label(presentHome(node))
         + ": "
-        + Seats.wayOut(member.nodeId(), register.read());
+        + Fencing.wayOut(member.nodeId(), register.read());
   }
 
   /**
@@ -61,7 +61,7 @@ final class RestartCheck {
           Locale.ROOT,
           "the directory of node %d (%s) was made anew since it served",
           chosen.nodeId(),
-          Seats.label(presentHome(chosen)));
+          Fencing.label(presentHome(chosen)));
     }
     Position journal = chosen.report().journal();
     long ownVersion = register.lastSeen(chosen.nodeId()).ownVersion();
@@ -71,7 +71,7 @@ final class RestartCheck {
           "the directory of node %d (%s) knows views up to version %d only, and had kept version"
               + " %d",
           chosen.nodeId(),
-          Seats.label(presentHome(chosen)),
+          Fencing.label(presentHome(chosen)),
           chosen.report().ownVersion(),
           ownVersion);
     }
@@ -83,7 +83,7 @@ final class RestartCheck {
             "the journal of node %d (%s) ends at %s, and node %d was heard to have committed up to"
                 + " %s",
             chosen.nodeId(),
-            Seats.label(presentHome(chosen)),
+            Fencing.label(presentHome(chosen)),
             journal,
             node.nodeId(),
             had);
@@ -97,7 +97,7 @@ final class RestartCheck {
    */
   private boolean isMadeAnew(NodeWatch node) {
     Member needed = FormerMembers.neededAs(node.nodeId(), register.read(), register.former());
-    Home served = needed == null ? null : Seats.home(register.ledger(), needed);
+    Home served = needed == null ? null : register.ledger().home(needed);
     Home present = presentHome(node);
     return served != null && present != null && served.volumeId() != present.volumeId();
   }
@@ -113,6 +113,6 @@ final class RestartCheck {
   }
 
   private Home presentHome(NodeWatch node) {
-    return Seats.home(register.ledger(), new Member(node.nodeId(), node.report().incarnation()));
+    return register.ledger().home(new Member(node.nodeId(), node.report().incarnation()));
   }
 }

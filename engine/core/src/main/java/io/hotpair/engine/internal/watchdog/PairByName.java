@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * Finds the pair of a watchdog whose register is empty, by its name: for a moment it listens
  * whether there are two. One thread.
  */
-final class PairFinder {
+final class PairByName {
   private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(300);
   private static final String NOTICE = "pair";
 
@@ -20,7 +20,7 @@ final class PairFinder {
   private final Set<String> heard = new TreeSet<>();
   private long firstHeardNs;
 
-  PairFinder(ClusterId cluster, Notices notices, String name) {
+  PairByName(ClusterId cluster, Notices notices, String name) {
     this.cluster = cluster;
     this.notices = notices;
     this.name = name;
