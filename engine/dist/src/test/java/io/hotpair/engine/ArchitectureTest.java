@@ -91,6 +91,8 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.hotpair.engine.pipeline..",
               "io.hotpair.engine.internal.node..",
+              "io.hotpair.engine.internal.catchup..",
+              "io.hotpair.engine.internal.query..",
               "io.hotpair.engine.internal.link..",
               "io.hotpair.engine.internal.session..")
           .should()
@@ -103,7 +105,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "io.hotpair.engine.internal.node..", "io.hotpair.engine.internal.link..")
+              "io.hotpair.engine.internal.node..",
+              "io.hotpair.engine.internal.catchup..",
+              "io.hotpair.engine.internal.query..",
+              "io.hotpair.engine.internal.link..")
           .should()
           .callMethodWhere(
               DescribedPredicate.describe(

@@ -88,7 +88,7 @@ final class NodeSnapshots implements AutoCloseable {
             source,
             context.serviceFactory(),
             context.clusterName(),
-            context.pipelineSettings().sessionWindow(),
+            context.pipelineSettings().terms().sessionWindow(),
             pacer,
             clock);
     Retention retention =
@@ -99,7 +99,7 @@ final class NodeSnapshots implements AutoCloseable {
         source,
         retention,
         settings.schedule(),
-        context.pipelineSettings().digestInterval(),
+        context.pipelineSettings().terms().digestInterval(),
         journal::appendedBytes,
         () -> factor(node.place().role()),
         events,

@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.PipelineSettings;
+import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.transport.Topology;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
@@ -30,18 +31,20 @@ final class PipelineSettingsReader {
         settings.isGiven(Setting.RING_SIZE)
             ? ringSize
             : RingMemory.fitting(ringSize, maxOperationLength),
-        maxOperationLength,
-        powerOfTwo(settings, Setting.SESSION_WINDOW, 1),
+        Math.max(PENDING_CAPACITY, 16 * BitUtil.findNextPositivePowerOfTwo(maxOperationLength)),
+        new Terms(
+            maxOperationLength,
+            powerOfTwo(settings, Setting.SESSION_WINDOW, 1),
+            settings.getLong(Setting.DIGEST_INTERVAL, 1, Integer.MAX_VALUE)),
         MAX_SESSIONS,
         TimeUnit.MILLISECONDS.toNanos(
             settings.getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE)),
-        settings.getLong(Setting.DIGEST_INTERVAL, 1, Integer.MAX_VALUE),
         settings.getEnum(Setting.DURABILITY, Durability.class),
-        Math.max(PENDING_CAPACITY, 16 * BitUtil.findNextPositivePowerOfTwo(maxOperationLength)),
-        SEND_PATIENCE_NS,
-        TimeUnit.MICROSECONDS.toNanos(settings.getLong(Setting.ACK_HOLD_US, 0, 100_000)),
-        TimeUnit.MICROSECONDS.toNanos(settings.getLong(Setting.SECOND_ANSWER_US, 0, 100_000)),
-        Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(settings) / STAGES_IN_HEARTBEAT));
+        new PipelineSettings.Waits(
+            SEND_PATIENCE_NS,
+            TimeUnit.MICROSECONDS.toNanos(settings.getLong(Setting.ACK_HOLD_US, 0, 100_000)),
+            TimeUnit.MICROSECONDS.toNanos(settings.getLong(Setting.SECOND_ANSWER_US, 0, 100_000)),
+            Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(settings) / STAGES_IN_HEARTBEAT)));
   }
 
   private static int powerOfTwo(Settings settings, Setting setting, int least) {

@@ -3,11 +3,9 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.HomeReader;
-import io.hotpair.engine.internal.node.PipelineSettings;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
-import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.journal.ChronicleJournal;
@@ -21,7 +19,6 @@ final class ProcessClaim {
 
   static ClaimFrame of(ReplicaContext context, ChronicleJournal journal, Membership membership) {
     Settings settings = context.settings();
-    PipelineSettings pipeline = context.pipelineSettings();
     Home home =
         HomeReader.read(
             journal.lockFile(),
@@ -39,8 +36,7 @@ final class ProcessClaim {
             journal.incarnation(),
             membership.version(),
             new Position(journal.epochs().lastEpoch(), journal.lastSequence()),
-            new Terms(
-                pipeline.maxOperationLength(), pipeline.sessionWindow(), pipeline.digestInterval()),
+            context.pipelineSettings().terms(),
             SpeaksFrame.OWN,
             journal.hasLostWrites() ? home.withLostWrites() : home,
             context.isObserver());

@@ -111,7 +111,7 @@ final class Registration {
       spokenAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
     }
-    if (knownTo == register.id() && node.protocol().isInPlace(nowNs)) {
+    if (knownTo == register.id() && node.protocol().isWatchedMember(nowNs)) {
       return 0;
     }
     if (!isPassed()) {

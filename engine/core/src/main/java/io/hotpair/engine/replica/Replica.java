@@ -351,11 +351,12 @@ public final class Replica implements AutoCloseable {
       TransportPeerOutput output) {
     UnservedIngress clients =
         new UnservedIngress(
-            new NamedIngress(adapter, context.clusterName(), context.eventLog()),
+            adapter,
             context.clusterName(),
             opened(new UnservedClients(output::openAnswers)),
             output::hearClients,
-            SystemNanoClock.INSTANCE);
+            SystemNanoClock.INSTANCE,
+            context.eventLog());
     registration.tell(clients);
     return clients;
   }

@@ -52,7 +52,7 @@ final class RingMemory {
   }
 
   private static long bytes(PipelineSettings pipeline) {
-    return (long) pipeline.ringSize() * pipeline.maxOperationLength();
+    return (long) pipeline.ringSize() * pipeline.terms().operationMaxLength();
   }
 
   private static long granted() {

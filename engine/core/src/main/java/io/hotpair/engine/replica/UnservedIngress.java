@@ -1,27 +1,35 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Hears clients while this node has no place yet, though it serves nobody then: only to tell them
+ * Hears clients while this node has no role yet, though it serves nobody then: only to tell them
  * why. What else they say is dropped, and comes again. Those that look for another pair are told at
- * any time. Sequencing thread.
+ * any time, and the log once for each name. Sequencing thread.
  */
 final class UnservedIngress implements IngressHandler {
-  /** A node that starts where others serve has its place by then. */
+  /** A node that starts where others serve has its role by then. */
   private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** More names than anybody sets by mistake. */
+  private static final int MAX_TOLD = 16;
 
   private final IngressHandler served;
   private final String clusterName;
   private final UnservedClients clients;
   private final Consumer<Boolean> hearing;
   private final NanoClock clock;
+  private final EventLog log;
+  private final Set<String> told = new HashSet<>();
   private String why = "";
   private boolean isWaiting;
   private long applied = -1;
@@ -36,7 +44,9 @@ final class UnservedIngress implements IngressHandler {
       String clusterName,
       UnservedClients clients,
       Consumer<Boolean> hearing,
-      NanoClock clock) {
+      NanoClock clock,
+      EventLog log) {
+    this.log = log;
     this.served = served;
     this.clusterName = clusterName;
     this.clients = clients;
@@ -65,7 +75,7 @@ final class UnservedIngress implements IngressHandler {
 
   /** Why a client that asks for a pair finds none; null if it is served, or soon will be. */
   private String why(String wantedName) {
-    if (!wantedName.isEmpty() && !wantedName.equals(clusterName)) {
+    if (isOfOtherPair(wantedName)) {
       return "there is no pair '"
           + wantedName
           + "', but '"
@@ -90,20 +100,47 @@ final class UnservedIngress implements IngressHandler {
       tell(sessionId, responseStreamId, responseChannel, reason);
     }
     return isWaiting
-        || served.onSessionOpen(sessionId, responseStreamId, responseChannel, wantedName);
+        || !letsIn(wantedName)
+        || served.onSessionOpen(sessionId, responseStreamId, responseChannel);
   }
 
   @Override
   public boolean onFollow(FollowDecoder follow) {
     follow.skipResponseChannel();
     follow.skipStreamName();
-    String reason = why(follow.clusterName());
+    String wantedName = follow.clusterName();
+    String reason = why(wantedName);
     follow.sbeRewind();
     if (reason != null) {
       tell(follow.followerId(), follow.responseStreamId(), follow.responseChannel(), reason);
       follow.sbeRewind();
     }
-    return isWaiting || served.onFollow(follow);
+    return isWaiting || !letsIn(wantedName) || served.onFollow(follow);
+  }
+
+  private boolean isOfOtherPair(String wantedName) {
+    return !wantedName.isEmpty() && !wantedName.equals(clusterName);
+  }
+
+  private boolean letsIn(String wantedName) {
+    if (!isOfOtherPair(wantedName)) {
+      return true;
+    }
+    if (told.size() < MAX_TOLD && told.add(wantedName)) {
+      log.event("otherClient", "looksFor", wantedName, "cluster", clusterName);
+      log.notices().raise("client.of." + wantedName, notice(wantedName));
+    }
+    return false;
+  }
+
+  private String notice(String wantedName) {
+    return "a client looks for cluster '"
+        + wantedName
+        + "' where '"
+        + clusterName
+        + "' is, and is not heard; if it is to be, set its hotpair.cluster to '"
+        + clusterName
+        + "'";
   }
 
   @Override

@@ -2,14 +2,20 @@ package io.hotpair.engine.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.transport.IngressHandler;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UnservedIngressTest {
   private static final long SECOND_NS = 1_000_000_000;
@@ -43,9 +49,20 @@ class UnservedIngressTest {
         }
       };
 
-  private final UnservedIngress ingress =
-      new UnservedIngress(
-          node, "mine", new UnservedClients((stream, name) -> new Way()), heard::add, () -> nowNs);
+  private EventLog log;
+  private UnservedIngress ingress;
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws IOException {
+    log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
+    UnservedClients clients = new UnservedClients((stream, name) -> new Way());
+    ingress = new UnservedIngress(node, "mine", clients, heard::add, () -> nowNs, log);
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
 
   private final class Way implements AnswerChannel {
     @Override
@@ -105,5 +122,6 @@ class UnservedIngressTest {
             "there is no pair 'other', but 'mine' is here: if that is meant, set hotpair.cluster"
                 + " to it"),
         said);
+    assertEquals(0, served);
   }
 }

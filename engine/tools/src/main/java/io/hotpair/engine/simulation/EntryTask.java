@@ -140,7 +140,7 @@ final class EntryTask {
       speaksDueNs = nowNs + SPEAKS_INTERVAL_NS;
       node.output().speaks(new Message.Speaks(node.id(), node.incarnation(), claim.wire()));
     }
-    if (knownTo != register.id() || !node.protocol().isInPlace(nowNs)) {
+    if (knownTo != register.id() || !node.protocol().isWatchedMember(nowNs)) {
       if (nowNs >= dueNs) {
         dueNs = nowNs + ASK_INTERVAL_NS;
         long given = isToAskAnew() ? 0 : node.incarnation();

@@ -58,7 +58,7 @@ final class SnapshotTask {
 
   /** A snapshot of what is applied now is to be taken. */
   void begin() {
-    long interval = world.swarm().pipelineSettings().digestInterval();
+    long interval = world.swarm().pipelineSettings().terms().digestInterval();
     goal = node.pipeline().applied() / interval * interval;
   }
 

@@ -100,17 +100,12 @@ final class Swarm {
   PipelineSettings pipelineSettings() {
     return new PipelineSettings(
         64,
-        512,
-        SESSION_WINDOW,
+        1 << 16,
+        terms(),
         1024,
         sessionTimeoutNs,
-        8,
         durability,
-        1 << 16,
-        20 * MS,
-        ackHoldNs,
-        secondAnswerNs,
-        1);
+        new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
   }
 
   static final int SESSION_WINDOW = 16;

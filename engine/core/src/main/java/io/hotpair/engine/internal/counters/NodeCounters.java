@@ -59,7 +59,7 @@ public final class NodeCounters implements AutoCloseable {
     outputs = counters.add(type + 20, "outputs");
   }
 
-  /** Shows the node's place. */
+  /** Shows the node's role, and its view. */
   public void place(NodeRole as, View in) {
     role.setRelease(as.ordinal() + 1);
     version.setRelease(in.version());

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import com.lmax.disruptor.Sequence;
+import io.hotpair.engine.internal.query.QueryDesk;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
@@ -50,7 +51,7 @@ final class ApplyStage {
     this.digests = digests;
     this.waits = waits;
     this.depot = depot;
-    queries = new QueryDesk(state, egress, place);
+    queries = new QueryDesk(state, egress);
     position = ring.applied().get();
   }
 

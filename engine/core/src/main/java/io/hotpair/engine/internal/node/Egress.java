@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.output.OutputSender;
 import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.query.QueryDesk;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerOutput;
 import io.hotpair.engine.internal.session.Session;
@@ -16,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Lets answers out: to remote clients over their channels, to in-process clients by their
  * callbacks. Apply thread.
  */
-public final class Egress implements AnswerOutput {
+public final class Egress implements AnswerOutput, QueryDesk.Clients {
   private final AnswerChannel.Opener opener;
   private final Place place;
   private final UnsafeBuffer terms = new UnsafeBuffer(new byte[4 * Integer.BYTES]);
@@ -42,14 +43,15 @@ public final class Egress implements AnswerOutput {
     this.place = place;
     this.inProcess = inProcess;
     this.clock = clock;
-    terms.putInt(0, settings.sessionWindow());
-    terms.putInt(Integer.BYTES, settings.maxOperationLength());
+    terms.putInt(0, settings.terms().sessionWindow());
+    terms.putInt(Integer.BYTES, settings.terms().operationMaxLength());
     terms.putInt(
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
-    terms.putInt(3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.secondAnswerNs()));
+    terms.putInt(
+        3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
     standstill = new Standstill(opener, place);
     refused = new RefusedClients(opener, place, clock);
-    secondAnswers = new SecondAnswers(egresses, place, clock, settings.secondAnswerNs());
+    secondAnswers = new SecondAnswers(egresses, place, clock, settings.waits().secondAnswerNs());
   }
 
   /**
@@ -156,8 +158,13 @@ public final class Egress implements AnswerOutput {
     }
   }
 
-  /** A question of a client is answered, or is not; if there is no room it asks again. */
-  void onQueryAnswer(
+  @Override
+  public boolean isToAnswer(boolean isAskedAgain) {
+    return (isAskedAgain || place.isFirstToAnswer()) && place.isAnswering();
+  }
+
+  @Override
+  public void onQueryAnswer(
       AnswerChannel.Status status,
       long sessionId,
       long number,

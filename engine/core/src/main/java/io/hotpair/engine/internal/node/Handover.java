@@ -5,7 +5,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * The moment in which the primary's place goes from one living member to another (P11). The new
+ * The moment in which the primary's role goes from one living member to another (P11). The new
  * primary says that it has the view. The old one goes on for a moment more, takes the view up,
  * stops, and says its last sequence; the new one takes it up as soon as it holds that. So clients
  * wait for two messages and for nobody's attention, nothing is cut, and both journals go on as they
@@ -34,7 +34,7 @@ public final class Handover {
   private long last;
 
   /**
-   * Whether a view that is news is to wait, because it gives the primary's place to another member
+   * Whether a view that is news is to wait, because it gives the primary's role to another member
    * while both live, and this node is one of the two. Then {@link #due} gives it back.
    */
   public boolean isToWait(View view, View present, Member self, long nowNs) {

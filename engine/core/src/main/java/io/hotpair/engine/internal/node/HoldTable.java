@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.protocol.NodeIds;
+
 /**
  * What every node has said that it holds (P5). A hold counts only for the incarnation and the epoch
  * in which it was said: a newer incarnation, or a newer epoch, starts from nothing.

@@ -74,9 +74,9 @@ public final class KeptRegister implements AutoCloseable {
     }
   }
 
-  /** The register forgets a dead newcomer's place; whoever takes over needs it all the more. */
+  /** The register forgets a dead newcomer's home; whoever takes over needs it all the more. */
   private KeptView withNewcomer(KeptView told) {
-    if (newcomer == null || told.home(newcomer) != null || !isPlaceKnown(newcomer)) {
+    if (newcomer == null || told.home(newcomer) != null || !isHomeKnown(newcomer)) {
       return told;
     }
     List<Seat> seats = new ArrayList<>(told.seats());
@@ -124,7 +124,7 @@ public final class KeptRegister implements AutoCloseable {
   }
 
   /** Whether the register has said where a process is. */
-  boolean isPlaceKnown(Member process) {
+  boolean isHomeKnown(Member process) {
     return kept.home(process) != null;
   }
 
@@ -135,7 +135,7 @@ public final class KeptRegister implements AutoCloseable {
    * follow another register.
    */
   boolean note(Member asked) {
-    if (followed.id() != kept.registerId() || !isPlaceKnown(asked)) {
+    if (followed.id() != kept.registerId() || !isHomeKnown(asked)) {
       return false;
     }
     if (!asked.equals(newcomer)) {

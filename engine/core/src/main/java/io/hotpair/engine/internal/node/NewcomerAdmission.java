@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
@@ -160,7 +161,7 @@ final class NewcomerAdmission {
     // would commit until its Admit is taken back: so it must have spoken since.
     boolean knowsView = peers.version(candidate) >= view.version();
     return candidateHeld > 0
-        && (register == null || register.isPlaceKnown(new Member(candidate, incarnation)))
+        && (register == null || register.isHomeKnown(new Member(candidate, incarnation)))
         && candidateHeld >= leastHeld
         && peers.silentNs(candidate, nowNs) < settings.admitTimeoutNs()
         && knowsView;

@@ -1,15 +1,18 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.catchup.CatchUp;
 import io.hotpair.engine.internal.link.LinkFeeds;
 import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.LateFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.internal.output.OutputLog;
 import io.hotpair.engine.internal.output.OutputSender;
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
@@ -29,7 +32,7 @@ import org.agrona.concurrent.NanoClock;
 /**
  * One node, whole but for its network. What it hears goes in by the methods that begin with "on",
  * what it says goes out by {@link PeerOutput}; production and simulation run this same class.
- * {@link #onDuty} is its duty cycle, {@link #takeUp} how it takes its place in a view, {@link
+ * {@link #onDuty} is its duty cycle, {@link #takeUp} how it takes its role in a view, {@link
  * #state} where it is.
  *
  * <p>The sequencing thread calls everything except {@link #apply}, which the apply thread calls;
@@ -73,14 +76,10 @@ public final class Node implements AutoCloseable {
   private final AckSender acks;
   private final DigestLog digests;
   private final DigestComparison comparison;
-  private final CatchUpServer catchUps;
-  private final SnapshotServer snapshotServer;
-  private final SnapshotReceiver snapshotReceiver;
+  private final CatchUp catchUp;
   private OutputSender outputs;
-  private OutputTransfer outputTransfer;
   private KeptRegister register;
   private ViewRelay relay;
-  private volatile long heldFrom = Long.MAX_VALUE;
   private long sequencingEpoch;
   private long firstSequenced;
   private boolean isFirstAnswered;
@@ -102,6 +101,8 @@ public final class Node implements AutoCloseable {
       NodeClocks clocks) {
     nodeId = settings.nodeId();
     this.settings = settings.pipeline();
+    Terms terms = this.settings.terms();
+    PipelineSettings.Waits waits = this.settings.waits();
     this.journal = journal;
     this.depot = depot;
     this.output = output;
@@ -109,8 +110,8 @@ public final class Node implements AutoCloseable {
     nanoClock = clocks.monotonic();
     applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
     StageObserver observer = events.stages();
-    turn = new TurnLimit(nanoClock, this.settings.turnNs());
-    ring = new OperationRing(this.settings.ringSize(), this.settings.maxOperationLength());
+    turn = new TurnLimit(nanoClock, waits.turnNs());
+    ring = new OperationRing(this.settings.ringSize(), terms.operationMaxLength());
     publisher = new SlotPublisher(ring);
     protocol = new ReplicaProtocol(nodeId, journal.epochs(), settings.protocol());
     rules = new RulesInForce(nodeId, applicable, protocol, publisher, events);
@@ -118,26 +119,24 @@ public final class Node implements AutoCloseable {
     ingress =
         new IngressFeed(
             ring, protocol, clientSequences, inProcess::isLive, this.settings, observer);
-    links = new LinkFeeds(ingress, events::onLinkStopped, this.settings.maxOperationLength());
+    links = new LinkFeeds(ingress, events::onLinkStopped, terms.operationMaxLength());
     records = new RecordFeed(ring, protocol, observer);
     replay = new ReplayFeed(ring, journal, turn);
     StageTools tools = new StageTools(ring, observer, turn);
     journalStage =
         new JournalStage(
             tools, journal, protocol, clientSequences, this.settings.durability(), clock, rules);
-    replicateStage =
-        new ReplicateStage(
-            tools, protocol, output::record, nanoClock, this.settings.sendPatienceNs());
+    replicateStage = new ReplicateStage(tools, protocol, output, nanoClock, waits.sendPatienceNs());
     commitStage = new CommitStage(tools, protocol, journal, clientSequences, rules);
     egress = new Egress(output::openAnswers, place, inProcess, this.settings, nanoClock);
-    ReplicatedState state = new ReplicatedState(service, egress, this.settings.sessionWindow());
+    ReplicatedState state = new ReplicatedState(service, egress, terms.sessionWindow());
     egress.sessions(state.sessions());
-    digests = new DigestLog(this.settings.digestInterval());
+    digests = new DigestLog(terms.digestInterval());
     comparison = new DigestComparison(digests, protocol, events);
     StageTools ofApplying =
-        new StageTools(ring, observer, new TurnLimit(nanoClock, this.settings.turnNs()));
-    WaitMeter waits = new WaitMeter(place, clocks.wall(), events.waits());
-    applyStage = new ApplyStage(ofApplying, state, egress, place, digests, waits, depot);
+        new StageTools(ring, observer, new TurnLimit(nanoClock, waits.turnNs()));
+    WaitMeter meter = new WaitMeter(place, clocks.wall(), events.waits());
+    applyStage = new ApplyStage(ofApplying, state, egress, place, digests, meter, depot);
     timers = new TimerFeed(ring, state, place, clocks);
     acks =
         new AckSender(
@@ -146,10 +145,8 @@ public final class Node implements AutoCloseable {
             output::ack,
             observer,
             records::inProcessSequence,
-            this.settings.ackHoldNs());
-    catchUps = new CatchUpServer(journal, protocol, output::catchUp, turn);
-    snapshotServer = new SnapshotServer(journal, protocol, depot, output);
-    snapshotReceiver = new SnapshotReceiver(depot, output);
+            waits.ackHoldNs());
+    catchUp = new CatchUp(journal, depot, protocol, output, turn::isOver);
   }
 
   /**
@@ -162,9 +159,7 @@ public final class Node implements AutoCloseable {
     outputs =
         new OutputSender(replicated().outputStreams(), kept, output::openAnswers, late, holds);
     egress.outputs(outputs);
-    CatchUpServer server =
-        log == null ? null : new CatchUpServer(log, protocol, output::catchUp, turn);
-    outputTransfer = new OutputTransfer(protocol, output, nanoClock, outputs, server);
+    catchUp.withOutputs(log, outputs, nanoClock);
   }
 
   /** Takes operations from another component, too; the source is such as {@code risk.orders}. */
@@ -227,10 +222,8 @@ public final class Node implements AutoCloseable {
     turn.begin();
     work += commitStage.poll();
     turn.begin();
-    work += catchUps.poll(nowNs) + snapshotServer.poll(nowNs);
-    work += outputTransfer == null ? 0 : outputTransfer.poll(nowNs);
-    heldFrom = Math.min(catchUps.heldFrom(), snapshotServer.heldFrom());
-    updatePlace();
+    work += catchUp.poll(nowNs);
+    shareRole();
     return work;
   }
 
@@ -314,7 +307,7 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Takes this node's place in a view, in this order: what has arrived goes into the journal, what
+   * Takes this node's role in a view, in this order: what has arrived goes into the journal, what
    * was sequenced to the others; then the view is adopted; then a new primary begins.
    */
   private void takeUp(View view) {
@@ -357,7 +350,7 @@ public final class Node implements AutoCloseable {
     }
     place.view(view, nodeId);
     events.onView(view, protocol.role());
-    updatePlace();
+    shareRole();
   }
 
   /** A new primary's first record, in front of which nothing of its epoch may be sequenced (P3). */
@@ -420,11 +413,7 @@ public final class Node implements AutoCloseable {
             new PeerMessage.AlignRequest(
                 protocol.self(), view.primaryId(), view.epoch(), lastEpoch, last));
       }
-      case SNAPSHOT -> {
-        if (protocol.isOutside()) {
-          snapshotReceiver.ask(protocol.self(), view, nowNs);
-        }
-      }
+      case SNAPSHOT -> catchUp.askForSnapshot(nowNs);
       case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted()));
     }
   }
@@ -467,7 +456,7 @@ public final class Node implements AutoCloseable {
       }
       return;
     }
-    if (outputTransfer != null && !outputTransfer.isLevel(snapshot.outputs())) {
+    if (!catchUp.hasOutputsOf(snapshot)) {
       return;
     }
     journalStage.pollAll();
@@ -475,9 +464,7 @@ public final class Node implements AutoCloseable {
     if (position == OperationRing.FULL) {
       return;
     }
-    if (outputTransfer != null) {
-      outputTransfer.end();
-    }
+    catchUp.forceOutputs();
     commitStage.drop();
     journal.resetTo(snapshot.header().epochs());
     protocol.onReset(sequence);
@@ -499,7 +486,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** Keeps what other threads see up to date, and lets a new primary hear its clients. */
-  private void updatePlace() {
+  private void shareRole() {
     long epoch = protocol.isSequencing() ? protocol.view().epoch() : 0;
     if (protocol.isOutside()) {
       place.heldByPrimary(protocol.heldByPrimary());
@@ -577,7 +564,7 @@ public final class Node implements AutoCloseable {
       if (!protocol.isSequencing()) { // else the records that it asks about are in the journal
         journalStage.pollAll();
       }
-      PeerMessage answer = protocol.answer(request, snapshotServer.firstRecordFor(request));
+      PeerMessage answer = protocol.answer(request, catchUp.firstRecordFor(request));
       if (answer != null) {
         output.send(answer);
       }
@@ -587,37 +574,18 @@ public final class Node implements AutoCloseable {
       if (shared < journal.epochs().lastSequence()) {
         cut(shared);
       }
-    } else if (message instanceof PeerMessage.CatchUpRequest request) {
-      onCatchUpRequest(request);
     } else if (message instanceof PeerMessage.Ready ready) {
       handover.onReady(ready);
     } else if (message instanceof PeerMessage.Stopped stopped) {
       handover.onStopped(stopped);
-    } else if (message instanceof PeerMessage.SnapshotRequest request) {
-      snapshotServer.onRequest(request);
-    } else if (outputTransfer != null && message instanceof PeerMessage.OutputsReply reply) {
-      outputTransfer.onReply(reply);
-    } else if (outputTransfer != null && message instanceof PeerMessage.OutputsRequest request) {
-      outputTransfer.onRequest(request);
-    }
-  }
-
-  private void onCatchUpRequest(PeerMessage.CatchUpRequest request) {
-    if (request.fromSequence() < journal.firstSequence() && protocol.isSequencing()) {
-      // The records were pruned since it was aligned: it has to know.
-      output.send(
-          new PeerMessage.AlignReply(
-              nodeId, request.from(), request.epoch(), 0, 0, 0, 0, journal.firstSequence()));
     } else {
-      catchUps.onRequest(request);
+      catchUp.on(message);
     }
   }
 
   /** A piece of the primary's snapshot, for this node. */
   public void onSnapshotPiece(long epoch, SnapshotPiece piece) {
-    if (epoch == protocol.view().epoch() && protocol.isOutside()) {
-      snapshotReceiver.onPiece(piece);
-    }
+    catchUp.onSnapshotPiece(epoch, piece);
   }
 
   /** A record of the live stream; false if there is no room now, and it is to be given again. */
@@ -632,8 +600,8 @@ public final class Node implements AutoCloseable {
 
   /** A record out of the primary's journal, or of its output log; false as above. */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
-    if (outputTransfer != null && OutputTransfer.isOutput(buffer, offset, length)) {
-      return outputTransfer.onRecord(buffer, offset, length);
+    if (catchUp.isOutput(buffer, offset, length)) {
+      return catchUp.onOutput(buffer, offset, length);
     }
     return !replay.isDone() || (isTaking() && records.onCatchUp(epoch, buffer, offset, length));
   }
@@ -727,7 +695,7 @@ public final class Node implements AutoCloseable {
     return applicable;
   }
 
-  /** This node's place, for any thread. */
+  /** This node's role, for any thread. */
   public Place place() {
     return place;
   }
@@ -751,7 +719,7 @@ public final class Node implements AutoCloseable {
    * The first record that a follower is still being sent, or {@link Long#MAX_VALUE}. Any thread.
    */
   public long heldFrom() {
-    return heldFrom;
+    return catchUp.heldFrom();
   }
 
   /** The replicated state. Apply thread only. */
@@ -768,10 +736,7 @@ public final class Node implements AutoCloseable {
   @Override
   public void close() {
     replay.close();
-    catchUps.close();
-    if (outputTransfer != null) {
-      outputTransfer.close();
-    }
+    catchUp.close();
     egress.closeAll();
     if (register != null) {
       register.close();

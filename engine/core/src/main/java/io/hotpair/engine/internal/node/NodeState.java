@@ -14,7 +14,7 @@ import io.hotpair.engine.internal.protocol.NodeRole;
  * </pre>
  */
 public enum NodeState {
-  /** Not told its place in this incarnation yet. */
+  /** Not told its role in this incarnation yet. */
   RECOVERING(false),
   /** What its own journal holds goes through the ring. */
   REPLAYING(false),

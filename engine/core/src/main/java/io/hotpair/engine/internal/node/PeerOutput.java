@@ -1,11 +1,9 @@
 package io.hotpair.engine.internal.node;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.catchup.CatchUpOutput;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.session.AnswerChannel;
-import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.JournalCursor;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,7 +11,7 @@ import org.agrona.DirectBuffer;
  * no room is lost unless it says otherwise, because the protocol repeats what matters. Sequencing
  * thread.
  */
-public interface PeerOutput {
+public interface PeerOutput extends CatchUpOutput {
   /** Says what this node holds. Returns false if there was no room. */
   boolean ack(long epoch, long held, long committed);
 
@@ -23,22 +21,11 @@ public interface PeerOutput {
    */
   boolean record(DirectBuffer buffer, int offset, int length);
 
-  /** Sends a record out of the journal to one follower. Returns false if there was no room. */
-  boolean catchUp(int followerId, long followerIncarnation, long epoch, JournalCursor record);
-
-  /** Says something that is rare. */
-  void send(PeerMessage message);
-
   /** Tells a member the view that the watchdog has told this node. */
   default void passOn(KeptView view, Member to) {}
 
   /** Puts what was said on its way at once, as somebody waits for it. */
   default void flush() {}
-
-  /** Sends a piece of a snapshot to one follower. Returns false if there was no room. */
-  default boolean snapshotPiece(Member follower, long epoch, SnapshotPiece piece) {
-    return false;
-  }
 
   /** Opens the way to a client, which said where it hears answers. */
   AnswerChannel openAnswers(int responseStreamId, String responseChannel);

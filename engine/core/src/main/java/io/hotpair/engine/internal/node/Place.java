@@ -5,9 +5,9 @@ import io.hotpair.engine.protocol.View;
 import java.util.function.Supplier;
 
 /**
- * This node's place, for other threads than the sequencing one, which writes it. It may be out of
- * date the moment it is read: what was put into the ring on the strength of it is dropped if it no
- * longer holds.
+ * This node's role and what follows from it, for other threads than the sequencing one, which
+ * writes it. It may be out of date the moment it is read: what was put into the ring on the
+ * strength of it is dropped if it no longer holds.
  */
 public final class Place {
   private volatile NodeRole role = NodeRole.RECOVERING;
@@ -55,11 +55,6 @@ public final class Place {
    */
   public boolean isAnswering() {
     return isAnswering;
-  }
-
-  /** Stops, or resumes, taking what clients offer. Any thread. */
-  public void stopIntake(boolean isStopped) {
-    stopIntake(isStopped ? "the primary takes nothing from clients now" : null);
   }
 
   /**

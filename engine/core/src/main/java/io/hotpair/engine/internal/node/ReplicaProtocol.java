@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.protocol.Member;
@@ -15,7 +16,7 @@ import io.hotpair.journal.EpochTable;
  * taken in, {@link #onJournaled} of each that is in the journal; all that was taken in is journaled
  * before anything else is said.
  */
-public final class ReplicaProtocol {
+public final class ReplicaProtocol implements AdoptedView {
   private final EpochTable epochs;
   private final long watchdogSilenceNs;
   private final HoldTable holds = new HoldTable();
@@ -287,7 +288,7 @@ public final class ReplicaProtocol {
     return committed;
   }
 
-  /** This process, as a view names it; incarnation 0 until it is let in. */
+  @Override
   public Member self() {
     return self;
   }
@@ -297,7 +298,7 @@ public final class ReplicaProtocol {
     return self.incarnation();
   }
 
-  /** The view that this node has adopted, {@link View#NONE} at first. */
+  @Override
   public View view() {
     return view;
   }
@@ -316,7 +317,7 @@ public final class ReplicaProtocol {
     return role == NodeRole.PRIMARY || role == NodeRole.HOT;
   }
 
-  /** Whether this node knows the view and is no member: nobody's commits rest on what it holds. */
+  @Override
   public boolean isOutside() {
     return role == NodeRole.CATCHING_UP || (role == NodeRole.OBSERVER && view.version() > 0);
   }
@@ -339,7 +340,7 @@ public final class ReplicaProtocol {
     return isFollowing() && alignment.isPrefix();
   }
 
-  /** Whether this node may give out sequences: a primary whose EpochStart record is journaled. */
+  @Override
   public boolean isSequencing() {
     return role == NodeRole.PRIMARY && isAligned();
   }
@@ -373,7 +374,7 @@ public final class ReplicaProtocol {
    * Whether all is as it should be: a member that hears its watchdog. Whoever is not says now and
    * then who it is.
    */
-  public boolean isInPlace(long nowNs) {
+  public boolean isWatchedMember(long nowNs) {
     return isMember() && watchdogSilentNs(nowNs) < watchdogSilenceNs;
   }
 

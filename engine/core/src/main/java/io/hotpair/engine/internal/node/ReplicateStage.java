@@ -5,15 +5,15 @@ import org.agrona.concurrent.NanoClock;
 /**
  * On the primary: sends every record that is in the journal to the other members of the view, and
  * to a newcomer that has come close. While there is none, nothing is sent live: a newcomer gets all
- * records out of the journal ({@link CatchUpServer}), up to the newest, and would only have to
- * receive and drop those that are far ahead of it. What cannot be sent within a bound is skipped,
- * so that a network that takes nothing holds nothing up for good; followers see the gap and have it
- * filled from the journal. Sequencing thread.
+ * records out of the journal, up to the newest, and would only have to receive and drop those that
+ * are far ahead of it. What cannot be sent within a bound is skipped, so that a network that takes
+ * nothing holds nothing up for good; followers see the gap and have it filled from the journal.
+ * Sequencing thread.
  */
 final class ReplicateStage {
   private final OperationRing ring;
   private final ReplicaProtocol protocol;
-  private final RecordSink sink;
+  private final PeerOutput output;
   private final NanoClock clock;
   private final StageObserver observer;
   private final long skipAfterNs;
@@ -22,18 +22,18 @@ final class ReplicateStage {
   private boolean isStalled;
   private long stalledSinceNs;
 
-  /** The sink sends a record; one that finds no room for longer than the bound is skipped. */
+  /** A record that finds no room for longer than the bound is skipped. */
   ReplicateStage(
       StageTools tools,
       ReplicaProtocol protocol,
-      RecordSink sink,
+      PeerOutput output,
       NanoClock clock,
       long skipAfterNs) {
     ring = tools.ring();
     observer = tools.observer();
     turn = tools.turn();
     this.protocol = protocol;
-    this.sink = sink;
+    this.output = output;
     this.clock = clock;
     this.skipAfterNs = skipAfterNs;
     position = ring.replicated().get();
@@ -63,7 +63,7 @@ final class ReplicateStage {
               && slot.state() == SlotState.JOURNALED
               && slot.epoch() == protocol.view().epoch();
       if (isToBeSent) {
-        if (sink.send(slot.record(), 0, slot.recordLength())) {
+        if (output.record(slot.record(), 0, slot.recordLength())) {
           observer.on(
               StageObserver.Stage.SENT, slot.sessionId(), slot.clientSequence(), slot.sequence());
         } else if (!isSkipDue()) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.protocol.View;
 

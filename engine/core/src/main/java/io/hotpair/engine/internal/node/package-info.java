@@ -16,8 +16,8 @@
  * of its own. A slot is free again once it is both replicated and applied.
  *
  * <p>Beside them is what the node decides by its own knowledge: {@link
- * io.hotpair.engine.internal.node.ReplicaProtocol} its place in a view and what is committed,
- * {@link io.hotpair.engine.internal.node.LogTail} which records follow its journal, {@link
+ * io.hotpair.engine.internal.node.ReplicaProtocol} its role in a view and what is committed, {@link
+ * io.hotpair.engine.internal.node.LogTail} which records follow its journal, {@link
  * io.hotpair.engine.internal.node.Admission} what waits for a newcomer. Nothing here reads a clock,
  * a file or the network: the simulator runs the same classes.
  */

@@ -4,7 +4,7 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 
 /** A process's place, as it follows from the view that it has adopted. */
 public enum NodeRole {
-  /** Not told its place in this incarnation yet. */
+  /** Not told its role in this incarnation yet. */
   RECOVERING(ReplicaRole.RECOVERING),
   /** Not in the view: being brought level. */
   CATCHING_UP(ReplicaRole.CATCHING_UP),

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.node.PeerTable;
 import io.hotpair.engine.internal.node.PipelineSettings;
 import io.hotpair.engine.internal.node.ProtocolSettings;
 import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.protocol.Member;
@@ -24,10 +25,10 @@ import org.agrona.IoUtil;
 
 /**
  * Two made-up nodes replace each other as primary, again and again, under the load of a client:
- * each promotion has operations to carry over, and each node that lost its place aligns its
- * journal, catches up and is admitted; then it is moved back, while both live. Journals go on to
- * another segment each time. So all that a failover, a move and a segment's end need is loaded, and
- * the compiler has seen both sides of each branch. Time is counted, not waited for. One thread.
+ * each promotion has operations to carry over, and each node that lost its role aligns its journal,
+ * catches up and is admitted; then it is moved back, while both live. Journals go on to another
+ * segment each time. So all that a failover, a move and a segment's end need is loaded, and the
+ * compiler has seen both sides of each branch. Time is counted, not waited for. One thread.
  */
 public final class NodeRehearsal implements AutoCloseable {
   private static final int NODES = 2;
@@ -49,17 +50,12 @@ public final class NodeRehearsal implements AutoCloseable {
   private static final PipelineSettings SETTINGS =
       new PipelineSettings(
           1024,
-          512,
-          256,
+          1 << 16,
+          new Terms(512, 256, 64),
           4,
           30_000_000_000L,
-          64,
           Durability.MAPPED,
-          1 << 16,
-          50_000_000,
-          0,
-          0,
-          TURN_NS);
+          new PipelineSettings.Waits(50_000_000, 0, 0, TURN_NS));
 
   private final Path directory;
   private final RealParts parts;

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /**
  * How a {@link KeptLedger} looks in a slot. A text that stands in the slot already is named by its
- * place: the processes of a host share most of theirs, and so what 16 nodes need fits.
+ * position: the processes of a host share most of theirs, and so what 16 nodes need fits.
  */
 final class LedgerCodec {
   /** Behind the most members and former ones that there can be. */
@@ -30,7 +30,7 @@ final class LedgerCodec {
 
   private final ByteBuffer bytes;
   private final int labelLength;
-  private final Map<String, Integer> places = new HashMap<>();
+  private final Map<String, Integer> positions = new HashMap<>();
 
   private LedgerCodec(ByteBuffer bytes, int labelLength) {
     this.bytes = bytes;
@@ -92,9 +92,9 @@ final class LedgerCodec {
   }
 
   private void put(String text) {
-    Integer place = places.putIfAbsent(text, bytes.position());
-    if (place != null) {
-      bytes.putShort((short) ~place);
+    Integer position = positions.putIfAbsent(text, bytes.position());
+    if (position != null) {
+      bytes.putShort((short) ~position);
     } else {
       byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
       bytes.putShort((short) encoded.length).put(encoded);

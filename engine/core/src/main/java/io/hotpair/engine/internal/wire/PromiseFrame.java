@@ -49,7 +49,7 @@ public final class PromiseFrame {
         .sessionWindow(claim.terms().sessionWindow())
         .digestInterval(claim.terms().digestInterval());
     int room = maxBodyLength - PromiseEncoder.BLOCK_LENGTH - PromiseEncoder.keptHeaderLength();
-    Member own = ownPlace(claim);
+    Member own = ownSeat(claim);
     List<Seat> seats = new ArrayList<>(promise.kept().seats());
     seats.removeIf(seat -> seat.member().equals(own));
     seats.add(0, new Seat(own, claim.home()));
@@ -62,8 +62,8 @@ public final class PromiseFrame {
     encoder.putKept(kept, 0, length);
   }
 
-  /** A process that was not let in has its own place, too: under a number that nobody gives. */
-  private static Member ownPlace(Claim claim) {
+  /** A process that was not let in has its own seat, too: under a number that nobody gives. */
+  private static Member ownSeat(Claim claim) {
     return new Member(claim.nodeId(), claim.incarnation() == 0 ? NOBODY : claim.incarnation());
   }
 
@@ -113,7 +113,7 @@ public final class PromiseFrame {
             WireVersions.UNKNOWN,
             null,
             false);
-    Member own = ownPlace(claim);
+    Member own = ownSeat(claim);
     Home home = kept.home(own);
     if (home == null) {
       return null;

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.protocol.Member;
@@ -35,17 +36,12 @@ final class LonePrimary implements AutoCloseable {
   private static final PipelineSettings SETTINGS =
       new PipelineSettings(
           RING_SIZE,
-          512,
-          16,
+          1 << 16,
+          new Terms(512, 16, 64),
           MAX_SESSIONS,
           SESSION_TIMEOUT_NS,
-          64,
           Durability.MAPPED,
-          1 << 16,
-          50_000_000,
-          0,
-          SECOND_ANSWER_NS,
-          TURN_NS);
+          new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS));
 
   /** What clients were sent: status, session, client sequence. */
   final List<String> sent = new ArrayList<>();

@@ -43,12 +43,12 @@ public record Claim(
     return with(incarnation, ofCluster, register, home);
   }
 
-  /** The same of a process in another place. */
-  public Claim at(Home place) {
-    return with(incarnation, clusterId, registerId, place);
+  /** The same of a process with another home. */
+  public Claim at(Home other) {
+    return with(incarnation, clusterId, registerId, other);
   }
 
-  private Claim with(long given, long ofCluster, long register, Home place) {
+  private Claim with(long given, long ofCluster, long register, Home other) {
     return new Claim(
         nodeId,
         processId,
@@ -61,7 +61,7 @@ public record Claim(
         journal,
         terms,
         wire,
-        place,
+        other,
         isObserver);
   }
 }

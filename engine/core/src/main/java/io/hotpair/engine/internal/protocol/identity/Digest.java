@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * A short form of a text that is only ever compared: nodes keep the places of all in one datagram.
+ * A short form of a text that is only ever compared: nodes keep the homes of all in one datagram.
  * Equal to the text that it was made of.
  */
 public final class Digest {

@@ -175,7 +175,7 @@ final class Fencing {
   private String objection(Claim claim, View view, long nowNs) {
     String objection = objectionToPair(claim, view, nowNs);
     objection = objection != null ? objection : objectionOfMembers(claim.nodeId(), view);
-    return objection != null ? objection : objectionToPlace(claim, view, nowNs);
+    return objection != null ? objection : objectionToHome(claim, view, nowNs);
   }
 
   /** Which member would not hear a node that was added to the list; null if all do. */
@@ -214,7 +214,7 @@ final class Fencing {
     return objection != null ? objection : termsRule.difference(claim, view, refused);
   }
 
-  private String objectionToPlace(Claim claim, View view, long nowNs) {
+  private String objectionToHome(Claim claim, View view, long nowNs) {
     NodeWatch node = nodes.get(claim.nodeId());
     Member needed = FormerMembers.neededAs(claim.nodeId(), view, register.former());
     Home served = needed == null ? null : register.ledger().home(needed);

@@ -39,7 +39,7 @@ final class RestartCheck {
         && lack(node, List.of(node)) == null;
   }
 
-  /** Which place is waited for, and what came instead. */
+  /** Which home is waited for, and what came instead. */
   String awaited(Member member, NodeWatch node) {
     return "node "
         + member.nodeId()

@@ -388,14 +388,14 @@ final class Takeover {
   }
 
   /**
-   * Whether a process has answered, or a later one that proves by its place that it is dead (I1).
+   * Whether a process has answered, or a later one that proves by its home that it is dead (I1).
    */
   private boolean hasAnswered(Member member, Home home, Predicate<Answer> isCounting) {
     for (Answer answer : answers.values()) {
       Claim claim = answer.claim();
       boolean isItself = claim.incarnation() == member.incarnation() || member.incarnation() == 0;
       if (claim.nodeId() == member.nodeId()
-          && (isItself || isPlaceOf(home, claim))
+          && (isItself || isHomeOf(home, claim))
           && isCounting.test(answer)) {
         return true;
       }
@@ -403,7 +403,7 @@ final class Takeover {
     return false;
   }
 
-  private boolean isPlaceOf(Home home, Claim claim) {
+  private boolean isHomeOf(Home home, Claim claim) {
     return home != null
         && (home.isTakenOverBy(claim.home())
             || (accepted.contains(claim.nodeId()) && home.volumeId() == claim.home().volumeId()));
@@ -476,7 +476,7 @@ final class Takeover {
     for (Answer answer : answers.values()) {
       Claim claim = answer.claim();
       boolean isOfNode = claim.nodeId() == seat.member().nodeId();
-      if (isOfNode && accepted.contains(claim.nodeId()) && isPlaceOf(seat.home(), claim)) {
+      if (isOfNode && accepted.contains(claim.nodeId()) && isHomeOf(seat.home(), claim)) {
         return new Seat(seat.member(), claim.home());
       }
     }

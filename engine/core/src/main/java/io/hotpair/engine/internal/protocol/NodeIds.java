@@ -1,4 +1,4 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.protocol;
 
 /** The range of node ids. */
 public final class NodeIds {

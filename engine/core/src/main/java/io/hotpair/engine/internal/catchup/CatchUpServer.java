@@ -1,16 +1,19 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.catchup;
 
+import io.hotpair.engine.internal.protocol.AdoptedView;
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * On the primary: sends records out of its journal to followers that asked (P8 a), a few in each
  * duty cycle, so that the live stream is not held up. Sequencing thread.
  */
-public final class CatchUpServer {
+final class CatchUpServer {
   /**
    * A few hundred microseconds' work. Where threads share cores a node has some hundred turns a
    * second, so this bounds how fast a follower catches up.
@@ -24,18 +27,11 @@ public final class CatchUpServer {
   private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final Journal journal;
-  private final ReplicaProtocol protocol;
-  private final CatchUpSink sink;
-  private final TurnLimit turn;
+  private final AdoptedView protocol;
+  private final CatchUpOutput output;
+  private final BooleanSupplier isTurnOver;
   private final Follower[] followers = new Follower[NodeIds.MAX];
   private int active;
-
-  /** Sends a record to one follower. */
-  @FunctionalInterface
-  public interface CatchUpSink {
-    /** Returns false if there is no room now. */
-    boolean send(int followerId, long incarnation, long epoch, JournalCursor record);
-  }
 
   private static final class Follower {
     private final int nodeId;
@@ -52,15 +48,16 @@ public final class CatchUpServer {
   }
 
   /** The turn bounds {@link #poll}: records that are long, or on the disk only, take their time. */
-  CatchUpServer(Journal journal, ReplicaProtocol protocol, CatchUpSink sink, TurnLimit turn) {
+  CatchUpServer(
+      Journal journal, AdoptedView protocol, CatchUpOutput output, BooleanSupplier isTurnOver) {
     this.journal = journal;
     this.protocol = protocol;
-    this.sink = sink;
-    this.turn = turn;
+    this.output = output;
+    this.isTurnOver = isTurnOver;
   }
 
   /** A follower asks for records. */
-  public void onRequest(PeerMessage.CatchUpRequest request) {
+  void onRequest(PeerMessage.CatchUpRequest request) {
     int followerId = request.from().nodeId();
     long fromSequence = request.fromSequence();
     boolean isServed =
@@ -127,7 +124,7 @@ public final class CatchUpServer {
   }
 
   /** Sends what there is room for. */
-  public int poll(long nowNs) {
+  int poll(long nowNs) {
     if (active == 0) {
       return 0;
     }
@@ -154,10 +151,10 @@ public final class CatchUpServer {
     int count = 0;
     while (count < LIMIT
         && follower.next <= follower.end
-        && (count == 0 || !turn.isOver())
+        && (count == 0 || !isTurnOver.getAsBoolean())
         && advance(follower)) {
       long epoch = protocol.view().epoch();
-      if (!sink.send(follower.nodeId, follower.incarnation, epoch, follower.cursor)) {
+      if (!output.catchUp(follower.nodeId, follower.incarnation, epoch, follower.cursor)) {
         break;
       }
       follower.isRecordWaiting = false;
@@ -193,7 +190,7 @@ public final class CatchUpServer {
   }
 
   /** Gives up what it holds. */
-  public void close() {
+  void close() {
     for (Follower follower : followers) {
       if (follower != null) {
         close(follower);

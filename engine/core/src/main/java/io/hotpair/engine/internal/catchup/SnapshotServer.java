@@ -1,5 +1,7 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.catchup;
 
+import io.hotpair.engine.internal.protocol.AdoptedView;
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
@@ -26,9 +28,9 @@ final class SnapshotServer {
   private static final int MOST_IN_VAIN = 200;
 
   private final Journal journal;
-  private final ReplicaProtocol protocol;
+  private final AdoptedView protocol;
   private final SnapshotDepot depot;
-  private final PeerOutput output;
+  private final CatchUpOutput output;
   private final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
   private final Transfer[] transfers = new Transfer[NodeIds.MAX];
   private int active;
@@ -43,8 +45,7 @@ final class SnapshotServer {
     private int inVain;
   }
 
-  SnapshotServer(
-      Journal journal, ReplicaProtocol protocol, SnapshotDepot depot, PeerOutput output) {
+  SnapshotServer(Journal journal, AdoptedView protocol, SnapshotDepot depot, CatchUpOutput output) {
     this.journal = journal;
     this.protocol = protocol;
     this.depot = depot;

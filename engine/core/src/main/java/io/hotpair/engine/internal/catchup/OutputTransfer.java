@@ -1,8 +1,8 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.catchup;
 
 import io.hotpair.engine.internal.output.OutputSender;
+import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.journal.RecordFlyweight;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -14,8 +14,8 @@ final class OutputTransfer {
   private static final long WINDOW = 4096;
   private static final long PATIENCE_NS = 20_000_000;
 
-  private final ReplicaProtocol protocol;
-  private final PeerOutput output;
+  private final AdoptedView protocol;
+  private final CatchUpOutput output;
   private final NanoClock clock;
   private final OutputSender outputs;
 
@@ -27,8 +27,8 @@ final class OutputTransfer {
   private long movedAtNs;
 
   OutputTransfer(
-      ReplicaProtocol protocol,
-      PeerOutput output,
+      AdoptedView protocol,
+      CatchUpOutput output,
       NanoClock clock,
       OutputSender outputs,
       CatchUpServer server) {
@@ -76,10 +76,6 @@ final class OutputTransfer {
   /** A record of the primary's log; false if there is no room now. */
   boolean onRecord(DirectBuffer buffer, int offset, int length) {
     return !protocol.isOutside() || outputs.onCopy(buffer, offset, length);
-  }
-
-  static boolean isOutput(DirectBuffer buffer, int offset, int length) {
-    return RecordFlyweight.isOutput(buffer, offset, length);
   }
 
   /** The primary's log begins behind what this node asked for. */

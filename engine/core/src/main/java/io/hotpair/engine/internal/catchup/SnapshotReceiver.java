@@ -1,4 +1,4 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.catchup;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
@@ -15,13 +15,13 @@ final class SnapshotReceiver {
   private static final long PATIENCE_NS = 20_000_000;
 
   private final SnapshotDepot depot;
-  private final PeerOutput output;
+  private final CatchUpOutput output;
   private long askedTo;
   private long askedAtNs;
   private long movedTo;
   private boolean isAsked;
 
-  SnapshotReceiver(SnapshotDepot depot, PeerOutput output) {
+  SnapshotReceiver(SnapshotDepot depot, CatchUpOutput output) {
     this.depot = depot;
     this.output = output;
   }

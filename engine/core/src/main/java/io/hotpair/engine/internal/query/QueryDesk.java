@@ -1,7 +1,8 @@
-package io.hotpair.engine.internal.node;
+package io.hotpair.engine.internal.query;
 
 import io.hotpair.engine.internal.session.AnswerChannel.Status;
 import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.sbe.QueryDecoder;
 import java.nio.charset.StandardCharsets;
@@ -14,47 +15,54 @@ import org.agrona.concurrent.UnsafeBuffer;
  * on this node, provided that it is no older than what the client has seen; one that was sequenced,
  * from the state at its place. What is not answered the client asks again. Apply thread.
  */
-final class QueryDesk {
+public final class QueryDesk {
   private static final int INITIAL_CAPACITY = 4096;
   private static final String TOO_EARLY =
       "a node runs a build that does not know sequenced questions: upgrade it, or ask without";
 
   private final ReplicatedState state;
-  private final Egress egress;
-  private final Place place;
+  private final Clients clients;
   private final QueryDecoder query = new QueryDecoder();
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_CAPACITY);
 
-  QueryDesk(ReplicatedState state, Egress egress, Place place) {
+  /** Who has asked. */
+  public interface Clients {
+    /** Whether it is up to this node to answer; it is up to any if nobody has in time. */
+    boolean isToAnswer(boolean isAskedAgain);
+
+    /** A question is answered, or refused; if there is no room its client asks again. */
+    void onQueryAnswer(
+        Status status, long sessionId, long number, long applied, DirectBuffer buffer, int length);
+  }
+
+  public QueryDesk(ReplicatedState state, Clients clients) {
     this.state = state;
-    this.egress = egress;
-    this.place = place;
+    this.clients = clients;
   }
 
   /** The question lies in a slot of the ring; the state has come to a record. */
-  void onQuery(RingSlot slot, long applied) {
+  public void onQuery(Operation question, long applied) {
     query.wrap(
-        slot.record(),
-        slot.payloadOffset(),
+        question.buffer(),
+        question.offset(),
         QueryDecoder.BLOCK_LENGTH,
         QueryDecoder.SCHEMA_VERSION);
-    boolean isOwn = query.isAgain() != 0 || place.isFirstToAnswer();
-    if (!isOwn || !place.isAnswering() || applied < query.atLeast()) {
+    if (!clients.isToAnswer(query.isAgain() != 0) || applied < query.atLeast()) {
       return;
     }
-    int offset = slot.payloadOffset() + QueryDecoder.BLOCK_LENGTH;
-    int length = slot.length() - QueryDecoder.BLOCK_LENGTH;
+    int offset = question.offset() + QueryDecoder.BLOCK_LENGTH;
+    int length = question.length() - QueryDecoder.BLOCK_LENGTH;
     try {
-      int answerLength = state.onQuery(slot.record(), offset, length, answer);
+      int answerLength = state.onQuery(question.buffer(), offset, length, answer);
       if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
-        send(Status.QUERY_ANSWERED, slot, applied, answer, answerLength);
+        send(Status.QUERY_ANSWERED, question, applied, answer, answerLength);
       } else {
-        refuse(slot, applied, "the answer has " + answerLength + " bytes, which is too long");
+        refuse(question, applied, "the answer has " + answerLength + " bytes, which is too long");
       }
     } catch (RuntimeException e) {
       // It has changed nothing, so the state is as good as before.
-      refuse(slot, applied, e.toString());
+      refuse(question, applied, e.toString());
     }
   }
 
@@ -62,18 +70,20 @@ final class QueryDesk {
    * A question was not sequenced. If that is because another node is the primary by now, the client
    * asks that one next.
    */
-  void onDropped(RingSlot slot, long applied) {
+  public void onDropped(Operation question, long applied) {
     if (state.rules().hotpair() < ReplicatedState.QUERIES_ARE_SEQUENCED) {
-      refuse(slot, applied, TOO_EARLY);
+      refuse(question, applied, TOO_EARLY);
     }
   }
 
-  private void refuse(RingSlot slot, long applied, String reason) {
+  private void refuse(Operation question, long applied, String reason) {
     UnsafeBuffer text = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
-    send(Status.QUERY_REFUSED, slot, applied, text, text.capacity());
+    send(Status.QUERY_REFUSED, question, applied, text, text.capacity());
   }
 
-  private void send(Status status, RingSlot slot, long applied, DirectBuffer buffer, int length) {
-    egress.onQueryAnswer(status, slot.sessionId(), slot.clientSequence(), applied, buffer, length);
+  private void send(
+      Status status, Operation question, long applied, DirectBuffer buffer, int length) {
+    clients.onQueryAnswer(
+        status, question.sessionId(), question.clientSequence(), applied, buffer, length);
   }
 }
