@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
-/** Tells the embedding program of the node's place, on a thread that nobody waits for. */
+/** Tells the embedding program of the node's role, on a thread that nobody waits for. */
 final class RoleAgent implements Agent {
   private static final long PROGRESS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

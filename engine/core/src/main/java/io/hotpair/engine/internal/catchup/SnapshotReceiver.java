@@ -49,7 +49,6 @@ final class SnapshotReceiver {
     }
   }
 
-  /** A piece for this node. */
   void onPiece(SnapshotPiece piece) {
     if (piece.sequence() != depot.partialSequence() && piece.offset() == 0) {
       askedTo = WINDOW;

@@ -245,7 +245,6 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     return standstill;
   }
 
-  /** Closes all channels. */
   public void close() {
     standstill.close();
     egresses.values().forEach(SessionEgress::close);

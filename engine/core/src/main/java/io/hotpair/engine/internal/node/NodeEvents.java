@@ -18,22 +18,22 @@ public interface NodeEvents {
   }
 
   /** A view was adopted. */
-  void onView(View view, NodeRole role);
+  default void onView(View view, NodeRole role) {}
 
   /** It is further on its way, or was sent back. */
   default void onState(NodeState state) {}
 
   /** This node, a new primary, gives out sequences from now on. */
-  void onSequencing(long epoch, long firstSequence);
+  default void onSequencing(long epoch, long firstSequence) {}
 
   /** This node, a new primary, has applied the first record that is not its own. */
   default void onAnswering(long epoch) {}
 
   /** What the journal held at the start is in the pipeline. */
-  void onReplayed(long lastSequence);
+  default void onReplayed(long lastSequence) {}
 
   /** A journal's tail that another primary never had was cut. */
-  void onCut(long lastSequence, long formerLastSequence);
+  default void onCut(long lastSequence, long formerLastSequence) {}
 
   /** A snapshot from the primary took the place of this node's state and journal. */
   default void onSnapshotInstalled(long sequence) {}

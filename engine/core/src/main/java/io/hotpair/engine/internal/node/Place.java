@@ -29,7 +29,6 @@ public final class Place {
     isAnswering = answering;
   }
 
-  /** Role of the node. */
   public NodeRole role() {
     return role;
   }

@@ -4,14 +4,12 @@ import org.agrona.DirectBuffer;
 
 /** The way to one client. Apply thread only; never blocks. */
 public interface AnswerChannel extends AutoCloseable {
-  /** Opens channels. */
   @FunctionalInterface
   interface Opener {
     /** Begins to open the channel on which a client hears answers. */
     AnswerChannel open(int responseStreamId, String responseChannel);
   }
 
-  /** What is said with an answer. */
   enum Status {
     OK,
     REPEAT,
@@ -42,7 +40,6 @@ public interface AnswerChannel extends AutoCloseable {
     }
   }
 
-  /** What became of an answer. */
   enum Result {
     SENT,
     /** No room now. */
@@ -53,7 +50,6 @@ public interface AnswerChannel extends AutoCloseable {
     CLOSED
   }
 
-  /** Sends an answer. */
   Result send(
       Status status,
       long sessionId,

@@ -65,7 +65,6 @@ public final class ClosedSessions {
     }
   }
 
-  /** Forgets all. */
   public void clear() {
     ids.clear();
     Arrays.fill(inOrder, NONE);

@@ -23,7 +23,6 @@ public final class LinkSession {
     return Long.MIN_VALUE + Integer.toUnsignedLong(source.hashCode());
   }
 
-  /** Whether a session is that of a link. */
   public static boolean isLink(long sessionId) {
     return sessionId < END_OF_IDS;
   }

@@ -149,7 +149,6 @@ public final class ReplicatedState implements ServiceContext {
     output.onOpened(session);
   }
 
-  /** Ends a session. */
   public void onSessionClose(long sessionId, long timestampNs) {
     Session session = sessions.remove(sessionId);
     if (session != null) {

@@ -25,7 +25,6 @@ public final class Session {
     lastClientSequence = clientSequence;
   }
 
-  /** Its id. */
   public long id() {
     return id;
   }

@@ -18,7 +18,6 @@ public final class TimerTable {
   /** The pending ones that were not handed over as due. */
   private final TimerHeap armed = new TimerHeap();
 
-  /** Takes a timer that is due. */
   @FunctionalInterface
   public interface DueHandler {
     /**
@@ -116,7 +115,6 @@ public final class TimerTable {
         .forEach(timer -> visitor.onTimer(timer.correlationId, timer.deadlineNs));
   }
 
-  /** Forgets all timers. */
   void clear() {
     pending.clear();
     armed.clear();

@@ -7,7 +7,6 @@ public interface SnapshotEvents {
   /** That of somebody who does not care. */
   SnapshotEvents NONE = new SnapshotEvents() {};
 
-  /** A snapshot was taken. */
   default void onTaken(Snapshotter.Taken taken) {}
 
   /** No snapshot could be taken, and why; it is tried again when the next one is due. */

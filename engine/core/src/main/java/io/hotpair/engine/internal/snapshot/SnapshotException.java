@@ -9,7 +9,6 @@ public class SnapshotException extends RuntimeException {
     super(message);
   }
 
-  /** The same with a cause. */
   public SnapshotException(String message, Throwable cause) {
     super(message, cause);
   }

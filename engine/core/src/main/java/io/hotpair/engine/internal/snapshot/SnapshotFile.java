@@ -212,12 +212,10 @@ public final class SnapshotFile implements StateSnapshot {
     };
   }
 
-  /** Where it is. */
   public Path path() {
     return path;
   }
 
-  /** How long it is. */
   public long length() {
     return length;
   }

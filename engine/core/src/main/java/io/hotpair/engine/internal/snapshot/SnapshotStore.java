@@ -177,7 +177,6 @@ public final class SnapshotStore {
     return directory.resolve("s" + sequence + "-e" + epoch);
   }
 
-  /** Deletes a snapshot. */
   public void delete(Entry entry) {
     try {
       Files.deleteIfExists(entry.path());

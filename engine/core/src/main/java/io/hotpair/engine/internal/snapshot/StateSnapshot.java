@@ -9,7 +9,6 @@ public interface StateSnapshot {
   /** What it says of itself. */
   SnapshotHeader header();
 
-  /** Visits the sessions of the state. */
   void forEachSession(SessionVisitor visitor);
 
   /**
@@ -34,7 +33,6 @@ public interface StateSnapshot {
    */
   void restore(ReplicatedState state);
 
-  /** Takes a session. */
   @FunctionalInterface
   interface SessionVisitor {
     /** A session of the state, with the client sequence of its last operation that was applied. */

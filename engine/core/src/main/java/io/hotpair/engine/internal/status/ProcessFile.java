@@ -173,7 +173,6 @@ public final class ProcessFile implements AutoCloseable {
         .toList();
   }
 
-  /** Where it is. */
   public Path path() {
     return file;
   }

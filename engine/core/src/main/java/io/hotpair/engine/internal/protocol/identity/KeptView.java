@@ -29,7 +29,6 @@ public record KeptView(
     return new KeptView(registerId, other, former, seats, forcedNodeId, wireVersion);
   }
 
-  /** The same with other seats. */
   public KeptView with(List<Seat> others) {
     return new KeptView(registerId, view, former, List.copyOf(others), forcedNodeId, wireVersion);
   }

@@ -29,7 +29,6 @@ public record Ledger(
     return new Ledger(incarnation, agreed, seats, followedId, forcedNodeId, wireVersion);
   }
 
-  /** The same with other seats. */
   public Ledger with(List<Seat> others) {
     return new Ledger(lastIncarnation, terms, others, followedId, forcedNodeId, wireVersion);
   }

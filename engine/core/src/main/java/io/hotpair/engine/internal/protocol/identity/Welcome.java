@@ -16,7 +16,6 @@ public record Welcome(
     return isLetIn() ? new Welcome(incarnation, clusterId, registerId, terms, why) : this;
   }
 
-  /** Whether the process is let in. */
   public boolean isLetIn() {
     return incarnation > 0;
   }

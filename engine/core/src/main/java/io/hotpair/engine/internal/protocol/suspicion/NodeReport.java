@@ -155,12 +155,10 @@ public final class NodeReport {
     return -1;
   }
 
-  /** Id of the node that speaks. */
   public int nodeId() {
     return nodeId;
   }
 
-  /** Its role. */
   public NodeRole role() {
     return role;
   }

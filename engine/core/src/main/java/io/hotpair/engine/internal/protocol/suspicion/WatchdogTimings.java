@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The watchdog's settings, all in nanoseconds unless said otherwise. Fluent; {@link #conclude()}
- * checks the relations between them. The defaults suit an ordinary shared machine; on a pinned
- * server a floor of some hundred microseconds is right.
+ * The watchdog's settings, all in nanoseconds unless said otherwise. Fluent, and each is explained
+ * where it is read; {@link #conclude()} checks the relations between them. The defaults suit an
+ * ordinary shared machine; on a pinned server a floor of some hundred microseconds is right.
  */
 public final class WatchdogTimings {
   private long heartbeatIntervalNs = 200_000;
@@ -73,7 +73,6 @@ public final class WatchdogTimings {
     }
   }
 
-  /** Sets how often nodes beat, as they are configured. */
   public WatchdogTimings heartbeatIntervalNs(long value) {
     heartbeatIntervalNs = value;
     return this;
@@ -84,7 +83,6 @@ public final class WatchdogTimings {
     return heartbeatIntervalNs;
   }
 
-  /** Sets the least patience. */
   public WatchdogTimings patienceFloorNs(long value) {
     patienceFloorNs = value;
     return this;
@@ -104,7 +102,6 @@ public final class WatchdogTimings {
     return Math.max(5 * heartbeatIntervalNs, patienceFloorNs / 10);
   }
 
-  /** Sets the greatest patience. */
   public WatchdogTimings patienceCeilingNs(long value) {
     patienceCeilingNs = value;
     return this;
@@ -115,7 +112,6 @@ public final class WatchdogTimings {
     return patienceCeilingNs;
   }
 
-  /** Sets the factor on the quantile. */
   public WatchdogTimings patienceMargin(double value) {
     patienceMargin = value;
     return this;
@@ -126,7 +122,6 @@ public final class WatchdogTimings {
     return patienceMargin;
   }
 
-  /** Sets the quantile. */
   public WatchdogTimings patienceQuantile(double value) {
     patienceQuantile = value;
     return this;
@@ -137,7 +132,6 @@ public final class WatchdogTimings {
     return patienceQuantile;
   }
 
-  /** Sets how long gaps are remembered. */
   public WatchdogTimings patienceWindowNs(long value) {
     patienceWindowNs = value;
     return this;
@@ -148,7 +142,6 @@ public final class WatchdogTimings {
     return patienceWindowNs;
   }
 
-  /** Sets how long a node must be watched before patience with it is what was learned. */
   public WatchdogTimings learningNs(long value) {
     learningNs = value;
     return this;
@@ -163,7 +156,6 @@ public final class WatchdogTimings {
     return learningNs;
   }
 
-  /** Sets for how long all are given the greatest patience when a node has come. */
   public WatchdogTimings settlingNs(long value) {
     settlingNs = value;
     return this;
@@ -178,7 +170,6 @@ public final class WatchdogTimings {
     return settlingNs;
   }
 
-  /** Sets the patience with a node that was never heard. */
   public WatchdogTimings startPatienceNs(long value) {
     startPatienceNs = value;
     return this;
@@ -189,7 +180,6 @@ public final class WatchdogTimings {
     return startPatienceNs;
   }
 
-  /** Sets what counts as the watchdog's own stall. */
   public WatchdogTimings ownStallNs(long value) {
     ownStallNs = value;
     return this;
@@ -200,7 +190,6 @@ public final class WatchdogTimings {
     return ownStallNs;
   }
 
-  /** Sets the factor for a node that its peer still hears. */
   public WatchdogTimings disagreeFactor(double value) {
     disagreeFactor = value;
     return this;
@@ -211,18 +200,19 @@ public final class WatchdogTimings {
     return disagreeFactor;
   }
 
-  /** Sets how fast that factor falls. */
   public WatchdogTimings penaltyDecayNs(long value) {
     penaltyDecayNs = value;
     return this;
   }
 
-  /** That factor halves each time this has passed without a false suspicion. Default 5 s. */
+  /**
+   * The factor on the patience with a node that was suspected wrongly halves each time this has
+   * passed without another false suspicion. Default 5 s.
+   */
   public long penaltyDecayNs() {
     return penaltyDecayNs;
   }
 
-  /** Sets how long a member may beat without moving. */
   public WatchdogTimings progressTimeoutNs(long value) {
     progressTimeoutNs = value;
     return this;
@@ -235,7 +225,6 @@ public final class WatchdogTimings {
     return progressTimeoutNs;
   }
 
-  /** Sets how often a view is told until it is adopted. */
   public WatchdogTimings tellIntervalNs(long value) {
     tellIntervalNs = value;
     return this;
@@ -246,7 +235,6 @@ public final class WatchdogTimings {
     return tellIntervalNs;
   }
 
-  /** Sets how often an adopted view is told. */
   public WatchdogTimings keepAliveIntervalNs(long value) {
     keepAliveIntervalNs = value;
     return this;
@@ -259,7 +247,6 @@ public final class WatchdogTimings {
     return keepAliveIntervalNs;
   }
 
-  /** Sets how often the register notes what members have. */
   public WatchdogTimings noteIntervalNs(long value) {
     noteIntervalNs = value;
     return this;
@@ -270,7 +257,6 @@ public final class WatchdogTimings {
     return noteIntervalNs;
   }
 
-  /** Sets for how long the deciding watchdog must be silent. */
   public WatchdogTimings takeoverPatienceNs(long value) {
     takeoverPatienceNs = value;
     return this;

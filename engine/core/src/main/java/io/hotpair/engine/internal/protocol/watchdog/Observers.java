@@ -113,7 +113,6 @@ public final class Observers {
     return last + 1;
   }
 
-  /** An observer's heartbeat came. */
   void onHeartbeat(NodeReport report, long nowNs) {
     Watched observer = find(report.nodeId());
     if (observer != null && observer.incarnation == report.incarnation()) {

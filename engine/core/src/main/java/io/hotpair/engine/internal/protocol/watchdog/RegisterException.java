@@ -8,7 +8,6 @@ public class RegisterException extends RuntimeException {
     super(message);
   }
 
-  /** Creates it with a cause. */
   public RegisterException(String message, Throwable cause) {
     super(message, cause);
   }

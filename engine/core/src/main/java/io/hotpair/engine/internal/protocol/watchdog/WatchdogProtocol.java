@@ -102,7 +102,6 @@ public final class WatchdogProtocol {
     }
   }
 
-  /** A node's heartbeat came. */
   public void onHeartbeat(NodeReport report, long nowNs) {
     NodeWatch node = nodes.find(report.nodeId());
     if (node == null) {
@@ -502,7 +501,6 @@ public final class WatchdogProtocol {
     return nowNs - nodes.get(nodeId).heardAtNs();
   }
 
-  /** The present patience with a node. */
   public long patienceNs(int nodeId, long nowNs) {
     return nodes.get(nodeId).patienceNs(nowNs);
   }
