@@ -1,9 +1,9 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.process.CorePlacement;
 import io.hotpair.benchmarks.rig.LoadOptions;
 import io.hotpair.benchmarks.system.AeronClusterSystem;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.CorePlacement;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RatisSystem;
 import io.hotpair.engine.config.Setting;

@@ -3,7 +3,6 @@ package io.hotpair.benchmarks;
 import io.hotpair.benchmarks.report.Markdown;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.IncompleteException;
-import io.hotpair.benchmarks.result.Json;
 import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.rig.Progress;
@@ -56,7 +55,7 @@ final class Output {
     out.println();
     out.print(Markdown.of(result));
     if (json != null) {
-      new Json().write(result, json);
+      result.write(json);
     }
   }
 }

@@ -3,7 +3,6 @@ package io.hotpair.benchmarks;
 import io.hotpair.benchmarks.report.HtmlReport;
 import io.hotpair.benchmarks.report.Markdown;
 import io.hotpair.benchmarks.result.BenchResult;
-import io.hotpair.benchmarks.result.Json;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,8 +40,8 @@ final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Json json = new Json();
-    List<BenchResult> results = files.stream().map(json::read).toList();
+
+    List<BenchResult> results = files.stream().map(BenchResult::read).toList();
     StringBuilder tables = new StringBuilder();
     results.forEach(result -> tables.append(Markdown.of(result)).append('\n'));
     write(html, HtmlReport.of(results));

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.benchmarks.load.Workload;
+import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.orderbook.OrderBookService;

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.micro;
 
-import io.hotpair.benchmarks.load.Workload;
 import io.hotpair.benchmarks.system.ServiceCall;
+import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.journal.JournalCursor;

@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.report;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.result.Spread;
+import io.hotpair.engine.load.Latencies;
 import io.hotpair.engine.report.Plot;
 import io.hotpair.engine.runqueue.RunQueueLatency;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ final class Plots {
     byPercentile.forEach(
         (percentile, values) -> {
           if (percentile < WHOLE) {
-            curve.add(new double[] {WHOLE / (WHOLE - percentile), Spread.median(values)});
+            curve.add(new double[] {WHOLE / (WHOLE - percentile), Latencies.median(values)});
           }
         });
     return curve;

@@ -22,7 +22,7 @@ final class TimeLine {
 
   /**
    * Seconds and µs of a line's points, out of the rows of a {@link
-   * io.hotpair.benchmarks.load.LatencySeries}; where there are too many, the greatest of several
+   * io.hotpair.benchmarks.rig.LatencySeries}; where there are too many, the greatest of several
    * stands for them.
    */
   static List<double[]> of(List<double[]> rows, int most) {

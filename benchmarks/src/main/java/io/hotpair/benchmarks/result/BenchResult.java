@@ -1,5 +1,12 @@
 package io.hotpair.benchmarks.result;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.hotpair.engine.process.CommandException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,14 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * All that a benchmark command found, as it is written to JSON.
- *
- * @param command and its options.
- * @param machine on which.
- * @param settings of each system, by its name.
- * @param runs in the order in which they were made.
- * @param spreads over the runs.
- * @param ratios of the first system to each other one.
+ * All that a benchmark command found, as it is written to JSON: each system's settings, the runs in
+ * the order in which they were made, their spreads, and the ratios of the first system to each
+ * other one.
  */
 public record BenchResult(
     String command,
@@ -23,6 +25,28 @@ public record BenchResult(
     List<RunResult> runs,
     List<Spread> spreads,
     List<Ratio> ratios) {
+  private static final ObjectMapper MAPPER =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+
+  /** Reads what {@link #write} made. */
+  public static BenchResult read(Path file) {
+    try {
+      return MAPPER.readValue(file.toFile(), BenchResult.class);
+    } catch (IOException e) {
+      throw new CommandException(file + " is no result of 'hotpair bench': " + e.getMessage(), e);
+    }
+  }
+
+  /** Writes it to a file, in place of what that had. */
+  public void write(Path file) {
+    try {
+      Files.writeString(
+          file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n");
+    } catch (IOException e) {
+      throw new CommandException("cannot write " + file + ": " + e.getMessage(), e);
+    }
+  }
+
   /** Puts a result together; the first system is compared with the others. */
   public static BenchResult of(
       String command,

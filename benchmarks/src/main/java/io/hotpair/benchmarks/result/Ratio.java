@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.result;
 
+import io.hotpair.engine.load.Latencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,6 @@ public record Ratio(
         one.median() / other.median(),
         ratios.size(),
         lower,
-        ratios.isEmpty() ? Double.NaN : Spread.median(ratios));
+        ratios.isEmpty() ? Double.NaN : Latencies.median(ratios));
   }
 }

@@ -1,11 +1,11 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.benchmarks.load.GapLog;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.drill.Signals;
+import io.hotpair.engine.load.Latencies;
 import io.hotpair.engine.load.LoadPlan;
 import io.hotpair.engine.load.LoadResult;
 import io.hotpair.engine.process.CommandException;
@@ -227,7 +227,7 @@ public final class FailoverRig {
   private long rejoin(RunningSystem running, int victim, Future<LoadResult> load) {
     long fromNs = System.nanoTime();
     switch (plan.blow()) {
-      case KILL -> running.restart(victim);
+      case KILL -> running.start(victim);
       case STOP -> Signals.goOn(List.of(running.node(victim)));
       case CUT, LINK -> running.heal();
       case MOVE -> {
@@ -251,7 +251,8 @@ public final class FailoverRig {
     }
     for (double percentile : new double[] {50, 90, 99, 100}) {
       figures.put(
-          String.format(Locale.ROOT, "gap p%.0f µs", percentile), Figures.micros(gaps, percentile));
+          String.format(Locale.ROOT, "gap p%.0f µs", percentile),
+          Latencies.micros(gaps, percentile));
     }
     figures.put("offered", (double) load.offered());
     figures.put("answered", (double) load.answered());
@@ -284,13 +285,13 @@ public final class FailoverRig {
     RunningSystem.await(
         what,
         TIMEOUT_S,
-        List.of(),
         () -> {
           if (load.isDone()) {
             result(load); // a failure is thrown
           }
           return condition.getAsBoolean();
-        });
+        },
+        () -> {});
   }
 
   private static void pause(long millis) {

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.benchmarks.process.ResourceUse;
+import io.hotpair.engine.load.Latencies;
 import io.hotpair.engine.load.LoadResult;
 import io.hotpair.engine.runqueue.RunQueueLatency;
 import java.util.ArrayList;
@@ -33,10 +33,10 @@ final class Figures {
     Map<String, Double> figures = new LinkedHashMap<>();
     // Without an answer to an operation that counts, there is no latency; 0 would be a lie.
     if (latencies.getTotalCount() > 0) {
-      figures.put(P50, micros(latencies, 50));
-      figures.put("p90 µs", micros(latencies, 90));
-      figures.put(P99, micros(latencies, 99));
-      figures.put("p99.9 µs", micros(latencies, 99.9));
+      figures.put(P50, Latencies.micros(latencies, 50));
+      figures.put("p90 µs", Latencies.micros(latencies, 90));
+      figures.put(P99, Latencies.micros(latencies, 99));
+      figures.put("p99.9 µs", Latencies.micros(latencies, 99.9));
       figures.put("max µs", latencies.getMaxValue() / NS_PER_US);
     }
     figures.put(RunQueueLatency.NAME + " p99 µs", measured.runQueue().p99Micros());
@@ -49,14 +49,10 @@ final class Figures {
     return figures;
   }
 
-  static double micros(Histogram latencies, double percentile) {
-    return latencies.getValueAtPercentile(percentile) / NS_PER_US;
-  }
-
   static List<double[]> curve(Histogram latencies) {
     List<double[]> curve = new ArrayList<>();
     for (double percentile : CURVE) {
-      curve.add(new double[] {percentile, micros(latencies, percentile)});
+      curve.add(new double[] {percentile, Latencies.micros(latencies, percentile)});
     }
     return curve;
   }

@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.benchmarks.process.ResourceUse;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.engine.load.LoadPlan;

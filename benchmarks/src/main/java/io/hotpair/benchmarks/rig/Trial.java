@@ -1,12 +1,9 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.benchmarks.load.GapLog;
-import io.hotpair.benchmarks.load.LatencySeries;
-import io.hotpair.benchmarks.load.Workload;
-import io.hotpair.benchmarks.process.ResourceUse;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
+import io.hotpair.benchmarks.system.Scratch;
+import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.load.LoadObserver;

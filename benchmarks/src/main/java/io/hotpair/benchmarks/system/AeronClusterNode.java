@@ -36,10 +36,9 @@ public final class AeronClusterNode {
   private AeronClusterNode() {}
 
   /**
-   * Runs until standard input ends or a signal comes.
-   *
-   * @param arguments node id, port base, directory, directory in memory, service, heartbeat
-   *     time-out in ms (0: default), idle, MTU, core (negative: any).
+   * Runs until standard input ends or a signal comes. Its arguments are node id, port base,
+   * directory, directory in memory, service, heartbeat time-out in ms (0: default), idle, MTU, and
+   * core (negative: any).
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -91,7 +90,7 @@ public final class AeronClusterNode {
       AeronArchive.Context archive = archiveClient(aeron);
       ConsensusModule.Context consensus = consensus(nodeId, ports, home, idle, archive.clone());
       if (heartbeatTimeoutMs != AeronClusterSystem.DEFAULT_TIMEOUT) {
-        AeronClusterTimeouts.of(heartbeatTimeoutMs).apply(consensus);
+        new AeronClusterTimeouts(heartbeatTimeoutMs).apply(consensus);
       }
       try (ClusteredMediaDriver node =
               ClusteredMediaDriver.launch(
@@ -119,7 +118,7 @@ public final class AeronClusterNode {
         new Thread(
             () -> {
               while (!consensus.electionStateCounter().isClosed()) {
-                events.inPlace(
+                events.settled(
                     consensus.electionStateCounter().get() == ElectionState.CLOSED.code());
                 try {
                   Thread.sleep(WATCH_MS);

@@ -2,13 +2,8 @@ package io.hotpair.benchmarks.system;
 
 import java.util.StringJoiner;
 
-/**
- * Where the nodes of an Aeron Cluster are.
- *
- * @param base first port.
- */
+/** Where the nodes of an Aeron Cluster are, from a first port on. */
 record AeronClusterPorts(int base) {
-  static final int NODES = 3;
   private static final String HOST = "127.0.0.1:";
   private static final int PER_NODE = 10;
   private static final int ARCHIVE = 1;
@@ -33,7 +28,7 @@ record AeronClusterPorts(int base) {
   /** In the form of ConsensusModule.Context.clusterMembers. */
   String members() {
     StringJoiner all = new StringJoiner("|");
-    for (int id = 0; id < NODES; id++) {
+    for (int id = 0; id < RaftProcesses.NODES; id++) {
       all.add(
           new StringJoiner(",")
               .add(Integer.toString(id))
@@ -50,7 +45,7 @@ record AeronClusterPorts(int base) {
   /** In the form of AeronCluster.Context.ingressEndpoints. */
   String ingress() {
     StringJoiner all = new StringJoiner(",");
-    for (int id = 0; id < NODES; id++) {
+    for (int id = 0; id < RaftProcesses.NODES; id++) {
       all.add(id + "=" + endpoint(id, INGRESS));
     }
     return all.toString();

@@ -1,34 +1,20 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.load.Workload;
-import io.hotpair.benchmarks.process.ChildJava;
-import io.hotpair.benchmarks.process.CorePlacement;
-import io.hotpair.benchmarks.process.Scratch;
-import io.hotpair.engine.drill.ChildProcess;
-import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.process.FreePorts;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
  * Aeron Cluster: three nodes, each one process with media driver, archive, consensus module and
- * service container, as its samples set it up.
- *
- * @param size of the operations, which decides about the service.
- * @param heartbeatTimeoutMs after which followers give a silent leader up, or {@link
- *     #DEFAULT_TIMEOUT}; the other time-outs follow from it.
- * @param idle yield or backoff.
- * @param mtuLength most bytes of a datagram.
- * @param cores of the nodes' own threads.
+ * service container, as its samples set it up. The size of the operations decides about the
+ * service. Followers give a silent leader up after the heartbeat time-out, unless that is {@link
+ * #DEFAULT_TIMEOUT}; the other time-outs follow from it. They idle by yield or backoff.
  */
 public record AeronClusterSystem(
     int size, long heartbeatTimeoutMs, String idle, int mtuLength, CorePlacement cores)
     implements BenchSystem {
   /** Milliseconds that stand for Aeron Cluster's own time-outs. */
   public static final long DEFAULT_TIMEOUT = 0;
-
-  private static final long START_TIMEOUT_S = 60;
 
   @Override
   public String name() {
@@ -56,47 +42,27 @@ public record AeronClusterSystem(
         "time-outs",
         heartbeatTimeoutMs == DEFAULT_TIMEOUT
             ? "default: leader heartbeat 10 s, election 1 s"
-            : AeronClusterTimeouts.of(heartbeatTimeoutMs).toString());
+            : new AeronClusterTimeouts(heartbeatTimeoutMs).toString());
     return shown;
   }
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    Running running = new Running(scratch);
-    running.startAll();
-    running.awaitWhole(START_TIMEOUT_S);
-    return running;
-  }
-
-  private final class Running extends RaftProcesses {
-    private final Scratch scratch;
-    private final AeronClusterPorts ports = new AeronClusterPorts(FreePorts.findBase());
-
-    Running(Scratch scratch) {
-      super(scratch, AeronClusterPorts.NODES);
-      this.scratch = scratch;
-    }
-
-    @Override
-    ChildProcess start(int nodeId) {
-      return scratch.start(
-          "node-" + nodeId,
-          AeronClusterNode.class.getName(),
-          List.of(
-              Integer.toString(nodeId),
-              Integer.toString(ports.base()),
-              scratch.directory().toString(),
-              scratch.memory().toString(),
-              Workload.service(size).name(),
-              Long.toString(heartbeatTimeoutMs),
-              idle,
-              Integer.toString(mtuLength),
-              Integer.toString(cores.coreOf(nodeId))));
-    }
-
-    @Override
-    public LoadTarget connect(LoadTarget.AnswerSink sink) {
-      return new AeronClusterTarget(ports, scratch.memory(), idle, mtuLength, sink);
-    }
+    AeronClusterPorts ports = new AeronClusterPorts(FreePorts.findBase());
+    return RaftProcesses.launch(
+        scratch,
+        nodeId ->
+            ChildJava.command(
+                AeronClusterNode.class,
+                nodeId,
+                ports.base(),
+                scratch.directory(),
+                scratch.memory(),
+                Workload.service(size).name(),
+                heartbeatTimeoutMs,
+                idle,
+                mtuLength,
+                cores.coreOf(nodeId)),
+        sink -> new AeronClusterTarget(ports, scratch.memory(), idle, mtuLength, sink));
   }
 }

@@ -157,11 +157,10 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
     if (number > lastAnswered) {
       givenUp += number - lastAnswered - 1;
       lastAnswered = number;
-      sink.onAnswer(number, System.nanoTime());
     } else {
       givenUp--;
-      sink.onAnswer(number, System.nanoTime());
     }
+    sink.onAnswer(number, System.nanoTime());
   }
 
   @Override

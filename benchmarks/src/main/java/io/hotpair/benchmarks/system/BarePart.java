@@ -3,9 +3,7 @@ package io.hotpair.benchmarks.system;
 import com.lmax.disruptor.RingBuffer;
 import com.lmax.disruptor.Sequence;
 import com.lmax.disruptor.YieldingWaitStrategy;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.load.LoadTarget.AnswerSink;
 import java.util.List;
@@ -35,35 +33,15 @@ public record BarePart(String name, BiFunction<Scratch, AnswerSink, LoadTarget> 
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    return new RunningSystem() {
+    return new RunningSystem(scratch) {
+      @Override
+      List<String> command(String name, boolean isFirst) {
+        throw new UnsupportedOperationException("it has no processes");
+      }
+
       @Override
       public LoadTarget connect(AnswerSink sink) {
         return opener.apply(scratch, sink);
-      }
-
-      @Override
-      public List<ChildProcess> processes() {
-        return List.of();
-      }
-
-      @Override
-      public int leader() {
-        return -1;
-      }
-
-      @Override
-      public ChildProcess node(int nodeId) {
-        throw new UnsupportedOperationException("it has no nodes");
-      }
-
-      @Override
-      public boolean isWhole() {
-        return true;
-      }
-
-      @Override
-      public void close() {
-        // its clients have all there is
       }
     };
   }

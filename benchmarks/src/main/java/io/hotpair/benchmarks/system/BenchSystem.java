@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.process.Scratch;
 import java.util.Map;
 
 /** A kind of system, with its settings: Hotpair, a peer, or the floor. */

@@ -1,11 +1,8 @@
 package io.hotpair.benchmarks.system;
 
 import com.sun.management.ThreadMXBean;
-import io.hotpair.benchmarks.process.CorePlacement;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.drill.DrillSite;
 import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.process.ServiceKind;
@@ -15,7 +12,6 @@ import io.hotpair.engine.replica.ReplicaContext;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.agrona.CloseHelper;
@@ -23,7 +19,6 @@ import org.agrona.CloseHelper;
 /** A pair of which the client embeds the primary. */
 record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boolean isAlone)
     implements BenchSystem {
-  private static final long START_TIMEOUT_S = 60;
 
   /** A load collects its heap before it begins, and here the primary stands still meanwhile. */
   private static final long PATIENCE_US = 2_000_000;
@@ -49,61 +44,54 @@ record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boo
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    Settings settings = HotpairSystem.in(scratch, own);
-    Running running = new Running(new HotpairProcesses(scratch, settings, null, cores, null));
-    try {
-      running.awaitWhole(START_TIMEOUT_S);
-      if (isAlone) {
-        running.leaveAlone();
-      }
-      return running;
-    } catch (RuntimeException e) {
-      running.close();
-      throw e;
+    Running running = new Running(scratch, HotpairSystem.in(scratch, own), cores);
+    running.launch(running::startAll);
+    if (isAlone) {
+      running.leaveAlone();
     }
+    return running;
   }
 
   /** One that runs. */
-  private static final class Running implements RunningSystem {
+  private static final class Running extends HotpairProcesses {
     private static final int OWN_ID = 0;
     private static final int OTHER_ID = 1;
     private static final String DUTY_THREADS = ".*hotpair-(sequencing|apply).*";
 
-    private final HotpairProcesses others;
-    private final Replica replica;
+    private Replica replica;
 
-    Running(HotpairProcesses others) {
-      this.others = others;
-      others.start(DrillSite.WATCHDOG);
-      others.start(DrillSite.nameOf(OTHER_ID));
-      Settings own = others.settings(OWN_ID);
+    Running(Scratch scratch, Settings settings, CorePlacement cores) {
+      super(scratch, settings, null, cores, null);
+    }
+
+    @Override
+    void startAll() {
+      fleet.start(DrillSite.WATCHDOG);
+      start(OTHER_ID);
+      Settings own = settings(OWN_ID);
       ServiceKind service = ServiceKind.of(own);
       replica =
           Replica.launch(new ReplicaContext().settings(own).serviceFactory(service::newService));
     }
 
     void leaveAlone() {
-      others.node(OTHER_ID).kill();
-      RunningSystem.await(
-          "the other node's leaving the view",
-          START_TIMEOUT_S,
-          List.of(),
-          () -> others.members() == 1);
+      node(OTHER_ID).kill();
+      try {
+        await("the other node's leaving the view", () -> members() == 1, () -> {});
+      } catch (RuntimeException e) {
+        close();
+        throw e;
+      }
     }
 
     @Override
     public boolean isWhole() {
-      return replica.role() == ReplicaRole.PRIMARY && others.members() == 2;
+      return replica.role() == ReplicaRole.PRIMARY && members() == 2;
     }
 
     @Override
     public LoadTarget connect(LoadTarget.AnswerSink sink) {
       return new EmbeddedTarget(replica, sink);
-    }
-
-    @Override
-    public List<ChildProcess> processes() {
-      return others.processes();
     }
 
     @Override
@@ -116,18 +104,8 @@ record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boo
     }
 
     @Override
-    public int leader() {
-      return others.leader();
-    }
-
-    @Override
-    public ChildProcess node(int nodeId) {
-      return others.node(nodeId);
-    }
-
-    @Override
     public void close() {
-      others.close();
+      super.close();
       CloseHelper.close(replica);
     }
   }

@@ -1,11 +1,8 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.process.ChildJava;
-import io.hotpair.benchmarks.process.CorePlacement;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.ChildProcess;
+import io.hotpair.engine.drill.PairObserver;
 import io.hotpair.engine.load.LoadTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,11 +43,29 @@ record FloorSystem(Settings pair, CorePlacement cores, int hops) implements Benc
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    Settings own = HotpairSystem.in(scratch, pair);
-    return new Running(own, List.of(start(scratch, own, FIRST), start(scratch, own, SECOND)));
+    Settings shared = HotpairSystem.in(scratch, pair);
+    RunningSystem running =
+        new RunningSystem(scratch) {
+          @Override
+          List<String> command(String name, boolean isFirst) {
+            Path file = store(scratch, shared, PairObserver.nodeOf(name));
+            return ChildJava.command(FloorNode.class, hops, file);
+          }
+
+          @Override
+          public LoadTarget connect(LoadTarget.AnswerSink sink) {
+            return HotpairProcesses.connect(shared, sink);
+          }
+
+          @Override
+          public int leader() {
+            return FIRST;
+          }
+        };
+    return running.launch(() -> List.of(FIRST, SECOND).forEach(running::start));
   }
 
-  private ChildProcess start(Scratch scratch, Settings shared, int nodeId) {
+  private Path store(Scratch scratch, Settings shared, int nodeId) {
     String name = "floor-" + nodeId;
     Path file = scratch.directory().resolve(name + ".properties");
     try {
@@ -59,37 +74,9 @@ record FloorSystem(Settings pair, CorePlacement cores, int hops) implements Benc
           .with(Setting.DIR, scratch.directory().resolve(name))
           .with(Setting.CPU_SEQUENCER, cores.coreOf(nodeId))
           .store(file);
+      return file;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-    return scratch.start(
-        name, FloorNode.class.getName(), List.of(Integer.toString(hops), file.toString()));
-  }
-
-  private record Running(Settings settings, List<ChildProcess> processes) implements RunningSystem {
-    @Override
-    public LoadTarget connect(LoadTarget.AnswerSink sink) {
-      return HotpairProcesses.connect(settings, sink);
-    }
-
-    @Override
-    public int leader() {
-      return FIRST;
-    }
-
-    @Override
-    public ChildProcess node(int nodeId) {
-      return processes.get(nodeId);
-    }
-
-    @Override
-    public boolean isWhole() {
-      return processes.stream().allMatch(ChildProcess::isAlive);
-    }
-
-    @Override
-    public void close() {
-      processes.forEach(ChildProcess::close);
     }
   }
 }

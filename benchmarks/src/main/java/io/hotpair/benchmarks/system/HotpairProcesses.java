@@ -1,12 +1,8 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.process.ChildJava;
-import io.hotpair.benchmarks.process.CorePlacement;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.drill.DrillEvent;
 import io.hotpair.engine.drill.DrillSite;
 import io.hotpair.engine.drill.EventLogs;
@@ -18,41 +14,36 @@ import io.hotpair.engine.drill.lab.NetworkLab;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.load.HotpairTarget;
 import io.hotpair.engine.load.LoadTarget;
-import io.hotpair.journal.JournalCursor;
+import io.hotpair.engine.tools.Records;
 import io.hotpair.journal.JournalReader;
-import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
-import org.agrona.CloseHelper;
 
-/** A pair that runs. */
-final class HotpairProcesses implements RunningSystem {
+/** A pair that runs, set up as a drill does it. */
+class HotpairProcesses extends RunningSystem {
   private static final String HOME = "pair";
   private static final int MOVE_TIMEOUT_S = 10;
 
-  private final Scratch scratch;
-  private final NetworkLab lab;
-  private final Placement placement;
   private final DrillSite site;
   private final PairObserver observer;
-  private final Map<String, ChildProcess> processes = new LinkedHashMap<>();
 
-  /** As a drill starts its processes, but with the options of all systems. */
-  private record Place(Placement place, Class<?> nodeClass, CorePlacement cores)
+  /** Starts processes with the options of all systems, and each node on its core. */
+  private record BenchTestbed(NetworkLab lab, Class<?> nodeClass, CorePlacement cores)
       implements Placement {
+
     @Override
     public Settings adapt(String process, Settings settings) {
-      Settings own = place.adapt(process, settings);
-      boolean isPlaced =
+      Settings own = Placement.super.adapt(process, settings);
+      boolean isPinned =
           !own.get(Setting.CPU_SEQUENCER).equals(Setting.CPU_SEQUENCER.defaultValue());
-      return isPlaced || process.equals(CLIENT)
+      return isPinned || process.equals(CLIENT)
           ? own
           : own.with(Setting.CPU_SEQUENCER, cores.coreOf(own.getInt(Setting.NODE_ID, 0, 99)));
     }
@@ -61,30 +52,31 @@ final class HotpairProcesses implements RunningSystem {
     public List<String> command(String process, List<String> arguments) {
       boolean isOther = nodeClass != null && !process.equals(DrillSite.WATCHDOG);
       String mainClass = isOther ? nodeClass.getName() : JavaCommand.MAIN_CLASS;
-      return ChildJava.command(place.prefix(process), mainClass, arguments);
-    }
-
-    @Override
-    public void enterClient() {
-      place.enterClient();
+      return ChildJava.command(prefix(process), mainClass, arguments);
     }
   }
 
-  /**
-   * With another main class of the nodes, if it is not null, and on the hosts of a lab, if there is
-   * one.
-   */
+  /** With another main class of the nodes, and on the hosts of a lab, unless these are null. */
   HotpairProcesses(
       Scratch scratch, Settings settings, Class<?> nodeClass, CorePlacement cores, NetworkLab lab) {
-    this.scratch = scratch;
-    this.lab = lab;
-    placement = new Place(Placement.in(lab), nodeClass, cores);
+    super(scratch);
+    Placement testbed = new BenchTestbed(lab, nodeClass, cores);
     try {
-      site = DrillSite.ofPair(Optional.of(home(scratch)), settings, placement);
+      site = DrillSite.ofPair(Optional.of(home(scratch)), settings, testbed);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     observer = new PairObserver(site.pair());
+  }
+
+  @Override
+  List<String> command(String name, boolean isFirst) {
+    return site.command(name, isFirst);
+  }
+
+  /** The watchdog first, so that it ends first: nobody is promoted because another node ends. */
+  void startAll() {
+    site.processes().forEach(fleet::start);
   }
 
   /** Where the processes have a directory each. */
@@ -92,25 +84,16 @@ final class HotpairProcesses implements RunningSystem {
     return scratch.directory().resolve(HOME);
   }
 
-  void start(String name) {
-    boolean isFirst = !processes.containsKey(name);
-    processes.put(name, scratch.start(name, site.command(name, isFirst)));
-  }
-
-  void startAll() {
-    site.processes().forEach(this::start);
-  }
-
   @Override
-  public void restart(int nodeId) {
+  public void start(int nodeId) {
     observer.poll();
     observer.onGone(nodeId, System.nanoTime());
-    start(DrillSite.nameOf(nodeId));
+    super.start(nodeId);
   }
 
   /** Of a node. */
   Settings settings(int nodeId) {
-    return Settings.load(home(scratch).resolve(DrillSite.nameOf(nodeId) + ".properties"));
+    return Settings.load(site.directory().resolve(DrillSite.nameOf(nodeId) + ".properties"));
   }
 
   @Override
@@ -121,7 +104,7 @@ final class HotpairProcesses implements RunningSystem {
 
   @Override
   public LoadTarget connect(LoadTarget.AnswerSink sink) {
-    placement.enterClient();
+    site.testbed().enterClient();
     return connect(site.clientSettings(), sink);
   }
 
@@ -132,16 +115,6 @@ final class HotpairProcesses implements RunningSystem {
       context.owner(SpeakingService.OWNER, output -> {});
     }
     return new HotpairTarget(context, sink);
-  }
-
-  @Override
-  public List<ChildProcess> processes() {
-    return List.copyOf(processes.values());
-  }
-
-  @Override
-  public ChildProcess node(int nodeId) {
-    return processes.get(DrillSite.nameOf(nodeId));
   }
 
   @Override
@@ -165,17 +138,16 @@ final class HotpairProcesses implements RunningSystem {
   @Override
   public void cut(int nodeId, boolean isFromNodesOnly) {
     String victim = DrillSite.nameOf(nodeId);
-    for (String other : lab.hosts()) {
-      if (!other.equals(victim) && (!isFromNodesOnly || other.startsWith("node-"))) {
-        lab.link(victim, other, LinkState.CUT);
-        lab.link(other, victim, LinkState.CUT);
-      }
-    }
+    BiPredicate<String, String> isOut =
+        (from, to) -> from.equals(victim) && (!isFromNodesOnly || PairObserver.nodeOf(to) >= 0);
+    site.testbed()
+        .lab()
+        .links((from, to) -> isOut.test(from, to) || isOut.test(to, from), LinkState.CUT);
   }
 
   @Override
   public void heal() {
-    lab.heal();
+    site.testbed().lab().heal();
   }
 
   @Override
@@ -216,22 +188,16 @@ final class HotpairProcesses implements RunningSystem {
 
   @Override
   public long operationsKept() {
-    JournalReader reader = JournalReader.open(site.pair().directoryOf(DrillSite.nameOf(leader())));
-    RecordFlyweight record = new RecordFlyweight();
-    long count = 0;
-    try (JournalCursor cursor = reader.cursor(1)) {
-      while (cursor.next()) {
-        record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        count += record.kind() == RecordKind.OPERATION ? 1 : 0;
-      }
-    }
-    return count;
+    long[] count = {0};
+    Records.forEach(
+        JournalReader.open(site.pair().directoryOf(leader())),
+        record -> count[0] += record.kind() == RecordKind.OPERATION ? 1 : 0);
+    return count[0];
   }
 
-  /** The watchdog first, so that nobody is promoted because another node ends. */
   @Override
   public void close() {
-    processes.values().forEach(ChildProcess::close);
-    CloseHelper.close(lab);
+    super.close();
+    site.testbed().close();
   }
 }

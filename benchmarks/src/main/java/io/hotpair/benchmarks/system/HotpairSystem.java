@@ -1,27 +1,19 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.load.Workload;
-import io.hotpair.benchmarks.process.ChildJava;
-import io.hotpair.benchmarks.process.CorePlacement;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.DrillSite;
 import io.hotpair.engine.drill.Placement;
 import io.hotpair.engine.drill.lab.NetworkLab;
-import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FreePorts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 /** Hotpair: a watchdog and two nodes, each a process. */
 public final class HotpairSystem implements BenchSystem {
-  private static final long START_TIMEOUT_S = 60;
   private static final long SEED = 1;
 
   private static final String NAME = "hotpair";
@@ -143,22 +135,9 @@ public final class HotpairSystem implements BenchSystem {
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    HotpairProcesses running =
-        new HotpairProcesses(
-            scratch, in(scratch, settings), nodeClass, cores, isInLab ? lab() : null);
-    try {
-      running.startAll();
-      running.awaitWhole(START_TIMEOUT_S);
-      return running;
-    } catch (RuntimeException e) {
-      running.close();
-      throw e;
-    }
-  }
-
-  private NetworkLab lab() {
-    List<String> hosts = new ArrayList<>(List.of(DrillSite.WATCHDOG, Placement.CLIENT));
-    TopologySettings.nodesOf(settings).keySet().forEach(id -> hosts.add(DrillSite.nameOf(id)));
-    return NetworkLab.create(hosts, SEED);
+    Settings own = in(scratch, settings);
+    NetworkLab lab = isInLab ? NetworkLab.create(Placement.hostsOf(own), SEED) : null;
+    HotpairProcesses running = new HotpairProcesses(scratch, own, nodeClass, cores, lab);
+    return running.launch(running::startAll);
   }
 }

@@ -1,80 +1,89 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.process.Scratch;
-import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.drill.DrillEvent;
 import io.hotpair.engine.drill.EventLogs;
+import io.hotpair.engine.drill.PairObserver;
+import io.hotpair.engine.load.LoadTarget;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
-/** The nodes of a Raft cluster that run, each a process that logs its role. */
-abstract class RaftProcesses implements RunningSystem {
-  private final ChildProcess[] nodes;
+/** The nodes of a Raft cluster that run, each a process that writes {@link PeerEvents}. */
+final class RaftProcesses extends RunningSystem {
+  static final int NODES = 3;
+
+  private final IntFunction<List<String>> commands;
+  private final Function<LoadTarget.AnswerSink, LoadTarget> connector;
   private final EventLogs events;
 
-  RaftProcesses(Scratch scratch, int count) {
-    nodes = new ChildProcess[count];
+  private RaftProcesses(
+      Scratch scratch,
+      IntFunction<List<String>> commands,
+      Function<LoadTarget.AnswerSink, LoadTarget> connector) {
+    super(scratch);
+    this.commands = commands;
+    this.connector = connector;
     events =
         new EventLogs(
-            IntStream.range(0, count)
+            IntStream.range(0, NODES)
                 .mapToObj(id -> PeerEvents.file(scratch.directory(), id))
                 .toList());
   }
 
-  /** Starts a process of a node. */
-  abstract ChildProcess start(int nodeId);
-
-  void startAll() {
-    for (int id = 0; id < nodes.length; id++) {
-      restart(id);
-    }
+  /** Starts each node with the command line for its id, and waits until one of them leads. */
+  static RunningSystem launch(
+      Scratch scratch,
+      IntFunction<List<String>> commands,
+      Function<LoadTarget.AnswerSink, LoadTarget> connector) {
+    RaftProcesses running = new RaftProcesses(scratch, commands, connector);
+    return running.launch(() -> IntStream.range(0, NODES).forEach(running::start));
   }
 
   @Override
-  public void restart(int nodeId) {
-    nodes[nodeId] = start(nodeId);
+  List<String> command(String name, boolean isFirst) {
+    return commands.apply(PairObserver.nodeOf(name));
   }
 
   @Override
-  public List<ChildProcess> processes() {
-    return List.of(nodes);
+  public LoadTarget connect(LoadTarget.AnswerSink sink) {
+    return connector.apply(sink);
   }
 
   @Override
   public int leader() {
     events.poll();
-    DrillEvent last = events.last(e -> e.is("role") && e.text("role").equals("LEADER"));
-    return last == null ? -1 : Integer.parseInt(last.source().substring("node-".length()));
+    DrillEvent last = events.last(RaftProcesses::isOfLeader);
+    return last == null ? -1 : PairObserver.nodeOf(last.source());
   }
 
-  @Override
-  public ChildProcess node(int nodeId) {
-    return nodes[nodeId];
+  private static boolean isOfLeader(DrillEvent event) {
+    return event.is("role") && event.text("role").equals("LEADER");
   }
 
   @Override
   public boolean isWhole() {
-    events.poll();
-    for (int id = 0; id < nodes.length; id++) {
-      if (!PeerEvents.isInPlace(events, id, nodes[id].pid())) {
-        return false;
-      }
-    }
-    return leader() >= 0;
+    return leader() >= 0 && IntStream.range(0, NODES).allMatch(this::isSettled);
+  }
+
+  /** Whether a node's latest process has come out of its last election. */
+  private boolean isSettled(int nodeId) {
+    long pid = node(nodeId).pid();
+    DrillEvent started =
+        events.last(e -> e.isFrom(nodeId) && e.is("processStarted") && e.number("pid") == pid);
+    DrillEvent last = events.last(e -> e.isFrom(nodeId) && (e.is("settled") || e.is("electing")));
+    return started != null && last != null && last.is("settled") && last.atNs() > started.atNs();
   }
 
   @Override
   public Map<String, Double> steps(long killedAtNs, int nodeId, LongUnaryOperator answerAfter) {
     events.poll();
-    return PeerEvents.steps(events, killedAtNs, nodeId, answerAfter);
-  }
-
-  @Override
-  public void close() {
-    for (ChildProcess node : nodes) {
-      node.close();
-    }
+    return new FailoverSteps(killedAtNs)
+        .to("detection", events.first(killedAtNs, e -> e.is("electing") && !e.isFrom(nodeId)))
+        .to("election", events.first(killedAtNs, e -> isOfLeader(e) && !e.isFrom(nodeId)))
+        .toAnswer(answerAfter)
+        .micros();
   }
 }

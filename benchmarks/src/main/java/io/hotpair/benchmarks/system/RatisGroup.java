@@ -10,7 +10,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 
 /** Who is in the Ratis group. */
 final class RatisGroup {
-  static final int NODES = 3;
   private static final UUID ID = new UUID(0x686f747061697200L, 1);
 
   private RatisGroup() {}
@@ -25,7 +24,7 @@ final class RatisGroup {
 
   static RaftGroup of(int portBase) {
     List<RaftPeer> peers = new ArrayList<>();
-    for (int id = 0; id < NODES; id++) {
+    for (int id = 0; id < RaftProcesses.NODES; id++) {
       peers.add(
           RaftPeer.newBuilder()
               .setId(peerId(id))

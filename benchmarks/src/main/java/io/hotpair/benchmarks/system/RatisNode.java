@@ -16,9 +16,7 @@ public final class RatisNode {
   private RatisNode() {}
 
   /**
-   * Runs until standard input ends or a signal comes.
-   *
-   * @param arguments node id, port base, directory, service.
+   * Runs until standard input ends or a signal comes; takes node id, port base, directory, service.
    */
   public static void main(String[] arguments) {
     try {

@@ -40,7 +40,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-    events.inPlace(leader != null);
+    events.settled(leader != null);
     if (leader != null) {
       events.role(leader.equals(self) ? "LEADER" : "FOLLOWER");
     }

@@ -1,18 +1,11 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.benchmarks.load.Workload;
-import io.hotpair.benchmarks.process.ChildJava;
-import io.hotpair.benchmarks.process.Scratch;
-import io.hotpair.engine.drill.ChildProcess;
-import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.process.FreePorts;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Apache Ratis: three servers over gRPC, each one process. */
 public record RatisSystem(int size) implements BenchSystem {
-  private static final long START_TIMEOUT_S = 60;
 
   @Override
   public String name() {
@@ -34,36 +27,12 @@ public record RatisSystem(int size) implements BenchSystem {
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    Running running = new Running(scratch);
-    running.startAll();
-    running.awaitWhole(START_TIMEOUT_S);
-    return running;
-  }
-
-  private final class Running extends RaftProcesses {
-    private final Scratch scratch;
-    private final int portBase = FreePorts.findBase();
-
-    Running(Scratch scratch) {
-      super(scratch, RatisGroup.NODES);
-      this.scratch = scratch;
-    }
-
-    @Override
-    ChildProcess start(int nodeId) {
-      return scratch.start(
-          "node-" + nodeId,
-          RatisNode.class.getName(),
-          List.of(
-              Integer.toString(nodeId),
-              Integer.toString(portBase),
-              scratch.directory().toString(),
-              Workload.service(size).name()));
-    }
-
-    @Override
-    public LoadTarget connect(LoadTarget.AnswerSink sink) {
-      return new RatisTarget(portBase, sink);
-    }
+    int portBase = FreePorts.findBase();
+    String service = Workload.service(size).name();
+    return RaftProcesses.launch(
+        scratch,
+        nodeId ->
+            ChildJava.command(RatisNode.class, nodeId, portBase, scratch.directory(), service),
+        sink -> new RatisTarget(portBase, sink));
   }
 }

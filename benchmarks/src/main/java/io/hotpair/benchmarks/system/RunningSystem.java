@@ -1,99 +1,125 @@
 package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.drill.ChildProcess;
+import io.hotpair.engine.drill.DrillSite;
+import io.hotpair.engine.drill.Polling;
+import io.hotpair.engine.drill.ProcessFleet;
 import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 
 /** A system whose processes run. One thread, but for the targets. */
-public interface RunningSystem extends AutoCloseable {
-  /** Between two looks of {@link #await}. */
-  long STEP_MS = 1;
+public abstract class RunningSystem implements AutoCloseable {
+  private static final long START_TIMEOUT_S = 60;
+  private static final long STEP_MS = 1;
+
+  final ProcessFleet fleet;
+
+  /** None of its processes runs yet; they end with the scratch at the latest. */
+  RunningSystem(Scratch scratch) {
+    fleet = scratch.newFleet(this::command);
+  }
+
+  /** How a process is started; a node's name is as {@link DrillSite#nameOf} has it. */
+  abstract List<String> command(String name, boolean isFirst);
 
   /** Connects a client and waits until operations can be offered. */
-  LoadTarget connect(LoadTarget.AnswerSink sink);
-
-  /** Its processes that run now, without clients. */
-  List<ChildProcess> processes();
+  public abstract LoadTarget connect(LoadTarget.AnswerSink sink);
 
   /** The node that leads now; -1 if none is known. */
-  int leader();
+  public int leader() {
+    return -1;
+  }
+
+  /** Whether all nodes serve. */
+  public boolean isWhole() {
+    return processes().stream().allMatch(ChildProcess::isAlive);
+  }
+
+  /** Its latest processes, without clients. */
+  public List<ChildProcess> processes() {
+    return fleet.all();
+  }
 
   /** The latest process of a node. */
-  ChildProcess node(int nodeId);
+  public ChildProcess node(int nodeId) {
+    return fleet.process(DrillSite.nameOf(nodeId));
+  }
 
-  /** Whether all nodes are in their places. */
-  boolean isWhole();
-
-  /** Starts a node again that has died. */
-  default void restart(int nodeId) {
-    throw new UnsupportedOperationException("no node can come back");
+  /** Starts a node, also one that has died. */
+  public void start(int nodeId) {
+    fleet.start(DrillSite.nameOf(nodeId));
   }
 
   /** Cuts a node's links, but for those to watchdog and clients if only nodes are meant. */
-  default void cut(int nodeId, boolean isFromNodesOnly) {
+  public void cut(int nodeId, boolean isFromNodesOnly) {
     throw new UnsupportedOperationException("no links to cut");
   }
 
   /** Makes all links good again. */
-  default void heal() {
+  public void heal() {
     throw new UnsupportedOperationException("no links to heal");
   }
 
   /** Has another node lead than this one while all live. */
-  default void move(int nodeId) {
+  public void move(int nodeId) {
     throw new UnsupportedOperationException("it cannot be told who leads");
   }
 
   /**
-   * The steps of a failover, from one to the next, as far as the system's own logs tell them.
-   *
-   * @param answerAfter tells when the first answer came from a moment on.
-   * @return microseconds by step, in order; empty if nothing is known.
+   * The steps of a failover in microseconds, in order, as far as the system's own logs tell them.
+   * The function tells when the first answer came from a moment on.
    */
-  default Map<String, Double> steps(long killedAtNs, int nodeId, LongUnaryOperator answerAfter) {
+  public Map<String, Double> steps(long killedAtNs, int nodeId, LongUnaryOperator answerAfter) {
     return Map.of();
   }
 
   /** Operations in the leader's journal; -1 if it cannot be told. */
-  default long operationsKept() {
+  public long operationsKept() {
     return -1;
   }
 
   /** What the duty threads of a node in this process have allocated; empty if there is none. */
-  default OptionalLong allocatedBytes() {
+  public OptionalLong allocatedBytes() {
     return OptionalLong.empty();
   }
 
-  /** Waits until all nodes are in their places; a process that ends meanwhile says why. */
-  default void awaitWhole(long timeoutS) {
-    await("all nodes' being in their places", timeoutS, processes(), this::isWhole);
-  }
-
-  /** Waits, within bounds, for processes to do something. */
-  static void await(
-      String what, long timeoutS, List<ChildProcess> processes, BooleanSupplier condition) {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
-    while (!condition.getAsBoolean()) {
-      processes.forEach(ChildProcess::requireAlive);
-      if (System.nanoTime() - deadlineNs > 0) {
-        throw new CommandException(what + " did not happen within " + timeoutS + " s");
-      }
-      try {
-        Thread.sleep(STEP_MS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new CommandException("interrupted while waiting: " + what, e);
-      }
+  /** Has its processes started, and waits until it is whole; it is closed if that fails. */
+  final RunningSystem launch(Runnable start) {
+    try {
+      start.run();
+      await("all nodes' being in their places", this::isWhole, fleet::requireAlive);
+      return this;
+    } catch (RuntimeException e) {
+      close();
+      throw e;
     }
   }
 
-  /** Ends its processes in an orderly way. */
+  /** Waits as long as a start may take. */
+  static void await(String what, BooleanSupplier condition, Runnable check) {
+    await(what, START_TIMEOUT_S, condition, check);
+  }
+
+  /** Waits, within bounds, for processes to do something; the check throws if they never will. */
+  public static void await(String what, long timeoutS, BooleanSupplier condition, Runnable check) {
+    try {
+      if (!Polling.until(condition, timeoutS, STEP_MS, check::run)) {
+        throw new CommandException(what + " did not happen within " + timeoutS + " s");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException("interrupted while waiting: " + what, e);
+    }
+  }
+
+  /** Ends its processes in the order of their start. */
   @Override
-  void close();
+  public void close() {
+    processes().forEach(ChildProcess::close);
+  }
 }

@@ -1,11 +1,11 @@
 package io.hotpair.benchmarks.trace;
 
-import io.hotpair.benchmarks.load.Workload;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.rig.LoadOptions;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
+import io.hotpair.benchmarks.system.Scratch;
+import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.load.LoadObserver;
 import io.hotpair.engine.load.OpenLoop;

@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.trace;
 
+import io.hotpair.engine.load.Latencies;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
@@ -10,7 +11,7 @@ import org.HdrHistogram.Histogram;
  * Pure.
  */
 final class Stages {
-  private static final double NS_PER_US = 1_000.0;
+
   private static final long MOST_NS = 3_600_000_000_000L;
   private static final int DIGITS = 3;
 
@@ -77,11 +78,8 @@ final class Stages {
 
   Map<String, Double> micros() {
     Map<String, Double> figures = new LinkedHashMap<>();
-    stages.forEach(
-        (stage, times) -> figures.put(stage + " µs", times.getValueAtPercentile(50) / NS_PER_US));
-    stages.forEach(
-        (stage, times) ->
-            figures.put(stage + " p99 µs", times.getValueAtPercentile(99) / NS_PER_US));
+    stages.forEach((stage, times) -> figures.put(stage + " µs", Latencies.micros(times, 50)));
+    stages.forEach((stage, times) -> figures.put(stage + " p99 µs", Latencies.micros(times, 99)));
     return figures;
   }
 }

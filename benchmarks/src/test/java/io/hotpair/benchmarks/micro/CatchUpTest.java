@@ -3,7 +3,7 @@ package io.hotpair.benchmarks.micro;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.benchmarks.load.Workload;
+import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.protocol.Member;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.hotpair.benchmarks.load.Workload;
+import io.hotpair.benchmarks.system.Workload;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.kv.KeyValueService;
 import io.hotpair.engine.orderbook.OrderBookService;

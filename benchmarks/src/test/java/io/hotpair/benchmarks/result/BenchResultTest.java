@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.load.Latencies;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -83,15 +84,15 @@ final class BenchResultTest {
 
   @Test
   void shouldTakeTheMeanOfTheMiddleWhenTheCountIsEven() {
-    assertEquals(15, Spread.median(List.of(20.0, 10.0, 5.0, 90.0)));
+    assertEquals(15, Latencies.median(List.of(20.0, 10.0, 5.0, 90.0)));
   }
 
   @Test
   void shouldReadBackWhatItWrote(@TempDir Path directory) {
     BenchResult written = result(List.of(run("hotpair", 1, 10), run("peer", 1, 100)));
     Path file = directory.resolve("result.json");
-    new Json().write(written, file);
-    BenchResult read = new Json().read(file);
+    written.write(file);
+    BenchResult read = BenchResult.read(file);
     assertEquals(written.machine(), read.machine());
     assertEquals(written.spreads(), read.spreads());
     assertEquals(written.ratios(), read.ratios());
@@ -103,7 +104,7 @@ final class BenchResultTest {
   void shouldNameTheFileThatIsNoResult(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("other.json");
     Files.writeString(file, "[1, 2");
-    CommandException error = assertThrows(CommandException.class, () -> new Json().read(file));
+    CommandException error = assertThrows(CommandException.class, () -> BenchResult.read(file));
     assertTrue(error.getMessage().contains("other.json"), error.getMessage());
   }
 }

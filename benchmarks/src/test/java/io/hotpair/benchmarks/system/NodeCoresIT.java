@@ -2,8 +2,6 @@ package io.hotpair.benchmarks.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.hotpair.benchmarks.process.CorePlacement;
-import io.hotpair.benchmarks.process.Scratch;
 import io.hotpair.engine.drill.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;

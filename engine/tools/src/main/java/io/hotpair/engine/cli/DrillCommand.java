@@ -5,7 +5,6 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.Drill;
 import io.hotpair.engine.drill.DrillPlan;
 import io.hotpair.engine.drill.Fault;
-import io.hotpair.engine.drill.FaultPlan;
 import io.hotpair.engine.drill.KillTarget;
 import io.hotpair.engine.drill.SystemLayout;
 import io.hotpair.engine.drill.TradingSystem;
@@ -232,12 +231,9 @@ final class DrillCommand implements Callable<Integer> {
     OptionChecks.requireIn(spec, "--restart-after", restartAfterMs, 0, MAX_RESTART_MS);
     OptionChecks.requireIn(spec, "--fault-for", faultForMs, 1, MAX_RESTART_MS);
     OptionChecks.requireIn(spec, "--clients", clients, 1, MAX_CLIENTS);
-    Optional<FaultPlan> faultPlan =
-        Optional.ofNullable(fault)
-            .map(text -> new FaultPlan(Fault.parse(text), repeat, faultForMs, seed));
-    boolean isOfLinks = faultPlan.isPresent() && faultPlan.get().fault().isOfLinks();
-    KillTarget killed = faultPlan.isPresent() ? KillTarget.NONE : target == null ? usual : target;
-    if (isOfLinks) {
+    Optional<Fault> done = Optional.ofNullable(fault).map(Fault::parse);
+    KillTarget killed = done.isPresent() ? KillTarget.NONE : target == null ? usual : target;
+    if (done.filter(Fault::isOfLinks).isPresent()) {
       NetworkLab.whyUnavailable()
           .ifPresent(
               why -> {
@@ -262,7 +258,7 @@ final class DrillCommand implements Callable<Integer> {
         killed,
         at,
         restartAfterMs,
-        killed == KillTarget.NONE ? 1 : repeat,
+        repeat,
         Optional.ofNullable(directory),
         isKept,
         Optional.ofNullable(json),
@@ -271,7 +267,8 @@ final class DrillCommand implements Callable<Integer> {
         settings,
         isNamespaced,
         clients,
-        faultPlan);
+        done,
+        faultForMs);
   }
 
   private long defaultCount(long rate, KillTarget killed) {

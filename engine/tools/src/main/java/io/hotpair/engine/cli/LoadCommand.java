@@ -3,7 +3,6 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.load.LoadObserver;
 import io.hotpair.engine.load.LoadPlan;
 import io.hotpair.engine.load.LoadResult;
@@ -12,12 +11,11 @@ import io.hotpair.engine.load.LoadTrace;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -162,23 +160,22 @@ final class LoadCommand implements Callable<Integer> {
 
   private static String json(LoadRunner load, long lost) {
     LoadResult result = load.result();
-    Map<String, Object> object = new LinkedHashMap<>();
-    object.put("offered", result.offered());
-    object.put("answered", result.answered());
-    object.put("lost", lost);
-    object.put("secondAnswers", load.client().secondAnswers());
-    object.put("sentAgain", load.client().sentAgain());
-    object.put("outOfOrder", result.outOfOrder());
-    object.put("measuredRate", result.measuredRate());
-    Map<String, Object> latencies = new LinkedHashMap<>();
-    latencies.put("p50", result.latencyMicros(50));
-    latencies.put("p90", result.latencyMicros(90));
-    latencies.put("p99", result.latencyMicros(99));
-    latencies.put("p999", result.latencyMicros(99.9));
-    latencies.put("max", result.latencyMicros(100));
-    object.put("latencyMicros", latencies);
-    StringBuilder json = new StringBuilder();
-    JsonText.append(json, object);
-    return json.toString();
+    Json latencies =
+        new Json()
+            .put("p50", result.latencyMicros(50))
+            .put("p90", result.latencyMicros(90))
+            .put("p99", result.latencyMicros(99))
+            .put("p999", result.latencyMicros(99.9))
+            .put("max", result.latencyMicros(100));
+    return new Json()
+        .put("offered", result.offered())
+        .put("answered", result.answered())
+        .put("lost", lost)
+        .put("secondAnswers", load.client().secondAnswers())
+        .put("sentAgain", load.client().sentAgain())
+        .put("outOfOrder", result.outOfOrder())
+        .put("measuredRate", result.measuredRate())
+        .put("latencyMicros", latencies)
+        .toString();
   }
 }

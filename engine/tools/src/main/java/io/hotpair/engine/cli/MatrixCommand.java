@@ -2,8 +2,8 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.DrillDirectory;
-import io.hotpair.engine.drill.Matrix;
-import io.hotpair.engine.drill.MatrixPlan;
+import io.hotpair.engine.drill.matrix.Matrix;
+import io.hotpair.engine.drill.matrix.MatrixPlan;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;

@@ -1,7 +1,6 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.SettingsException;
-import io.hotpair.engine.drill.lab.LabException;
 import io.hotpair.engine.flow.FlowException;
 import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
@@ -50,7 +49,6 @@ public final class OneLineErrors {
     return error instanceof CommandException
         || error instanceof FlowException
         || error instanceof JournalException
-        || error instanceof LabException
         || error instanceof NotDoneException
         || error instanceof RegisterException
         || error instanceof TransportException;

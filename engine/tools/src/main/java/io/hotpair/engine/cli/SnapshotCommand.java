@@ -1,16 +1,14 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.snapshot.SnapshotKeeper;
+import io.hotpair.engine.drill.Polling;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.process.CommandException;
-import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
+import io.hotpair.engine.process.SnapshotRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,8 +20,8 @@ import picocli.CommandLine.Spec;
     name = "snapshot",
     description = "Asks a node that runs on this host for a snapshot, and waits for it.",
     mixinStandardHelpOptions = true)
-final class SnapshotCommand implements Runnable {
-  private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+final class SnapshotCommand implements Callable<Integer> {
+  private static final long LOOK_MS = 50;
 
   @Spec private CommandSpec spec;
 
@@ -37,40 +35,27 @@ final class SnapshotCommand implements Runnable {
   private int seconds;
 
   @Override
-  public void run() {
+  public Integer call() throws InterruptedException {
     SnapshotStore store = new SnapshotStore(Path.of(options.nodeSettings().get(Setting.DIR)));
     if (!Files.isDirectory(store.directory())) {
       throw new CommandException(
           store.directory() + " is missing: give the settings of a node that runs on this host");
     }
-    Path request = store.directory().resolve(SnapshotKeeper.REQUEST_NAME);
-    try {
-      Files.createFile(request);
-    } catch (FileAlreadyExistsException e) {
-      // somebody else asks for the same
-    } catch (IOException e) {
-      throw new CommandException(request + " cannot be made: " + e);
+    SnapshotRequest request = SnapshotRequest.of(store);
+    request.make();
+    if (!Polling.until(request::isDone, seconds, LOOK_MS, () -> {})) {
+      throw new CommandException(
+          "no snapshot within "
+              + seconds
+              + " s: the node does not run, or is still at it; "
+              + request.file()
+              + " stays, delete it to take the request back");
     }
-    await(request);
     List<SnapshotStore.Entry> entries = store.list();
     if (entries.isEmpty()) {
       throw new CommandException("no snapshot was taken: the node's event log says why");
     }
     spec.commandLine().getOut().println(entries.get(0).path());
-  }
-
-  private void await(Path request) {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    while (Files.exists(request)) {
-      if (System.nanoTime() - deadlineNs > 0) {
-        throw new CommandException(
-            "no snapshot within "
-                + seconds
-                + " s: the node does not run, or is still at it; "
-                + request
-                + " stays, delete it to take the request back");
-      }
-      LockSupport.parkNanos(LOOK_NS);
-    }
+    return 0;
   }
 }

@@ -2,8 +2,8 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.Soak;
-import io.hotpair.engine.drill.SoakPlan;
+import io.hotpair.engine.drill.soak.Soak;
+import io.hotpair.engine.drill.soak.SoakPlan;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;

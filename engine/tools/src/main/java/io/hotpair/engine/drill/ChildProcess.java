@@ -73,7 +73,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** The last line that it printed, to tell people why it ended. */
-  String lastLine() {
+  public String lastLine() {
     try {
       List<String> lines = Files.readAllLines(output);
       return lines.isEmpty() ? "(no output)" : lines.get(lines.size() - 1);

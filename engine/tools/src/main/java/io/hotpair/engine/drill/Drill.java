@@ -1,12 +1,14 @@
 package io.hotpair.engine.drill;
 
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.drill.proof.ClientHistory;
+import io.hotpair.engine.drill.proof.TakenOutputs;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.load.LoadRunner;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.runqueue.RunQueueLatency;
 import io.hotpair.engine.runqueue.RunQueueSampler;
+import io.hotpair.engine.tools.Records;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import org.agrona.collections.Long2LongHashMap;
 
 /** One drill, from nothing to its verdict. One thread. */
@@ -23,7 +24,6 @@ public final class Drill {
   private static final long START_TIMEOUT_S = 120;
   private static final long SETTLE_TIMEOUT_S = 120;
   private static final long OUTPUTS_TIMEOUT_S = 20;
-  private static final long AS_LONG_AS_IT_TAKES_S = Long.MAX_VALUE;
 
   private final DrillPlan plan;
   private final Screen screen;
@@ -41,12 +41,9 @@ public final class Drill {
       clients.add(new DrillClient(plan, i, system.site()));
     }
     followers = new OutputFollowers(listeners(), system.site());
-    mortals =
-        plan.fault()
-            .filter(fault -> fault.fault().isOfClient())
-            .map(fault -> new MortalClients(plan, system));
+    mortals = plan.fault().filter(Fault::isOfClient).map(fault -> new MortalClients(plan, system));
     Optional<FaultDriver> faults =
-        plan.fault().map(fault -> new FaultDriver(fault, system, mortals.orElse(null), screen));
+        plan.fault().map(fault -> new FaultDriver(plan, system, mortals.orElse(null), screen));
     run = new DrillRun(plan, system, screen, clients.get(0), faults);
   }
 
@@ -66,12 +63,12 @@ public final class Drill {
   }
 
   /** The same, with the verdict and its evidence. */
-  static Verdict verdict(DrillPlan plan, PrintWriter out, boolean isTerminal)
+  public static Verdict verdict(DrillPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
     FlowSources.check(plan.service().flow(), plan.orders()).ifPresent(out::println);
     Screen screen = new Screen(out, isTerminal);
-    try (NetworkLab lab = plan.lab();
-        DrilledSystem system = new DrilledSystem(plan.site(Placement.in(lab)), lab, screen)) {
+    try (Placement testbed = plan.testbed();
+        DrilledSystem system = new DrilledSystem(plan.site(testbed), screen)) {
       Verdict verdict = new Drill(plan, screen, system).carryOut();
       if (verdict.isOk() && !plan.isKept() && plan.directory().isEmpty()) {
         system.discard();
@@ -114,10 +111,8 @@ public final class Drill {
             "not all nodes were in their places within " + START_TIMEOUT_S + " s of the start");
       }
       clients.forEach(DrillClient::start);
-      if (mortals.isPresent()) {
-        mortals.get().start();
-      }
-      until(() -> clients.stream().allMatch(it -> it.load().isDone()), AS_LONG_AS_IT_TAKES_S);
+      mortals.ifPresent(MortalClients::start);
+      until(() -> clients.stream().allMatch(it -> it.load().isDone()), Polling.FOR_EVER);
       clients.forEach(it -> Optional.ofNullable(it.load().trouble()).ifPresent(run::trouble));
       return sampler.stop();
     } finally {
@@ -129,20 +124,21 @@ public final class Drill {
 
   private boolean until(BooleanSupplier condition, long timeoutS)
       throws IOException, InterruptedException {
-    return DrilledSystem.until(
+    return Polling.until(
         condition,
         timeoutS,
+        STEP_MS,
         () -> {
           run.step();
           clients.forEach(client -> client.load().goOn(!run.isOver()));
-          Thread.sleep(STEP_MS);
         });
   }
 
   /** Who follows may have some of what was said yet to come. */
   private void awaitOutputs() throws IOException, InterruptedException {
     if (!followers.taken().isEmpty()) {
-      Long2LongHashMap said = KeptOutputs.lastNumbers(system.entry().primaryDirectory());
+      Long2LongHashMap said =
+          Records.lastNumbers(Records.outputsIn(system.entry().primaryDirectory()));
       followers.taken().forEach(taken -> taken.due(said.get(taken.streamId())));
       until(followers::haveAllDue, OUTPUTS_TIMEOUT_S);
     }
@@ -157,10 +153,9 @@ public final class Drill {
             new Proof(plan, system, histories)
                 .of(run, client.load().result(), runQueue, followers.taken()));
     if (plan.json().isPresent()) {
-      UnaryOperator<String> titleOf = system.entry().site()::titleOf;
-      Files.writeString(plan.json().get(), VerdictJson.of(verdict, plan, titleOf));
+      Files.writeString(plan.json().get(), verdict.json(plan, system.entry().site()) + "\n");
     }
-    List<String> summary = VerdictJson.summary(verdict);
+    List<String> summary = verdict.summary();
     if (plan.html().isPresent()) {
       DrillPicture picture = new DrillPicture(client.answers(), client.load());
       Files.writeString(plan.html().get(), picture.html(verdict.evidence().failovers(), summary));

@@ -1,5 +1,7 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.AnswerLog;
+import io.hotpair.engine.drill.proof.ClientHistory;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
@@ -33,7 +35,7 @@ final class DrillClient {
     thread =
         new Thread(
             () -> {
-              site.placement().enterClient();
+              site.testbed().enterClient();
               load.run();
             },
             "drill-client-" + index);

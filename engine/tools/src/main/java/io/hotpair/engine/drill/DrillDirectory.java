@@ -45,7 +45,7 @@ public final class DrillDirectory {
     return fresh;
   }
 
-  static void delete(Path directory) {
+  public static void delete(Path directory) {
     IoUtil.delete(directory.toFile(), true);
     Path parent = directory.getParent();
     if (parent.endsWith(PARENT)) {

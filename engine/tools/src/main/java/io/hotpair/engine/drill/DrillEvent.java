@@ -3,15 +3,11 @@ package io.hotpair.engine.drill;
 import java.util.Map;
 
 /**
- * A line of a process's event log.
- *
- * @param atNs monotonic time, the same clock for all processes of this host.
- * @param source the process.
- * @param name of the event.
- * @param fields all of the line.
+ * A line of a process's event log, with all its fields. Its time is monotonic, and of the same
+ * clock for all processes of this host.
  */
 public record DrillEvent(long atNs, String source, String name, Map<String, Object> fields) {
-  /** Whether it has a name. */
+
   public boolean is(String otherName) {
     return name.equals(otherName);
   }

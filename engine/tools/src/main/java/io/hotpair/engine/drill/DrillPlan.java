@@ -1,7 +1,6 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.lab.LabException;
 import io.hotpair.engine.drill.lab.NetworkLab;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.internal.host.TopologySettings;
@@ -9,33 +8,16 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What a drill does.
- *
- * @param system of several components; empty for a pair.
- * @param service that clients talk to.
- * @param orders file to play; empty for the generator, which a user's own service does not have.
- * @param seed of the generator.
- * @param rate operations per second.
- * @param count operations.
- * @param target what is killed.
- * @param at fraction of each part of the run at which the kill is due, above 0 and below 1; the run
- *     has as many equal parts as there are kills.
- * @param restartAfterMs milliseconds from a kill to the restart.
- * @param repeat how many kills, or successions, one after the other.
- * @param directory for journals and logs; empty for a fresh one.
- * @param isKept whether the directory stays there after a success.
- * @param json where the verdict for machines goes.
- * @param html where the picture goes.
- * @param history where the history goes.
- * @param settings of the pair.
- * @param isNamespaced whether each process has a network namespace of its own.
- * @param clients how many clients share the flow, 1 or more.
- * @param fault what is done besides kills; to links, it takes a network of the drill's own.
+ * What a drill does, to a system or, without one, to a pair. Clients share the rate and the count,
+ * and the first one plays the file of orders, or without one the generator's. Kills, or else
+ * faults, are done as often as it repeats, each once all is whole again. The run has a part for
+ * each, and {@code at} is the fraction of that part at which a kill is due. A fault of links takes
+ * a network of the drill's own. Without a directory there is a fresh one, which goes after a
+ * success unless it is kept.
  */
 public record DrillPlan(
     Optional<SystemLayout> system,
@@ -56,7 +38,8 @@ public record DrillPlan(
     Settings settings,
     boolean isNamespaced,
     int clients,
-    Optional<FaultPlan> fault) {
+    Optional<Fault> fault,
+    long faultForMs) {
 
   /**
    * How long the flow may go on after the count because a kill is still due; so long after each
@@ -68,7 +51,7 @@ public record DrillPlan(
 
   /** How many operations at most: more than the count only while a kill is still due. */
   long mostCount() {
-    int disturbances = kills() + fault.map(FaultPlan::repeat).orElse(0);
+    int disturbances = kills() + faults();
     int graces = target == KillTarget.HOST ? repeat : 1;
     long grace = Math.min(rate * GRACE_SECONDS * graces, GRACE_COUNT);
     return disturbances == 0 ? count : count + grace;
@@ -87,6 +70,11 @@ public record DrillPlan(
   /** How many kills are planned. */
   int kills() {
     return target == KillTarget.NONE ? 0 : repeat * killsInTurn();
+  }
+
+  /** How many faults are planned. */
+  int faults() {
+    return fault.isPresent() ? repeat : 0;
   }
 
   /** How many kills follow each other before the pair is whole again. */
@@ -108,31 +96,25 @@ public record DrillPlan(
     return system.map(layout -> "drill of the system " + layout.name()).orElse("drill");
   }
 
-  /** Where it takes place, with nothing in it. */
-  DrillSite site(Placement placement) throws IOException {
+  /** Where it lives, with nothing in it. */
+  DrillSite site(Placement testbed) throws IOException {
     return system.isPresent()
-        ? DrillSite.ofSystem(system.get(), directory, settings, placement)
-        : DrillSite.ofPair(directory, settings, placement);
+        ? DrillSite.ofSystem(system.get(), directory, settings, testbed)
+        : DrillSite.ofPair(directory, settings, testbed);
   }
 
-  /**
-   * A host for each process and the client, on a network that the drill itself is if links are
-   * disturbed; null if all run on this host as it is.
-   */
-  NetworkLab lab() {
-    List<String> hosts = new ArrayList<>(DrillSite.watchdogsOf(settings));
-    if (system.isPresent()) {
-      hosts.addAll(system.get().hosts());
-    } else {
-      TopologySettings.nodesOf(settings).keySet().forEach(id -> hosts.add(DrillSite.nameOf(id)));
-    }
-    hosts.add(Fault.CLIENT);
-    if (fault.isPresent() && fault.get().fault().isOfLinks()) {
-      return NetworkLab.create(hosts, seed);
+  /** With namespaces, a host each, on a switch that the drill itself is if links are disturbed. */
+  Placement testbed() {
+    List<String> hosts =
+        system
+            .map(layout -> Placement.hostsOf(settings, layout.hosts()))
+            .orElseGet(() -> Placement.hostsOf(settings));
+    if (fault.filter(Fault::isOfLinks).isPresent()) {
+      return Placement.in(NetworkLab.create(hosts, seed));
     }
     try {
-      return isNamespaced ? NetworkLab.bridged(hosts) : null;
-    } catch (LabException e) {
+      return isNamespaced ? Placement.in(NetworkLab.bridged(hosts)) : Placement.HERE;
+    } catch (CommandException e) {
       throw new CommandException(
           "--netns needs root and the command ip of iproute2: " + e.getMessage(), e);
     }

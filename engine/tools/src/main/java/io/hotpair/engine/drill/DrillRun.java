@@ -1,5 +1,7 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.AnswerGap;
+import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.load.LoadRunner;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,7 +68,7 @@ final class DrillRun {
       }
     }
     succession
-        .flatMap(each -> each.nextBack(this::isInPlace))
+        .flatMap(each -> each.nextBack(this::isBack))
         .ifPresent(node -> restarts.add(node, System.nanoTime()));
     for (String name : restarts.due()) {
       tellIfNobodyIsLeft();
@@ -113,12 +115,12 @@ final class DrillRun {
         && entry.answeredSinceNs(answers) > REIGN_NS;
   }
 
-  private boolean isInPlace(String process) {
+  private boolean isBack(String process) {
     return entry.site().nameOn(process).map(PairObserver::nodeOf).stream()
         .allMatch(node -> node < 0 || entry.observer().isMember(node));
   }
 
-  /** Whether everything runs and is in its place. */
+  /** Whether everything runs, and all is whole. */
   boolean isSettled() {
     return restarts.areNone() && system.isWhole();
   }
@@ -189,8 +191,8 @@ final class DrillRun {
     return plannedKills >= plan.kills() && faults.map(FaultDriver::isDone).orElse(true);
   }
 
-  List<FaultOutcome> faults() {
-    return faults.map(FaultDriver::outcomes).orElse(List.of());
+  List<AnswerGap> faults() {
+    return faults.map(FaultDriver::gaps).orElse(List.of());
   }
 
   List<String> troubles() {

@@ -19,29 +19,29 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Where a drill lives: a directory with settings, journals and logs, and how each of its processes
- * is started there.
+ * Where a pair or a system lives while it is tried or measured: a directory with settings, journals
+ * and logs, and how each of its processes is started there.
  */
 public final class DrillSite {
   /** The watchdog's process; of several that of the first. */
   public static final String WATCHDOG = "watchdog";
 
   private final Path directory;
-  private final Placement placement;
+  private final Placement testbed;
   private final Map<String, List<String>> arguments = new LinkedHashMap<>();
   private final List<PairSite> components = new ArrayList<>();
   private final List<SystemSettings.Link> links = new ArrayList<>();
   private Settings clientSettings;
 
-  private DrillSite(Optional<Path> chosen, Placement placement) throws IOException {
+  private DrillSite(Optional<Path> chosen, Placement testbed) throws IOException {
     directory = DrillDirectory.create(chosen);
-    this.placement = placement;
+    this.testbed = testbed;
   }
 
   /** Of a pair, with ports that nobody has if the settings name none. */
-  public static DrillSite ofPair(Optional<Path> chosen, Settings settings, Placement placement)
+  public static DrillSite ofPair(Optional<Path> chosen, Settings settings, Placement testbed)
       throws IOException {
-    DrillSite site = new DrillSite(chosen, placement);
+    DrillSite site = new DrillSite(chosen, testbed);
     Settings own =
         settings.isGiven(Setting.PORT_BASE)
             ? settings
@@ -54,22 +54,22 @@ public final class DrillSite {
           nodeId < 0
               ? its.with(Setting.WATCHDOG_ID, watchdogsOf(own).indexOf(name))
               : its.with(Setting.NODE_ID, nodeId);
-      String file = site.store(name, placement.adapt(name, its));
+      String file = site.store(name, testbed.adapt(name, its));
       site.arguments.put(name, List.of(nodeId < 0 ? WATCHDOG : "node", "--config", file));
     }
     site.components.add(pair);
-    return site.servingClients(placement.adapt(Placement.CLIENT, own));
+    return site.servingClients(testbed.adapt(Placement.CLIENT, own));
   }
 
   /** Of a system, each of whose hosts is a process of this machine. */
-  static DrillSite ofSystem(
-      SystemLayout layout, Optional<Path> chosen, Settings settings, Placement placement)
+  public static DrillSite ofSystem(
+      SystemLayout layout, Optional<Path> chosen, Settings settings, Placement testbed)
       throws IOException {
-    DrillSite site = new DrillSite(chosen, placement);
+    DrillSite site = new DrillSite(chosen, testbed);
     Settings common =
         settings
             .with(Setting.NODES, Setting.NODES.defaultValue())
-            .with(Setting.WATCHDOGS, placement.watchdogs(settings))
+            .with(Setting.WATCHDOGS, testbed.watchdogs(settings))
             .with(Setting.DIR, site.directory);
     if (!layout.isPortGiven()) {
       common = common.with(Setting.PORT_BASE, FreePorts.findBase(layout.componentCount()));
@@ -79,7 +79,7 @@ public final class DrillSite {
         .setProperty(
             "system.hosts",
             layout.hosts().stream()
-                .map(name -> name + "=" + placement.address(name))
+                .map(name -> name + "=" + testbed.address(name))
                 .collect(Collectors.joining(", ")));
     String file = site.store("system", common);
     try (Writer writer = Files.newBufferedWriter(Path.of(file), StandardOpenOption.APPEND)) {
@@ -94,12 +94,12 @@ public final class DrillSite {
               WATCHDOG,
               "--system",
               file,
-              set(Setting.INTERFACE, placement.address(name)),
+              set(Setting.INTERFACE, testbed.address(name)),
               set(Setting.WATCHDOG_ID, id),
               set(Setting.DIR, directoryOf(name, common))));
     }
     for (String name : layout.hosts()) {
-      String where = set(Setting.INTERFACE, placement.address(name));
+      String where = set(Setting.INTERFACE, testbed.address(name));
       site.arguments.put(name, List.of("node", "--system", file, where, "--host", name));
     }
     for (String component : system.components()) {
@@ -107,7 +107,7 @@ public final class DrillSite {
       site.links.addAll(system.linksTo(component));
     }
     Settings entry = site.components.get(0).settings();
-    return site.servingClients(entry.with(Setting.INTERFACE, placement.address(Placement.CLIENT)));
+    return site.servingClients(entry.with(Setting.INTERFACE, testbed.address(Placement.CLIENT)));
   }
 
   private static String set(Setting setting, Object value) {
@@ -145,11 +145,11 @@ public final class DrillSite {
   }
 
   /** The watchdogs among {@link #processes}. */
-  List<String> watchdogs() {
+  public List<String> watchdogs() {
     return watchdogsOf(clientSettings);
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
@@ -159,11 +159,11 @@ public final class DrillSite {
   }
 
   /** What the processes carry; clients talk to the first. */
-  List<PairSite> components() {
+  public List<PairSite> components() {
     return components;
   }
 
-  List<SystemSettings.Link> links() {
+  public List<SystemSettings.Link> links() {
     return links;
   }
 
@@ -172,18 +172,18 @@ public final class DrillSite {
     return components.get(0);
   }
 
-  /** Settings of a client in this process, once it has entered its place. */
+  /** Settings of a client in this process, once it has entered its host. */
   public Settings clientSettings() {
     return clientSettings;
   }
 
-  Placement placement() {
-    return placement;
+  public Placement testbed() {
+    return testbed;
   }
 
-  /** Where a process prints. */
-  Path outputOf(String name) {
-    return directory.resolve(name + ".out");
+  /** Its processes, of which none runs yet; they print into its directory. */
+  public ProcessFleet newFleet() {
+    return new ProcessFleet(directory, this::command);
   }
 
   /** Command line of a process; only the first start of all makes what lasts. */
@@ -193,14 +193,14 @@ public final class DrillSite {
     if (isFirst && name.equals(WATCHDOG)) {
       all.add("--create");
     }
-    return placement.command(name, all);
+    return testbed.command(name, all);
   }
 
   /** Command line of a client's process. */
-  List<String> clientCommand(String subcommand, String... options) {
+  public List<String> clientCommand(String subcommand, String... options) {
     String file = directory.resolve(Placement.CLIENT + ".properties").toString();
     List<String> all = new ArrayList<>(List.of(subcommand, "--config", file));
     all.addAll(List.of(options));
-    return placement.command(Placement.CLIENT, all);
+    return testbed.command(Placement.CLIENT, all);
   }
 }

@@ -1,7 +1,7 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.load.LoadRunner;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,7 +12,7 @@ import java.util.Set;
  * One component during a drill: what its processes' logs and counters say, what dies, and what
  * follows. It tells people of it. One thread.
  */
-final class DrilledComponent implements AutoCloseable {
+public final class DrilledComponent implements AutoCloseable {
   /** Time for the answers after a failover to be noted. */
   private static final long NOTICE_NS = 100_000_000;
 
@@ -30,11 +30,11 @@ final class DrilledComponent implements AutoCloseable {
     timeline = new Timeline(screen, site);
   }
 
-  PairSite site() {
+  public PairSite site() {
     return site;
   }
 
-  PairObserver observer() {
+  public PairObserver observer() {
     return observer;
   }
 
@@ -44,11 +44,11 @@ final class DrilledComponent implements AutoCloseable {
 
   /** {@code hotpair.dir} of the primary. */
   Path primaryDirectory() {
-    return site.directoryOf(DrillSite.nameOf(observer.primary()));
+    return site.directoryOf(observer.primary());
   }
 
   /** Reads the event logs on. */
-  void poll() throws IOException {
+  void poll() {
     observer.poll().forEach(timeline::onEvent);
   }
 
@@ -64,7 +64,7 @@ final class DrilledComponent implements AutoCloseable {
     return (site.component() + " " + role).strip();
   }
 
-  /** Whether all nodes are in their places, and were so after each death. */
+  /** Whether all nodes are members, and were so after each death. */
   boolean isWhole() {
     return observer.isWhole() && kills.stream().allMatch(kill -> failover(kill).isOver());
   }

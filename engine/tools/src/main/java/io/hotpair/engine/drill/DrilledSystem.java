@@ -1,7 +1,6 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.drill.lab.NetworkLab;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.tools.StreamNames;
 import java.io.IOException;
@@ -9,9 +8,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 /**
@@ -19,42 +15,30 @@ import org.agrona.IoUtil;
  * of one. Whatever happens, no process is left behind once it is closed or this process ends. One
  * thread.
  */
-final class DrilledSystem implements AutoCloseable {
+public final class DrilledSystem implements AutoCloseable {
   private final Screen screen;
   private final DrillSite site;
-  private final NetworkLab lab;
   private final ProcessFleet fleet;
   private final List<DrilledComponent> components;
   private final Levelling levelling;
   private final Thread cleaner = new Thread(this::clear, "drill-cleaner");
   private boolean isKept = true;
 
-  /** Something that is done again and again while it runs. */
-  @FunctionalInterface
-  interface Step {
-    void run() throws IOException, InterruptedException;
-  }
-
-  /** The lab has a host for each process; null if all run on this host as it is. */
-  DrilledSystem(DrillSite site, NetworkLab lab, Screen screen) {
+  public DrilledSystem(DrillSite site, Screen screen) {
     this.site = site;
-    this.lab = lab;
+
     this.screen = screen;
-    fleet = new ProcessFleet(site);
+    fleet = site.newFleet();
     components = site.components().stream().map(it -> new DrilledComponent(it, screen)).toList();
     levelling = new Levelling(this);
     Runtime.getRuntime().addShutdownHook(cleaner);
   }
 
-  DrillSite site() {
+  public DrillSite site() {
     return site;
   }
 
-  NetworkLab lab() {
-    return lab;
-  }
-
-  ProcessFleet fleet() {
+  public ProcessFleet fleet() {
     return fleet;
   }
 
@@ -70,11 +54,11 @@ final class DrilledSystem implements AutoCloseable {
   }
 
   /** The component that clients talk to. */
-  DrilledComponent entry() {
+  public DrilledComponent entry() {
     return components.get(0);
   }
 
-  Levelling levelling() {
+  public Levelling levelling() {
     return levelling;
   }
 
@@ -84,17 +68,13 @@ final class DrilledSystem implements AutoCloseable {
     return -1L - StreamNames.of(source.newService()).indexOf(link.stream());
   }
 
-  void start() throws IOException {
-    for (String name : site.processes()) {
-      fleet.start(name);
-    }
+  public void start() {
+    site.processes().forEach(fleet::start);
   }
 
   /** Reads what the processes have written. */
-  void poll() throws IOException {
-    for (DrilledComponent component : components) {
-      component.poll();
-    }
+  public void poll() {
+    components.forEach(DrilledComponent::poll);
   }
 
   /** A watchdog's disk is gone as well; what it has logged is evidence, and stays. */
@@ -118,33 +98,24 @@ final class DrilledSystem implements AutoCloseable {
         && components.stream().allMatch(DrilledComponent::isWhole);
   }
 
-  /** Does steps until a condition holds; false if it does not within the time. */
-  static boolean until(BooleanSupplier condition, long timeoutS, Step step)
-      throws IOException, InterruptedException {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutS);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadlineNs > 0) {
-        return false;
-      }
-      step.run();
-    }
-    return true;
-  }
-
-  /** Ends the processes in order, and reads their last words. */
-  void end() throws IOException, InterruptedException {
-    fleet.endAll();
+  /**
+   * Ends the processes and reads their last words: the watchdogs first, so that nobody is promoted
+   * because another one ends; the others at once.
+   */
+  public void end() throws InterruptedException {
+    fleet.end(site.watchdogs().toArray(String[]::new));
+    fleet.end(site.processes().toArray(String[]::new));
     poll();
   }
 
   /** What the processes wrote is not needed any more. */
-  void discard() {
+  public void discard() {
     isKept = false;
   }
 
   private void clear() {
     fleet.destroyAll();
-    CloseHelper.close(lab);
+    site.testbed().close();
   }
 
   @Override

@@ -4,19 +4,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What followed a kill, by the event logs; monotonic times in nanoseconds, {@link #NEVER} for what
- * did not happen.
- *
- * @param kill that it follows.
- * @param killedAtNs when the process died; for one killed by hand, when it was last heard.
- * @param suspectedAtNs when the watchdog suspected it.
- * @param grantedAtNs when the watchdog had a view without it in the register, or another watchdog
- *     decided.
- * @param sequencingAtNs when the next primary began to sequence; never if the primary stayed.
- * @param restartedAtNs when its next process started.
- * @param hotAtNs when that process was a member again, or, as the watchdog, had heard all nodes.
+ * What followed a kill, by the event logs, in monotonic times, {@link #NEVER} for what did not
+ * happen. A process that was killed by hand died when it was last heard. Granted is when the
+ * watchdog had a view without it in the register, or another watchdog decided; sequencing, when the
+ * next primary began, if there was one. Its next process is hot once it is a member again, or, as
+ * the watchdog, has heard all nodes.
  */
-record Failover(
+public record Failover(
     Kill kill,
     long killedAtNs,
     long suspectedAtNs,
@@ -63,7 +57,7 @@ record Failover(
     long hotAtNs =
         restartedAtNs == NEVER
             ? NEVER
-            : first(events, restartedAtNs, e -> isFrom(e, kill) && isInPlace(e, kill));
+            : first(events, restartedAtNs, e -> isFrom(e, kill) && isBack(e, kill));
     boolean isPrimary = kill.role().equals("primary");
     return new Failover(
         kill,
@@ -98,9 +92,9 @@ record Failover(
     return granted.memberIncarnation(kill.nodeId()) != kill.incarnation();
   }
 
-  private static boolean isInPlace(DrillEvent event, Kill kill) {
-    List<String> places = kill.isObserver() ? List.of("OBSERVER") : List.of("HOT", "PRIMARY");
-    return event.is("view") && places.contains(event.text("role"));
+  private static boolean isBack(DrillEvent event, Kill kill) {
+    List<String> roles = kill.isObserver() ? List.of("OBSERVER") : List.of("HOT", "PRIMARY");
+    return event.is("view") && roles.contains(event.text("role"));
   }
 
   private static long first(List<DrillEvent> events, long fromNs, Predicate<DrillEvent> condition) {
@@ -128,7 +122,7 @@ record Failover(
     return kill.isWatchdog() || kill.isObserver();
   }
 
-  /** Whether the killed process is back in its place. */
+  /** Whether the killed process is back in its role. */
   boolean isOver() {
     return hotAtNs != NEVER;
   }

@@ -1,12 +1,9 @@
 package io.hotpair.engine.drill;
 
-/**
- * A failover and what the client saw of it.
- *
- * @param failover by the event logs.
- * @param gap the longest time without an answer in it.
- */
-record FailoverGap(Failover failover, AnswerGap gap) {
+import io.hotpair.engine.drill.proof.AnswerGap;
+
+/** A failover by the event logs, and the longest time in it in which the client got no answer. */
+public record FailoverGap(Failover failover, AnswerGap gap) {
   private static final double NS_PER_US = 1_000.0;
   private static final double NS_PER_MS = 1_000_000.0;
 

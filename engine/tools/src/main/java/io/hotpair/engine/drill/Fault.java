@@ -5,11 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Something that a drill does to the pair, as {@code ACTION:TARGET}.
- *
- * @param action what is done.
- * @param targets to whom: roles; for links both ends.
- * @param isOneWay for links, whether only frames from the first to the second target are touched.
+ * Something that a drill does to the pair, as {@code ACTION:TARGET}. Targets are roles, and for a
+ * link both its ends; one way is from the first to the second.
  */
 public record Fault(Action action, List<String> targets, boolean isOneWay) {
   static final String PRIMARY = "primary";
@@ -19,7 +16,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   private static final List<String> ALL = List.of(PRIMARY, HOT, WATCHDOG, CLIENT);
 
   /** What can be done. */
-  enum Action {
+  public enum Action {
     /** SIGKILL, then a restart. */
     KILL(false),
     /** SIGSTOP, and SIGCONT after a while. */
@@ -42,20 +39,16 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     Action(boolean isOfLinks) {
       this.isOfLinks = isOfLinks;
     }
-
-    boolean isOfLinks() {
-      return isOfLinks;
-    }
   }
 
   /** Whether it is done to links, for which the drill needs network namespaces. */
   public boolean isOfLinks() {
-    return action.isOfLinks();
+    return action.isOfLinks;
   }
 
   /** Whether a client's process is killed or stopped. */
   boolean isOfClient() {
-    return !action.isOfLinks() && targets.contains(CLIENT);
+    return !action.isOfLinks && targets.contains(CLIENT);
   }
 
   /** Copies the targets. */
@@ -73,10 +66,10 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
       throw refused(text, "must be like kill:primary");
     }
     Action action = action(text, parts[0]);
-    boolean isOneWay = action.isOfLinks() && parts[1].contains(">");
-    String separator = !action.isOfLinks() ? "\\+" : isOneWay ? ">" : "-";
+    boolean isOneWay = action.isOfLinks && parts[1].contains(">");
+    String separator = !action.isOfLinks ? "\\+" : isOneWay ? ">" : "-";
     List<String> targets = List.of(parts[1].split(separator, -1));
-    if (action.isOfLinks() && parts[1].equals("all")) {
+    if (action.isOfLinks && parts[1].equals("all")) {
       return new Fault(action, List.of(), false);
     }
     for (String target : targets) {
@@ -85,7 +78,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
       }
     }
     boolean isDouble = targets.stream().distinct().count() != targets.size();
-    if (isDouble || (action.isOfLinks() && targets.size() > 2)) {
+    if (isDouble || (action.isOfLinks && targets.size() > 2)) {
       throw refused(text, "a link has two different ends, and no process is named twice");
     }
     return new Fault(action, targets, isOneWay);
@@ -107,7 +100,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
 
   @Override
   public String toString() {
-    String separator = !action.isOfLinks() ? "+" : isOneWay ? ">" : "-";
+    String separator = !action.isOfLinks ? "+" : isOneWay ? ">" : "-";
     String names = targets.isEmpty() ? "all" : String.join(separator, targets);
     return action.name().toLowerCase(Locale.ROOT) + ":" + names;
   }

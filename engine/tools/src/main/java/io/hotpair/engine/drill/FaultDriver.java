@@ -2,10 +2,12 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.Fault.Action;
 import io.hotpair.engine.drill.lab.LinkState;
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.drill.proof.AnswerGap;
+import io.hotpair.engine.drill.proof.AnswerLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
@@ -20,12 +22,13 @@ final class FaultDriver {
   private static final int STORM_PAUSE_MS = 1200;
   private static final long NOTICE_NS = 300 * NS_PER_MS;
 
-  private final FaultPlan plan;
+  private final DrillPlan plan;
+  private final Fault fault;
   private final DrilledSystem system;
   private final MortalClients mortals;
   private final Screen screen;
   private final SplittableRandom random;
-  private final List<FaultOutcome> outcomes = new ArrayList<>();
+  private final List<AnswerGap> gaps = new ArrayList<>();
   private State state = State.CALM;
   private List<String> names = List.of();
   private long dueNs;
@@ -41,8 +44,9 @@ final class FaultDriver {
   }
 
   /** The clients may be null if the fault is none of theirs. */
-  FaultDriver(FaultPlan plan, DrilledSystem system, MortalClients mortals, Screen screen) {
+  FaultDriver(DrillPlan plan, DrilledSystem system, MortalClients mortals, Screen screen) {
     this.plan = plan;
+    fault = plan.fault().orElseThrow();
     this.system = system;
     this.mortals = mortals;
     this.screen = screen;
@@ -51,21 +55,22 @@ final class FaultDriver {
 
   /** Whether all faults were done, and the pair was whole again after each. */
   boolean isDone() {
-    return outcomes.size() == plan.repeat();
+    return gaps.size() == plan.repeat();
   }
 
-  List<FaultOutcome> outcomes() {
-    return outcomes;
+  /** Of each fault the longest time in which the client got no answer. */
+  List<AnswerGap> gaps() {
+    return gaps;
   }
 
-  /** Does what is due; operations may be flowing, and all processes be settled in their places. */
+  /** Does what is due; operations may be flowing, and all processes be settled. */
   void step(boolean isFlowing, boolean isSettled, AnswerLog answers) throws IOException {
     long nowNs = System.nanoTime();
     switch (state) {
       case CALM -> {
         // A silence is counted from the answer before it.
         boolean isReady = isFlowing && isSettled && answers.answered() > 0;
-        if (isDone() || !isReady || (isOfClient() && !mortals.isFlowing())) {
+        if (isDone() || !isReady || (fault.isOfClient() && !mortals.isFlowing())) {
           return;
         }
         if (!isScheduled) {
@@ -81,10 +86,16 @@ final class FaultDriver {
         boolean isAnswering = !isFlowing || answers.lastAnswerNs() > healedAtNs;
         if (isSettled && isAnswering && nowNs - healedAtNs > NOTICE_NS) {
           AnswerGap gap = answers.longestGap(startedAtNs, nowNs, answers.answered());
-          FaultOutcome outcome =
-              new FaultOutcome(plan.fault(), startedAtNs, healedAtNs, nowNs, gap);
-          outcomes.add(outcome);
-          screen.event(nowNs, "settled", outcome.text());
+          gaps.add(gap);
+          screen.event(
+              nowNs,
+              "settled",
+              String.format(
+                  Locale.ROOT,
+                  "whole again %.0f ms after %s was over; longest silence %.1f ms",
+                  (double) (nowNs - healedAtNs) / NS_PER_MS,
+                  fault,
+                  gap.lengthMs()));
           state = State.CALM;
           isScheduled = false;
         }
@@ -96,32 +107,32 @@ final class FaultDriver {
     state = State.DISTURBED;
     startedAtNs = nowNs;
     dueNs = nowNs;
-    Fault fault = plan.fault();
+
     names = fault.targets().stream().map(this::nameOf).toList();
     screen.note("fault", fault + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")"));
     killsLeft = fault.action() == Action.STORM ? STORM_KILLS : 1;
     if (fault.action() == Action.STOP) {
       Signals.stop(processes());
-    } else if (fault.action().isOfLinks()) {
-      disturbLinks(linkState(fault.action()));
+    } else if (fault.isOfLinks()) {
+      system.site().testbed().lab().links(this::isMeant, linkState(fault.action()));
     }
-    if (fault.action() == Action.STOP || fault.action().isOfLinks()) {
+    if (fault.action() == Action.STOP || fault.isOfLinks()) {
       // Counted once it is done: starting the command that sends a signal takes milliseconds.
-      dueNs = System.nanoTime() + plan.forMs() * NS_PER_MS;
+      dueNs = System.nanoTime() + plan.faultForMs() * NS_PER_MS;
     }
   }
 
-  private void disturb(long nowNs) throws IOException {
+  private void disturb(long nowNs) {
     if (nowNs - dueNs < 0) {
       return;
     }
-    switch (plan.fault().action()) {
+    switch (fault.action()) {
       case KILL, STORM -> {
         if (!processes().stream().allMatch(ChildProcess::isAlive)) {
           return;
         }
         processes().forEach(ChildProcess::kill);
-        if (isOfClient()) {
+        if (fault.isOfClient()) {
           mortals.start();
         }
         killsLeft--;
@@ -131,21 +142,17 @@ final class FaultDriver {
         }
       }
       case STOP -> Signals.goOn(processes());
-      case CUT, LOSS, DELAY, DUPLICATE, REORDER -> system.lab().heal();
+      case CUT, LOSS, DELAY, DUPLICATE, REORDER -> system.site().testbed().lab().heal();
     }
     healedAtNs = nowNs;
     state = State.HEALING;
-    screen.note("healed", plan.fault().toString());
+    screen.note("healed", fault.toString());
   }
 
   private List<ChildProcess> processes() {
     return names.stream()
         .map(name -> name.equals(Fault.CLIENT) ? mortals.current() : system.fleet().process(name))
         .toList();
-  }
-
-  private boolean isOfClient() {
-    return plan.fault().isOfClient();
   }
 
   private String nameOf(String role) {
@@ -171,22 +178,11 @@ final class FaultDriver {
     };
   }
 
-  private void disturbLinks(LinkState link) {
-    NetworkLab lab = system.lab();
-    for (String from : lab.hosts()) {
-      for (String to : lab.hosts()) {
-        if (!from.equals(to) && isMeant(from, to)) {
-          lab.link(from, to, link);
-        }
-      }
-    }
-  }
-
   private boolean isMeant(String from, String to) {
     return switch (names.size()) {
       case 0 -> true;
       case 1 -> names.contains(from) || names.contains(to);
-      default -> isLink(from, to, 0, 1) || (!plan.fault().isOneWay() && isLink(from, to, 1, 0));
+      default -> isLink(from, to, 0, 1) || (!fault.isOneWay() && isLink(from, to, 1, 0));
     };
   }
 

@@ -1,15 +1,10 @@
 package io.hotpair.engine.drill;
 
 /**
- * A process that was killed.
- *
- * @param process its name.
- * @param role that it had: primary, hot, observer, watchdog, or another if it was killed by hand.
- * @param incarnation of the node; 0 for the watchdog.
- * @param atNs monotonic time of the kill, or of noticing it if it was killed by hand.
- * @param isByHand whether somebody else killed it.
+ * A process that was killed, with the role that it had, such as primary, hot, observer or watchdog,
+ * and a node's incarnation. If somebody else killed it, by hand, the time is that of noticing.
  */
-record Kill(String process, String role, long incarnation, long atNs, boolean isByHand) {
+public record Kill(String process, String role, long incarnation, long atNs, boolean isByHand) {
   int nodeId() {
     return PairObserver.nodeOf(process);
   }

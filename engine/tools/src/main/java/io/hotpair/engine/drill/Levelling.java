@@ -2,9 +2,7 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.session.LinkSession;
-import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.JournalReader;
-import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.engine.tools.Records;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -16,14 +14,12 @@ import java.util.concurrent.TimeUnit;
  * end always has more to come: then this waits for what there is at a moment, and again for each
  * link that something may have to go over. One thread.
  */
-final class Levelling {
+public final class Levelling {
   /** A service that will be at rest is by then. */
   private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** Of a link each look reads whole journals. */
   private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-
-  private static final String OUTPUTS = "outputs";
 
   private final DrilledSystem system;
   private final List<SystemSettings.Link> links;
@@ -39,7 +35,7 @@ final class Levelling {
   }
 
   /** To be asked again and again, while every component is whole. */
-  boolean isLevel() {
+  public boolean isLevel() {
     if (System.nanoTime() - nextLookNs < 0) {
       return false;
     }
@@ -70,29 +66,13 @@ final class Levelling {
   }
 
   private long lastSaid(SystemSettings.Link link) {
-    Path log = system.component(link.from()).primaryDirectory().resolve(OUTPUTS);
-    return lastNumber(log, system.streamOf(link));
+    Path log = Records.outputsIn(system.component(link.from()).primaryDirectory());
+    return Records.lastNumbers(log).get(system.streamOf(link));
   }
 
   private long lastTaken(SystemSettings.Link link) {
     Path journal = system.component(link.to()).primaryDirectory();
-    return lastNumber(journal, LinkSession.idOf(link.source()));
-  }
-
-  /** In a journal that may still be written. */
-  private static long lastNumber(Path directory, long sessionId) {
-    JournalReader journal = JournalReader.open(directory);
-    RecordFlyweight record = new RecordFlyweight();
-    long last = 0;
-    try (JournalCursor cursor = journal.cursor(journal.firstSequence())) {
-      while (cursor.next()) {
-        record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-        if (record.sessionId() == sessionId) {
-          last = Math.max(last, record.clientSequence());
-        }
-      }
-    }
-    return last;
+    return Records.lastNumbers(journal).get(LinkSession.idOf(link.source()));
   }
 
   /** The last record of a component that all its nodes had applied then; 0 if it never was. */

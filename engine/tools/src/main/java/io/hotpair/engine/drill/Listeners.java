@@ -1,5 +1,6 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.TakenOutputs;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.session.AnswerOutput;
@@ -18,9 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * each would take the cores from the nodes. What the others are told is looked for in the nodes'
  * logs.
  */
-final class Listeners {
+public final class Listeners {
   /** Owners that are followed, and to whom orders that have none are given: 1 to this. */
-  static final int OWNERS = 2;
+  public static final int OWNERS = 2;
 
   private static final int MOST_STREAMS = 8;
   private static final int TRIED_OPERATIONS = 2_000;

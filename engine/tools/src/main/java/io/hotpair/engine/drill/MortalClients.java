@@ -1,5 +1,7 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.AnswerLog;
+import io.hotpair.engine.drill.proof.ClientHistory;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.load.LoadObserver;
 import io.hotpair.engine.load.LoadTrace;
@@ -28,7 +30,7 @@ final class MortalClients {
   }
 
   /** Starts the next one, with a session and operations of its own. */
-  void start() throws IOException {
+  void start() {
     int index = processes.size();
     List<String> options = new ArrayList<>();
     options.addAll(List.of("--seed", Long.toString(seed(index))));

@@ -1,13 +1,15 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.ProvenJournal;
+import io.hotpair.engine.drill.proof.ReferenceRun;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
 import io.hotpair.engine.tools.Comparison;
 import io.hotpair.engine.tools.RecordDiff;
 import io.hotpair.journal.EpochTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,18 +19,11 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * What the nodes of a component had at their end, beside a reference run over their journal.
- *
- * @param prefix of each line about the component; empty for a pair.
- * @param difference the first between their journals, in words; empty if there is none.
- * @param lastSequence up to which all journals are the same.
- * @param epochs of those records.
- * @param digests of their states, by letter; as the event log has them, in hexadecimal.
- * @param applied last sequence that each had applied, by letter.
- * @param level the last record that all had applied before the first of them ended; timers may have
- *     gone on behind it.
- * @param versions of the views that were granted.
- * @param reference the reference run.
+ * What the nodes of a component had at their end, by their letters, beside a reference run over
+ * their journal. All journals are the same up to the last sequence, and digests are as the event
+ * log has them, in hexadecimal. The level is the last record that all had applied before the first
+ * of them ended; timers may have gone on behind it. Each line about the component begins with the
+ * prefix.
  */
 record NodeEvidence(
     String prefix,
@@ -79,8 +74,7 @@ record NodeEvidence(
   /** The journals, each with the first. */
   static List<Comparison> compare(PairSite site) {
     ServiceKind service = ServiceKind.of(site.settings());
-    List<Path> journals =
-        site.followerIds().stream().map(DrillSite::nameOf).map(site::directoryOf).toList();
+    List<Path> journals = site.followerIds().stream().map(site::directoryOf).toList();
     return journals.stream()
         .skip(1)
         .map(other -> new RecordDiff(journals.get(0), other, service).compare(scan -> {}))
@@ -135,14 +129,9 @@ record NodeEvidence(
         Long.toHexString(reference.digest()));
   }
 
-  Map<String, Object> json() {
-    Map<String, Object> object = new LinkedHashMap<>();
-    Map<String, Object> all = new LinkedHashMap<>(digests);
-    all.put("reference", Long.toHexString(reference.digest()));
-    object.put("digests", all);
-    object.put("sequence", lastSequence);
-    object.put("epochs", epochs);
-    object.put("versions", versions);
-    return object;
+  void addTo(Json json) {
+    Json all = Json.of(digests, digest -> digest);
+    json.put("digests", all.put("reference", Long.toHexString(reference.digest())));
+    json.put("sequence", lastSequence).put("epochs", epochs).put("versions", versions);
   }
 }

@@ -3,34 +3,30 @@ package io.hotpair.engine.drill;
 import io.hotpair.engine.internal.counters.CountersFile;
 import io.hotpair.engine.internal.status.ProcessFile;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** How far the nodes have come, by their counters. One thread. */
-final class NodeProgress implements AutoCloseable {
+public final class NodeProgress implements AutoCloseable {
   private final PairSite site;
   private final Map<String, Opened> opened = new TreeMap<>();
 
   private record Opened(long pid, CountersFile file) {}
 
-  /**
-   * A node's progress.
-   *
-   * @param held last sequence in its journal.
-   * @param applied last sequence that its service applied.
-   */
+  /** The last sequence in a node's journal, and the last that its service applied. */
   record Reading(long held, long applied) {}
 
-  NodeProgress(PairSite site) {
+  public NodeProgress(PairSite site) {
     this.site = site;
   }
 
   /** Reads the counters of a node's running process; empty if they cannot be read now. */
   Optional<Reading> read(int nodeId) {
-    String name = DrillSite.nameOf(nodeId);
+
     try {
-      for (ProcessFile.Entry entry : ProcessFile.running(site.directoryOf(name))) {
+      for (ProcessFile.Entry entry : ProcessFile.running(site.directoryOf(nodeId))) {
         Map<String, Long> values = open(entry).read(entry.group());
         Long held = values.get("node " + nodeId + " held");
         Long applied = values.get("node " + nodeId + " applied");
@@ -62,32 +58,25 @@ final class NodeProgress implements AutoCloseable {
     }
   }
 
+  /** Of those that can be read. */
+  private List<Reading> readings(List<Integer> nodeIds) {
+    return nodeIds.stream().map(this::read).flatMap(Optional::stream).toList();
+  }
+
   /** How many records the slowest node that runs is behind the fastest. */
-  long lag() {
-    long most = 0;
-    long least = Long.MAX_VALUE;
-    for (int nodeId : site.nodeIds()) {
-      Optional<Reading> reading = read(nodeId);
-      if (reading.isPresent()) {
-        most = Math.max(most, reading.get().held());
-        least = Math.min(least, reading.get().applied());
-      }
-    }
-    return least == Long.MAX_VALUE ? 0 : Math.max(0, most - least);
+  public long lag() {
+    List<Reading> all = readings(site.nodeIds());
+    long most = all.stream().mapToLong(Reading::held).max().orElse(0);
+    return Math.max(0, most - all.stream().mapToLong(Reading::applied).min().orElse(0));
   }
 
   /** The last record that any node holds; 0 if none can be read. */
-  long held() {
-    return site.nodeIds().stream()
-        .map(this::read)
-        .flatMap(Optional::stream)
-        .mapToLong(Reading::held)
-        .max()
-        .orElse(0);
+  public long held() {
+    return readings(site.nodeIds()).stream().mapToLong(Reading::held).max().orElse(0);
   }
 
   /** The last record that every node has applied; 0 if one of them cannot be read. */
-  long applied() {
+  public long applied() {
     return site.followerIds().stream()
         .map(this::read)
         .mapToLong(reading -> reading.map(Reading::applied).orElse(0L))
@@ -96,19 +85,11 @@ final class NodeProgress implements AutoCloseable {
   }
 
   /** Whether every node has applied all that any of them holds. */
-  boolean isLevel() {
-    long held = -1;
-    for (int nodeId : site.followerIds()) {
-      Optional<Reading> reading = read(nodeId);
-      if (reading.isEmpty() || reading.get().held() != reading.get().applied()) {
-        return false;
-      }
-      if (held >= 0 && held != reading.get().held()) {
-        return false;
-      }
-      held = reading.get().held();
-    }
-    return true;
+  public boolean isLevel() {
+    List<Reading> all = readings(site.followerIds());
+    return all.size() == site.followerIds().size()
+        && all.stream().distinct().count() == 1
+        && all.get(0).held() == all.get(0).applied();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.drill.proof.TakenOutputs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +25,7 @@ final class OutputFollowers implements AnswerListener {
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Settings settings;
-  private final Placement placement;
+  private final Placement testbed;
   private final List<TakenOutputs> taken;
   private final List<StreamFollower> followers = new ArrayList<>();
   private final List<HotpairClient> clients = new ArrayList<>();
@@ -37,7 +38,7 @@ final class OutputFollowers implements AnswerListener {
   OutputFollowers(List<TakenOutputs> taken, DrillSite site) {
     this.taken = taken;
     settings = site.clientSettings().with(Setting.THREADS, "shared");
-    placement = site.placement();
+    testbed = site.testbed();
     thread = new Thread(this::run, "drill-followers");
   }
 
@@ -51,7 +52,7 @@ final class OutputFollowers implements AnswerListener {
 
   private void run() {
     try {
-      placement.enterClient();
+      testbed.enterClient();
       taken.forEach(this::follow);
       while (!isStopping) {
         poll();

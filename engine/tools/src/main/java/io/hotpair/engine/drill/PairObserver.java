@@ -3,6 +3,7 @@ package io.hotpair.engine.drill;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -51,14 +52,14 @@ public final class PairObserver {
     switch (event.name()) {
       case "recovered" -> roles.put(nodeId, "recovering");
       case "letIn" -> incarnations.put(nodeId, event.number("incarnation"));
-      case "view" -> roles.put(nodeId, event.text("role").toLowerCase(java.util.Locale.ROOT));
+      case "view" -> roles.put(nodeId, event.text("role").toLowerCase(Locale.ROOT));
       default -> {
-        // says nothing about the node's place
+        // says nothing about the node's role
       }
     }
   }
 
-  static int nodeOf(String process) {
+  public static int nodeOf(String process) {
     return process.startsWith("node-") ? Integer.parseInt(process.substring(5)) : -1;
   }
 
@@ -74,7 +75,7 @@ public final class PairObserver {
   }
 
   /** The same for the nodes that were not killed. */
-  boolean isWholeButForTheDead() {
+  public boolean isWholeButForTheDead() {
     return isViewOf(nodeIds.stream().filter(id -> !role(id).equals(DOWN)).toList());
   }
 
@@ -96,7 +97,7 @@ public final class PairObserver {
   }
 
   /** Whether a node knows that it is in the view. */
-  boolean isMember(int nodeId) {
+  public boolean isMember(int nodeId) {
     return role(nodeId).equals("hot") || role(nodeId).equals("primary");
   }
 
@@ -111,24 +112,24 @@ public final class PairObserver {
   }
 
   /** Another node than this one. */
-  int otherThan(int nodeId) {
+  public int otherThan(int nodeId) {
     return nodeIds.stream().filter(id -> id != nodeId).findFirst().orElseThrow();
   }
 
-  String role(int nodeId) {
+  public String role(int nodeId) {
     return roles.getOrDefault(nodeId, "starting");
   }
 
-  long incarnation(int nodeId) {
+  public long incarnation(int nodeId) {
     return incarnations.getOrDefault(nodeId, 0L);
   }
 
-  List<Long> versions() {
+  public List<Long> versions() {
     return versions;
   }
 
   /** All that happened, in the order of reading. */
-  List<DrillEvent> events() {
+  public List<DrillEvent> events() {
     return logs.all();
   }
 }

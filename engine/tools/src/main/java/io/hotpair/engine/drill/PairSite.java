@@ -40,7 +40,7 @@ public final class PairSite {
   }
 
   /** A pair that is there alone: each node, A, B and so on, is a process with a directory. */
-  static PairSite alone(Settings settings, Path directory) {
+  public static PairSite alone(Settings settings, Path directory) {
     PairSite site = new PairSite("", settings);
     for (String name : DrillSite.watchdogsOf(settings)) {
       site.addWatchdog(name, directory.resolve(name));
@@ -73,16 +73,16 @@ public final class PairSite {
   }
 
   /** Its name, and how it begins a line about it; both empty for a pair. */
-  String component() {
+  public String component() {
     return component;
   }
 
-  String prefix() {
+  public String prefix() {
     return component.isEmpty() ? "" : component + ": ";
   }
 
   /** Settings of those who talk to it. */
-  Settings settings() {
+  public Settings settings() {
     return settings;
   }
 
@@ -92,7 +92,7 @@ public final class PairSite {
   }
 
   /** The nodes, then those that only watch. */
-  List<Integer> followerIds() {
+  public List<Integer> followerIds() {
     return followerIds;
   }
 
@@ -106,29 +106,34 @@ public final class PairSite {
     return parts.get(name).directory();
   }
 
-  Path eventsOf(String name) {
+  public Path eventsOf(String name) {
     boolean isNode = PairObserver.nodeOf(name) >= 0;
     return ProcessLog.file(directoryOf(name), isNode ? name : DrillSite.WATCHDOG);
   }
 
   /** The watchdog or a node as people call it. */
-  String titleOf(String name) {
+  public String titleOf(String name) {
     return parts.containsKey(name) ? parts.get(name).title() : name;
   }
 
-  String letterOf(int nodeId) {
+  public String letterOf(int nodeId) {
     return titleOf(DrillSite.nameOf(nodeId));
   }
 
   /** The process that carries a node. */
-  String processOf(int nodeId) {
+  public String processOf(int nodeId) {
     return parts.get(DrillSite.nameOf(nodeId)).process();
   }
 
   /** What a process has of the component; empty if nothing. */
-  Optional<String> nameOn(String process) {
+  public Optional<String> nameOn(String process) {
     return parts.keySet().stream()
         .filter(name -> parts.get(name).process().equals(process))
         .findFirst();
+  }
+
+  /** {@code hotpair.dir} of a node. */
+  public Path directoryOf(int nodeId) {
+    return directoryOf(DrillSite.nameOf(nodeId));
   }
 }

@@ -1,35 +1,73 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.internal.host.TopologySettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.agrona.CloseHelper;
 
-/** Where the processes of a drill run, and how. */
-public interface Placement {
-  /** What the client's place is called. */
+/**
+ * What processes run on: this host's loopback, or each one, and the client, on a host of its own in
+ * a {@link NetworkLab}, which is called as the process is. Whoever starts them otherwise overrides
+ * what differs.
+ */
+public interface Placement extends AutoCloseable {
+  /** What the client's host is called. */
   String CLIENT = "client";
 
   /** All on this host as it is. */
   Placement HERE = new Placement() {};
 
-  /**
-   * Each process, and the client, on a host of its own, which is called as the process is; all on
-   * this one if there is no lab.
-   */
+  /** The hosts of a lab, which is closed with this. */
   static Placement in(NetworkLab lab) {
-    return lab == null ? HERE : new LabPlacement(lab);
+    return new Placement() {
+      @Override
+      public NetworkLab lab() {
+        return lab;
+      }
+    };
   }
 
-  /** The settings of a pair's process at its place. */
+  /** The hosts that a lab needs for a pair. */
+  static List<String> hostsOf(Settings pair) {
+    return hostsOf(
+        pair, TopologySettings.nodesOf(pair).keySet().stream().map(DrillSite::nameOf).toList());
+  }
+
+  /** The same where nodes run in processes of these names. */
+  static List<String> hostsOf(Settings settings, List<String> carriers) {
+    List<String> hosts = new ArrayList<>(DrillSite.watchdogsOf(settings));
+    hosts.addAll(carriers);
+    hosts.add(CLIENT);
+    return hosts;
+  }
+
+  /** Null on loopback. */
+  default NetworkLab lab() {
+    return null;
+  }
+
+  /** The settings of a pair's process on its host. */
   default Settings adapt(String process, Settings settings) {
-    return settings;
+    if (lab() == null) {
+      return settings;
+    }
+    String nodes =
+        TopologySettings.nodesOf(settings).keySet().stream()
+            .map(id -> id + "=" + address(DrillSite.nameOf(id)))
+            .collect(Collectors.joining(","));
+    return settings
+        .with(Setting.NODES, nodes)
+        .with(Setting.WATCHDOGS, watchdogs(settings))
+        .with(Setting.INTERFACE, address(process));
   }
 
   /** Where others reach a process: an IPv4 address. */
   default String address(String process) {
-    return "127.0.0.1";
+    return lab() == null ? "127.0.0.1" : lab().address(process);
   }
 
   /** The watchdogs' addresses, as {@code hotpair.watchdogs} has them. */
@@ -39,9 +77,9 @@ public interface Placement {
         .collect(Collectors.joining(", "));
   }
 
-  /** What comes before its command line; none for nothing. */
+  /** What comes before a process's command line. */
   default List<String> prefix(String process) {
-    return List.of();
+    return lab() == null ? List.of() : lab().prefix(process);
   }
 
   /** Its command line, by what Hotpair is told. */
@@ -51,6 +89,15 @@ public interface Placement {
     return command;
   }
 
-  /** Moves the calling thread, and those that it starts, to the client's place for good. */
-  default void enterClient() {}
+  /** Moves the calling thread, and those that it starts, to the client's host for good. */
+  default void enterClient() {
+    if (lab() != null) {
+      lab().enter(CLIENT);
+    }
+  }
+
+  @Override
+  default void close() {
+    CloseHelper.close(lab());
+  }
 }

@@ -2,6 +2,19 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.drill.proof.AccountsProof;
+import io.hotpair.engine.drill.proof.AnswerLog;
+import io.hotpair.engine.drill.proof.ClientEvidence;
+import io.hotpair.engine.drill.proof.ClientHistory;
+import io.hotpair.engine.drill.proof.HistoryWriter;
+import io.hotpair.engine.drill.proof.KeptOutputs;
+import io.hotpair.engine.drill.proof.LinkProof;
+import io.hotpair.engine.drill.proof.OutputProof;
+import io.hotpair.engine.drill.proof.OutputSink;
+import io.hotpair.engine.drill.proof.ProvenJournal;
+import io.hotpair.engine.drill.proof.RealTimeOrder;
+import io.hotpair.engine.drill.proof.ReferenceRun;
+import io.hotpair.engine.drill.proof.TakenOutputs;
 import io.hotpair.engine.load.LoadResult;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
@@ -63,8 +76,7 @@ final class Proof {
     List<KeptOutputs> logs = new ArrayList<>();
     if (StreamNames.isSpeaking(plan.service().newService())) {
       for (int id : entry.nodeIds()) {
-        Path directory = entry.directoryOf(DrillSite.nameOf(id));
-        logs.add(new KeptOutputs(entry.letterOf(id), directory));
+        logs.add(new KeptOutputs(entry.letterOf(id), entry.directoryOf(id)));
       }
     }
     OutputProof outputs = logs.isEmpty() ? null : new OutputProof(taken, logs);
@@ -74,7 +86,8 @@ final class Proof {
       link.compare(journals.get(link.link().to()), system.levelling().saidOver(link.link()));
     }
     if (plan.history().isPresent()) {
-      HistoryWriter.write(plan.history().get(), histories, plan.service().newCodec(), entry);
+      new HistoryWriter(plan.service().newCodec(), entry::letterOf)
+          .write(plan.history().get(), histories);
     }
     troubles.addAll(run.troubles());
     return new Evidence(
@@ -89,7 +102,7 @@ final class Proof {
         system.entry().failovers(histories.get(0).answers()),
         plan.kills(),
         run.faults(),
-        plan.fault().map(FaultPlan::repeat).orElse(0),
+        plan.faults(),
         system.components().stream()
             .flatMap(component -> component.observer().events().stream())
             .filter(event -> event.is("cleared"))
@@ -101,7 +114,7 @@ final class Proof {
     PairSite site = component.site();
     List<ProvenJournal> all = new ArrayList<>();
     for (int nodeId : site.followerIds()) {
-      Path directory = site.directoryOf(DrillSite.nameOf(nodeId));
+      Path directory = site.directoryOf(nodeId);
       all.add(ProvenJournal.open(directory));
       try {
         JournalVerification.of(directory);
@@ -134,15 +147,15 @@ final class Proof {
 
   private ReferenceRun.Result proveClients(
       ProvenJournal journal, Collection<Long> ends, OutputSink said) {
+    PairSite site = system.entry().site();
+    List<ReferenceRun.Result> runs = new ArrayList<>();
     for (ClientHistory client : histories) {
       // Each reference run says the same unasked: one is enough.
-      OutputSink sink = clients.isEmpty() ? said : null;
-      PairSite site = system.entry().site();
-      clients.add(
-          ClientEvidence.of(
-              client, run(site, journal, client.sessionId(), client.answers(), ends, sink)));
+      OutputSink sink = runs.isEmpty() ? said : null;
+      runs.add(run(site, journal, client.sessionId(), client.answers(), ends, sink));
+      clients.add(ClientEvidence.of(client, runs.get(runs.size() - 1)));
     }
-    return clients.get(0).reference();
+    return runs.get(0);
   }
 
   private ReferenceRun.Result run(

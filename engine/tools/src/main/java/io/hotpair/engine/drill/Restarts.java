@@ -1,8 +1,6 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.process.CommandException;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,21 +35,15 @@ final class Restarts {
   /** Processes that are to start now; {@link #start} does it. */
   List<String> due() {
     long nowNs = System.nanoTime();
-    List<String> now = new ArrayList<>();
-    due.forEach(
-        (name, atNs) -> {
-          if (nowNs - atNs >= 0 && !fleet.process(name).isAlive()) {
-            now.add(name);
-          }
-        });
-    return now;
+    return due.keySet().stream()
+        .filter(name -> nowNs - due.get(name) >= 0 && !fleet.process(name).isAlive())
+        .toList();
   }
 
   /** Returns the new process. */
-  ChildProcess start(String name) throws IOException {
-    fleet.start(name);
+  ChildProcess start(String name) {
     due.remove(name);
-    return fleet.process(name);
+    return fleet.start(name);
   }
 
   /** A process that nobody here killed may have been killed by hand, but must not have failed. */

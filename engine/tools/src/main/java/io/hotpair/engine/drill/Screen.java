@@ -7,7 +7,7 @@ import java.util.Locale;
  * Lines for people, those about events with the time since the load began, and one status line
  * beneath them: redrawn in place on a terminal, printed once a second elsewhere. Any thread.
  */
-final class Screen {
+public final class Screen {
   private static final long PLAIN_INTERVAL_NS = 1_000_000_000;
   private static final String CLEAR_LINE = "\r\033[K";
   private static final double NS_PER_S = 1e9;
@@ -19,7 +19,7 @@ final class Screen {
   private long zeroNs = nextPlainNs;
   private boolean isZeroed;
 
-  Screen(PrintWriter out, boolean isTerminal) {
+  public Screen(PrintWriter out, boolean isTerminal) {
     this.out = out;
     this.isTerminal = isTerminal;
   }
@@ -46,7 +46,7 @@ final class Screen {
   }
 
   /** Prints a line above the status. */
-  synchronized void line(String text) {
+  public synchronized void line(String text) {
     if (isTerminal) {
       out.print(CLEAR_LINE + text + "\n" + status);
     } else {

@@ -39,8 +39,8 @@ final class Succession {
   /**
    * The node that starts again now, if one does; it waits until the one before is a member again.
    */
-  Optional<String> nextBack(Predicate<String> isInPlace) {
-    if (!isReturning || (returned != null && !isInPlace.test(returned))) {
+  Optional<String> nextBack(Predicate<String> isMember) {
+    if (!isReturning || (returned != null && !isMember.test(returned))) {
       return Optional.empty();
     }
     returned = dead.poll();

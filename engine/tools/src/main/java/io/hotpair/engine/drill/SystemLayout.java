@@ -14,15 +14,9 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * A system as a drill sets it up: each host is a process of this machine. The first component is
- * the one that clients talk to.
- *
- * @param name for people.
- * @param hosts their names.
- * @param entry the service of the first component.
- * @param common settings of all components.
- * @param isPortGiven whether the ports are as the settings say; else the drill looks for free ones.
- * @param plan the lines of the system's file, without hosts and common settings.
+ * A system as it is set up on this machine, where each host is a process. Clients talk to the first
+ * component, whose service is the entry. The plan is the lines of the system's file, without hosts
+ * and common settings; free ports are looked for unless they are given.
  */
 public record SystemLayout(
     String name,
@@ -31,7 +25,7 @@ public record SystemLayout(
     Settings common,
     boolean isPortGiven,
     Properties plan) {
-  static final String COMPONENTS = "system.components";
+  public static final String COMPONENTS = "system.components";
 
   /** A user's own system, on this machine and with free ports. */
   public static SystemLayout of(Path file, SystemSettings system) throws IOException {

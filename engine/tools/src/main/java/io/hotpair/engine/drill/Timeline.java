@@ -60,7 +60,7 @@ record Timeline(Screen screen, PairSite site) {
                   Locale.ROOT,
                   "view %d (%s): %s primary, members %s, epoch %d",
                   event.number("version"),
-                  event.text("why").toLowerCase(java.util.Locale.ROOT).replace('_', ' '),
+                  event.text("why").toLowerCase(Locale.ROOT).replace('_', ' '),
                   letter(event.number("primary")),
                   members(event),
                   event.number("epoch"));

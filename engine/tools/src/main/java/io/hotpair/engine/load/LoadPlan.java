@@ -3,16 +3,11 @@ package io.hotpair.engine.load;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much load, and how fast.
- *
- * @param ratePerSecond operations per second over all clients, 1 or more.
- * @param warmUpCount how many of the first operations are left out of the latencies.
- * @param count operations, the warm-up's included.
- * @param mostCount how many at most, if the load is told to go on after the count.
- * @param mostLagNs how far the load may be behind before it ends without the rest.
- * @param patienceNs how long to wait for answers after the last operation.
- * @param isSettling whether the warm-up must be answered before the rest begins: the backlog of
- *     code that was not compiled yet is not the system's at that rate.
+ * How much load, and how fast, over all clients. The count includes the warm-up, which is left out
+ * of the latencies; a load that is told to go on does so up to the most. One that lags too far ends
+ * without the rest, and after the last operation it has some patience for answers. If it is
+ * settling the warm-up must be answered before the rest begins: the backlog of code that was not
+ * compiled yet is not the system's at that rate.
  */
 public record LoadPlan(
     long ratePerSecond,

@@ -22,11 +22,7 @@ public interface LoadTarget extends AutoCloseable {
     }
   }
 
-  /**
-   * Offers an operation, whose bytes are copied.
-   *
-   * @return its number: 1, 2, 3, ..., or {@link #NO_ROOM}; then nothing has happened.
-   */
+  /** Offers a copy of an operation; returns its number, from 1 on, or {@link #NO_ROOM}. */
   long offer(DirectBuffer buffer, int offset, int length);
 
   /** Does what is due; returns 0 if the caller may idle. */

@@ -1,5 +1,6 @@
 package io.hotpair.engine.plan;
 
+import io.hotpair.engine.report.Json;
 import java.util.EnumMap;
 import java.util.Map;
 
@@ -11,14 +12,13 @@ import java.util.Map;
 record Availability(Map<Outage, Share> outages) {
   static final double YEAR_S = 365 * 86_400.0;
 
-  /**
-   * What one reason costs.
-   *
-   * @param timesAYear how often.
-   * @param secondsAYear in all.
-   */
+  /** What one reason costs: how often, and how long in all. */
   record Share(double timesAYear, double secondsAYear) {
     private static final Share NONE = new Share(0, 0);
+
+    Json json() {
+      return new Json().put("timesAYear", timesAYear).put("secondsAYear", secondsAYear);
+    }
 
     private Share plus(double times, double seconds) {
       return new Share(timesAYear + times, secondsAYear + seconds);

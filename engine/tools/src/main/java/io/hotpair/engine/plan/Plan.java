@@ -1,8 +1,6 @@
 package io.hotpair.engine.plan;
 
-import io.hotpair.engine.internal.text.JsonText;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.hotpair.engine.report.Json;
 
 /**
  * How reliable a system is, by three models.
@@ -31,46 +29,35 @@ public record Plan(int components, HotSystem system) {
   /** All results for machines, as one JSON object on a line. */
   public String json() {
     Formulas formulas = formulas();
-    Map<String, Object> object = new LinkedHashMap<>();
-    object.put("components", components);
-    object.put("replicas", system.replicas());
-    object.put("probability", formulas.probability());
-    object.put("hostMtbfSeconds", system.host().mtbfS());
-    object.put("hostRepairSeconds", system.host().repairS());
-    object.put("watchdogs", system.watchdogs());
-    object.put("watchdogMtbfSeconds", system.watchdog().mtbfS());
-    object.put("watchdogRepairSeconds", system.watchdog().repairS());
-    object.put("commonShare", system.commonShare());
-    object.put("failoverSeconds", system.failoverS());
-    object.put("simpleReliability", formulas.simpleReliability());
-    object.put("simpleMtbfDays", formulas.simpleMtbf());
-    object.put("simpleMttrDays", formulas.simpleMttr());
-    object.put("standardReliability", formulas.standardReliability());
-    object.put("sharedHostsReliability", formulas.sharedHostsReliability());
-    object.put("repairable", availability(Availability.of(system)));
-    object.put(
-        "oneMoreReplica",
-        availability(Availability.of(system.withReplicas(system.replicas() + 1))));
-    return JsonText.of(object);
+    return new Json()
+        .put("components", components)
+        .put("replicas", system.replicas())
+        .put("probability", formulas.probability())
+        .put("hostMtbfSeconds", system.host().mtbfS())
+        .put("hostRepairSeconds", system.host().repairS())
+        .put("watchdogs", system.watchdogs())
+        .put("watchdogMtbfSeconds", system.watchdog().mtbfS())
+        .put("watchdogRepairSeconds", system.watchdog().repairS())
+        .put("commonShare", system.commonShare())
+        .put("failoverSeconds", system.failoverS())
+        .put("simpleReliability", formulas.simpleReliability())
+        .put("simpleMtbfDays", formulas.simpleMtbf())
+        .put("simpleMttrDays", formulas.simpleMttr())
+        .put("standardReliability", formulas.standardReliability())
+        .put("sharedHostsReliability", formulas.sharedHostsReliability())
+        .put("repairable", availability(Availability.of(system)))
+        .put(
+            "oneMoreReplica",
+            availability(Availability.of(system.withReplicas(system.replicas() + 1))))
+        .toString();
   }
 
-  private static Map<String, Object> availability(Availability availability) {
-    Map<String, Object> outages = new LinkedHashMap<>();
-    availability
-        .outages()
-        .forEach(
-            (outage, share) -> {
-              Map<String, Object> costs = new LinkedHashMap<>();
-              costs.put("timesAYear", share.timesAYear());
-              costs.put("secondsAYear", share.secondsAYear());
-              outages.put(outage.name(), costs);
-            });
-    Map<String, Object> object = new LinkedHashMap<>();
-    object.put("availability", 1 - availability.unavailability());
-    object.put("nines", availability.nines());
-    object.put("downtimeSecondsAYear", availability.secondsAYear());
-    object.put("greatest", availability.greatest().name());
-    object.put("outages", outages);
-    return object;
+  private static Json availability(Availability availability) {
+    return new Json()
+        .put("availability", 1 - availability.unavailability())
+        .put("nines", availability.nines())
+        .put("downtimeSecondsAYear", availability.secondsAYear())
+        .put("greatest", availability.greatest().name())
+        .put("outages", Json.of(availability.outages(), Availability.Share::json));
   }
 }

@@ -1,16 +1,15 @@
 package io.hotpair.engine.process;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
+import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
 /** Renders the bytes of a service that has no codec here as {@code {"hex":"..."}}. */
 public final class HexCodec implements ServiceCodec {
-  private static final char[] DIGITS = "0123456789abcdef".toCharArray();
 
   @Override
   public void describeOperation(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    append(buffer, offset, length, json.append("{\"hex\":\""));
-    json.append("\"}");
+    json.append("{\"hex\":\"").append(hex(buffer, offset, length)).append("\"}");
   }
 
   @Override
@@ -18,11 +17,10 @@ public final class HexCodec implements ServiceCodec {
     describeOperation(buffer, offset, length, json);
   }
 
-  /** Appends bytes in hex. */
-  public static void append(DirectBuffer buffer, int offset, int length, StringBuilder out) {
-    for (int i = offset; i < offset + length; i++) {
-      byte value = buffer.getByte(i);
-      out.append(DIGITS[(value >> 4) & 0xF]).append(DIGITS[value & 0xF]);
-    }
+  /** Some bytes in hex. */
+  public static String hex(DirectBuffer buffer, int offset, int length) {
+    byte[] bytes = new byte[length];
+    buffer.getBytes(offset, bytes);
+    return HexFormat.of().formatHex(bytes);
   }
 }

@@ -1,2 +1,4 @@
-/** Pages with plots that need no network: everything is inside them. */
+/**
+ * What commands write for machines and browsers: JSON, and pages with plots that need no network.
+ */
 package io.hotpair.engine.report;

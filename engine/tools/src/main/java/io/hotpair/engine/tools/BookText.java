@@ -2,6 +2,7 @@ package io.hotpair.engine.tools;
 
 import io.hotpair.engine.orderbook.BookView;
 import io.hotpair.engine.orderbook.sbe.Side;
+import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +12,11 @@ final class BookText {
   private static final String ROW = "%8s %20s %14s | %-14s %-20s %-8s";
   private static final double PRICE_UNIT = 10_000;
 
-  private record Level(long price, long quantity, int orders) {}
+  private record Level(long price, long quantity, int orders) {
+    Json json() {
+      return new Json().put("price", price).put("quantity", quantity).put("orders", orders);
+    }
+  }
 
   private final int symbolId;
   private final boolean isHalted;
@@ -70,26 +75,11 @@ final class BookText {
     lines.end();
   }
 
-  void appendJson(StringBuilder out) {
-    Json json = new Json(out);
-    json.number("symbol", symbolId).flag("halted", isHalted);
-    side(bids, json.name("bids"));
-    side(asks, json.name("asks"));
-    json.end();
-  }
-
-  private static void side(List<Level> levels, StringBuilder out) {
-    out.append('[');
-    String separator = "";
-    for (Level level : levels) {
-      out.append(separator);
-      separator = ",";
-      new Json(out)
-          .number("price", level.price())
-          .number("quantity", level.quantity())
-          .number("orders", level.orders())
-          .end();
-    }
-    out.append(']');
+  Json json() {
+    return new Json()
+        .put("symbol", symbolId)
+        .put("halted", isHalted)
+        .put("bids", bids.stream().map(Level::json).toList())
+        .put("asks", asks.stream().map(Level::json).toList());
   }
 }

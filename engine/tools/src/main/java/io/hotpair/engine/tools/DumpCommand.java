@@ -1,7 +1,7 @@
 package io.hotpair.engine.tools;
 
-import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import java.io.IOException;
@@ -62,24 +62,13 @@ final class DumpCommand implements Callable<Integer> {
   }
 
   private void print(RecordFlyweight record, RecordText text, Lines lines) {
-    StringBuilder line = lines.line();
     if (format == Format.JSON) {
-      text.appendJson(record, line);
-      if (isHexShown) {
-        line.setLength(line.length() - 1);
-        hex(record, line.append(",\"hex\":\""));
-        line.append("\"}");
-      }
+      Json json = text.json(record);
+      lines.print(isHexShown ? json.put("hex", RecordText.hex(record, 0)) : json);
     } else {
-      text.appendText(record, line);
-      if (isHexShown && record.payloadLength() > 0) {
-        hex(record, line.append(" 0x"));
-      }
+      text.appendText(record, lines.line());
+      lines.print(
+          isHexShown && record.payloadLength() > 0 ? " 0x" + RecordText.hex(record, 0) : "");
     }
-    lines.end();
-  }
-
-  private static void hex(RecordFlyweight record, StringBuilder line) {
-    HexCodec.append(record.buffer(), record.payloadOffset(), record.payloadLength(), line);
   }
 }

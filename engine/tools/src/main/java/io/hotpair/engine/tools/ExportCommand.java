@@ -141,7 +141,7 @@ final class ExportCommand implements Callable<Integer> {
     if (format == Format.CSV) {
       csv(record, text, lines.line());
     } else {
-      text.appendJson(record, lines.line());
+      lines.line().append(text.json(record));
     }
     lines.end();
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.tools;
 
+import io.hotpair.engine.report.Json;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.ArrayList;
@@ -15,7 +16,11 @@ final class JournalStatistics {
   private static final int GAPS_KEPT = 5;
 
   /** A time without records before one. */
-  record Gap(long sequence, long lengthNs) {}
+  record Gap(long sequence, long lengthNs) {
+    Json json() {
+      return new Json().put("beforeSequence", sequence).put("ns", lengthNs);
+    }
+  }
 
   /** Records of one kind, epoch or session. */
   static final class Tally {

@@ -30,8 +30,6 @@ public record JournalVerification(
     int nodeId,
     String cluster,
     String tail) {
-  /** Of the journal that a node has of its service's outputs, within its own directory. */
-  static final String OUTPUTS = "outputs";
 
   /** Verifies the journal in a node's directory from outside the node; throws the first damage. */
   public static JournalVerification of(Path directory) {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.tools;
 
 import java.io.PrintWriter;
+import java.util.Locale;
 
 /** Prints many lines without flushing each. One thread. */
 final class Lines implements AutoCloseable {
@@ -24,6 +25,17 @@ final class Lines implements AutoCloseable {
     if (pending.length() >= FLUSH_CHARS) {
       flush();
     }
+  }
+
+  /** Ends the line with some text. */
+  void print(Object text) {
+    pending.append(text);
+    end();
+  }
+
+  /** The same with formatted text, without blanks behind it. */
+  void format(String format, Object... values) {
+    print(String.format(Locale.ROOT, format, values).stripTrailing());
   }
 
   void flush() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.tools;
 
+import io.hotpair.engine.report.Json;
 import io.hotpair.journal.JournalSegments;
 import io.hotpair.journal.SegmentReport;
 import java.io.IOException;
@@ -25,8 +26,6 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true)
 final class ListCommand implements Callable<Integer> {
   private static final String ROW = "%-22s %9s %12s %12s %11s %9s %11s %11s  %-27s %-27s %s";
-
-  private static final String OUTPUTS = "outputs";
 
   @Spec private CommandSpec spec;
   @Mixin private JournalDirectory directory;
@@ -70,13 +69,13 @@ final class ListCommand implements Callable<Integer> {
       }
       for (SegmentReport segment : segments) {
         if (isJson) {
-          json(lines, segment);
+          lines.print(json(segment));
         } else {
           text(lines, segment);
         }
         isWhole &= segment.damage().isEmpty();
       }
-      Path outputs = directory.path().resolve(OUTPUTS);
+      Path outputs = Records.outputsIn(directory.path());
       if (!isJson && Files.isDirectory(outputs)) {
         lines.line().append("outputs (").append(Sizes.text(DiskUsage.realBytes(outputs)));
         lines.line().append(") are a journal of their own, in ").append(outputs);
@@ -123,23 +122,21 @@ final class ListCommand implements Callable<Integer> {
     return segment.cutRecords() > 0 ? "cut behind " + segment.lastSequence() : "";
   }
 
-  private static void json(Lines lines, SegmentReport segment) throws IOException {
-    Json json = new Json(lines.line());
-    json.text("segment", segment.path().getFileName().toString())
-        .number("previousEpoch", segment.previousEpoch())
-        .number("firstEpoch", segment.firstEpoch())
-        .number("lastEpoch", segment.lastEpoch())
-        .number("firstSequence", segment.firstSequence())
-        .number("lastSequence", segment.lastSequence())
-        .number("records", segment.records())
-        .number("cutRecords", segment.cutRecords())
-        .flag("superseded", segment.isSuperseded())
-        .number("firstTimestampNs", segment.firstTimestampNs())
-        .number("lastTimestampNs", segment.lastTimestampNs())
-        .number("diskBytes", DiskUsage.realBytes(segment.path()))
-        .number("apparentBytes", DiskUsage.apparentBytes(segment.path()))
-        .text("damage", segment.damage())
-        .end();
-    lines.end();
+  private static Json json(SegmentReport segment) throws IOException {
+    return new Json()
+        .put("segment", segment.path().getFileName().toString())
+        .put("previousEpoch", segment.previousEpoch())
+        .put("firstEpoch", segment.firstEpoch())
+        .put("lastEpoch", segment.lastEpoch())
+        .put("firstSequence", segment.firstSequence())
+        .put("lastSequence", segment.lastSequence())
+        .put("records", segment.records())
+        .put("cutRecords", segment.cutRecords())
+        .put("superseded", segment.isSuperseded())
+        .put("firstTimestampNs", segment.firstTimestampNs())
+        .put("lastTimestampNs", segment.lastTimestampNs())
+        .put("diskBytes", DiskUsage.realBytes(segment.path()))
+        .put("apparentBytes", DiskUsage.apparentBytes(segment.path()))
+        .put("damage", segment.damage());
   }
 }

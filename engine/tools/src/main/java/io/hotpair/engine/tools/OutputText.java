@@ -3,6 +3,7 @@ package io.hotpair.engine.tools;
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.process.HexCodec;
+import io.hotpair.engine.report.Json;
 
 /** Renders what a service says unasked: a line for people, a JSON object for machines. */
 public final class OutputText {
@@ -22,14 +23,14 @@ public final class OutputText {
 
   /** Appends a JSON object. */
   public void appendJson(Output output, StringBuilder out) {
-    Json json = new Json(out);
-    json.number("number", output.number())
-        .number("epoch", output.epoch())
-        .number("sequence", output.sequence())
-        .number("timestampNs", output.timestampNs())
-        .text("time", Moments.text(output.timestampNs()))
-        .flag("possibleRepeat", output.possibleRepeat());
-    codec.describeOutput(output.buffer(), output.offset(), output.length(), json.name("output"));
-    json.end();
+    Json json = new Json();
+    json.put("number", output.number())
+        .put("epoch", output.epoch())
+        .put("sequence", output.sequence())
+        .put("timestampNs", output.timestampNs())
+        .put("time", Moments.text(output.timestampNs()))
+        .put("possibleRepeat", output.possibleRepeat());
+    codec.describeOutput(output.buffer(), output.offset(), output.length(), json.member("output"));
+    out.append(json);
   }
 }

@@ -129,7 +129,7 @@ final class RecordFilter {
 
   /** What is said to others is in a journal of its own, beside the one of the node. */
   Path journalIn(Path directory) {
-    Path outputs = directory.resolve(JournalVerification.OUTPUTS);
+    Path outputs = Records.outputsIn(directory);
     boolean isOfOutputs = stream != null || owner != null;
     return isOfOutputs && Files.isDirectory(outputs) ? outputs : directory;
   }

@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.EpochStartDecoder;
@@ -43,20 +44,20 @@ final class RecordText {
     }
   }
 
-  void appendJson(RecordFlyweight record, StringBuilder out) {
-    Json json = new Json(out);
-    json.number("sequence", record.sequence())
-        .number("epoch", record.epoch())
-        .number("timestampNs", record.timestampNs())
-        .text("time", Moments.text(record.timestampNs()))
-        .text("kind", record.kind().name())
-        .number("session", record.sessionId())
-        .number("clientSequence", record.clientSequence())
-        .number("length", record.payloadLength());
+  Json json(RecordFlyweight record) {
+    Json json = new Json();
+    json.put("sequence", record.sequence())
+        .put("epoch", record.epoch())
+        .put("timestampNs", record.timestampNs())
+        .put("time", Moments.text(record.timestampNs()))
+        .put("kind", record.kind().name())
+        .put("session", record.sessionId())
+        .put("clientSequence", record.clientSequence())
+        .put("length", record.payloadLength());
     if (record.payloadLength() > 0) {
-      appendPayload(record, json.name("payload"));
+      appendPayload(record, json.member("payload"));
     }
-    json.end();
+    return json;
   }
 
   /** The payload as one JSON object; {@code {}} if there is none. */
@@ -69,21 +70,19 @@ final class RecordText {
           out);
       return;
     }
-    Json json = new Json(out);
+    Json json = new Json();
     if (hasForm(record)) {
       ownPayload(record, json);
     } else {
-      json.text("hex", hex(record, 0));
+      json.put("hex", hex(record, 0));
     }
-    json.end();
+    out.append(json);
   }
 
   /** The payload from an index on. */
-  private static String hex(RecordFlyweight record, int from) {
-    StringBuilder hex = new StringBuilder();
-    HexCodec.append(
-        record.buffer(), record.payloadOffset() + from, record.payloadLength() - from, hex);
-    return hex.toString();
+  static String hex(RecordFlyweight record, int from) {
+    return HexCodec.hex(
+        record.buffer(), record.payloadOffset() + from, record.payloadLength() - from);
   }
 
   /** Whether the payload of one of Hotpair's own records is as long as it must be. */
@@ -113,10 +112,10 @@ final class RecordText {
       case SESSION_OPEN -> sessionOpened(record, json);
       case RULES -> {
         RuleVersions next = RulesRecord.next(record.buffer(), record.payloadOffset());
-        json.number("hotpairRules", next.hotpair()).number("serviceRules", next.service());
+        json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
       }
       case OUTPUT -> output(record, json);
-      case QUERY -> json.text("question", hex(record, QueryDecoder.BLOCK_LENGTH));
+      case QUERY -> json.put("question", hex(record, QueryDecoder.BLOCK_LENGTH));
       case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> {
         // they have none
       }
@@ -132,16 +131,16 @@ final class RecordText {
                 OutputDecoder.BLOCK_LENGTH,
                 OutputDecoder.SCHEMA_VERSION);
     if (record.sessionId() < 0) {
-      json.text("stream", streamName((int) -record.sessionId()));
+      json.put("stream", streamName((int) -record.sessionId()));
     } else {
-      json.number("owner", record.sessionId());
+      json.put("owner", record.sessionId());
     }
-    json.number("madeBy", output.madeBy()).number("previousEpoch", output.previousEpoch());
+    json.put("madeBy", output.madeBy()).put("previousEpoch", output.previousEpoch());
     codec.describeOutput(
         record.buffer(),
         record.payloadOffset() + OutputDecoder.BLOCK_LENGTH,
         record.payloadLength() - OutputDecoder.BLOCK_LENGTH,
-        json.name("output"));
+        json.member("output"));
   }
 
   /** As the service calls it; its number if the service is another one. */
@@ -154,12 +153,12 @@ final class RecordText {
 
   private static void epochStart(RecordFlyweight record, Json json) {
     EpochStartDecoder start = epochStart(record);
-    json.number("version", start.version())
-        .number("previousEpoch", start.previousEpoch())
-        .number("primaryIncarnation", start.primaryIncarnation())
-        .number("primaryId", start.primaryId());
+    json.put("version", start.version())
+        .put("previousEpoch", start.previousEpoch())
+        .put("primaryIncarnation", start.primaryIncarnation())
+        .put("primaryId", start.primaryId());
     if (start.isForced() == 1) {
-      json.flag("forced", true);
+      json.put("forced", true);
     }
   }
 
@@ -180,9 +179,9 @@ final class RecordText {
                 record.payloadOffset(),
                 AdmitDecoder.BLOCK_LENGTH,
                 AdmitDecoder.SCHEMA_VERSION);
-    json.number("version", admit.version())
-        .number("incarnation", admit.incarnation())
-        .number("nodeId", admit.nodeId());
+    json.put("version", admit.version())
+        .put("incarnation", admit.incarnation())
+        .put("nodeId", admit.nodeId());
   }
 
   private static void sessionOpened(RecordFlyweight record, Json json) {
@@ -194,6 +193,6 @@ final class RecordText {
                 SessionOpenedDecoder.BLOCK_LENGTH,
                 SessionOpenedDecoder.SCHEMA_VERSION);
     int streamId = opened.responseStreamId();
-    json.number("responseStreamId", streamId).text("responseChannel", opened.responseChannel());
+    json.put("responseStreamId", streamId).put("responseChannel", opened.responseChannel());
   }
 }

@@ -6,6 +6,7 @@ import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.replay.ReplaySpeed;
 import io.hotpair.engine.replay.ReplayStart;
+import io.hotpair.engine.report.Json;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import java.nio.file.Files;
@@ -175,11 +176,10 @@ final class ReplayCommand implements Callable<Integer> {
   private void digest(JournalReplay replay, Lines lines) {
     String digest = hex(replay);
     if (isJson) {
-      new Json(lines.line()).number("sequence", replay.sequence()).text("digest", digest).end();
+      lines.print(new Json().put("sequence", replay.sequence()).put("digest", digest));
     } else {
-      lines.line().append("digest ").append(digest).append(" at ").append(replay.sequence());
+      lines.print("digest " + digest + " at " + replay.sequence());
     }
-    lines.end();
   }
 
   private static String hex(JournalReplay replay) {
@@ -227,22 +227,21 @@ final class ReplayCommand implements Callable<Integer> {
   private void summaryJson(
       JournalReplay replay, ReplicatedService instance, double seconds, Lines lines) {
     Json json =
-        new Json(lines.line())
-            .number("operations", replay.operations())
-            .number("sequence", replay.sequence())
-            .number("epoch", replay.epoch())
-            .number("timestampNs", replay.timestampNs())
-            .number("seconds", seconds)
-            .number("operationsPerSecond", replay.operations() / seconds)
-            .text("digest", hex(replay));
+        new Json()
+            .put("operations", replay.operations())
+            .put("sequence", replay.sequence())
+            .put("epoch", replay.epoch())
+            .put("timestampNs", replay.timestampNs())
+            .put("seconds", seconds)
+            .put("operationsPerSecond", replay.operations() / seconds)
+            .put("digest", hex(replay));
     if (replay.snapshotSequence() > 0) {
-      json.number("snapshotSequence", replay.snapshotSequence());
+      json.put("snapshotSequence", replay.snapshotSequence());
     }
     if (questions.symbol() != null) {
-      book(instance).appendJson(json.name("book"));
+      json.put("book", book(instance).json());
     }
-    json.end();
-    lines.end();
+    lines.print(json);
   }
 
   private BookText book(ReplicatedService instance) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.replay.ReplayListener;
+import io.hotpair.engine.report.Json;
 import io.hotpair.engine.service.Operation;
 import org.agrona.DirectBuffer;
 
@@ -35,14 +36,14 @@ record SessionHistory(long sessionId, ServiceCodec codec, Lines lines, boolean i
   private void print(Operation operation, String outcome, String value) {
     StringBuilder line = lines.line();
     if (isJson) {
-      Json json = new Json(line);
-      json.number("sequence", operation.sequence())
-          .number("timestampNs", operation.timestampNs())
-          .number("session", sessionId)
-          .number("clientSequence", operation.clientSequence());
-      describe(operation, json.name("operation"));
-      json.name(outcome).append(value);
-      json.end();
+      Json json = new Json();
+      json.put("sequence", operation.sequence())
+          .put("timestampNs", operation.timestampNs())
+          .put("session", sessionId)
+          .put("clientSequence", operation.clientSequence());
+      describe(operation, json.member("operation"));
+      json.member(outcome).append(value);
+      line.append(json);
     } else {
       line.append(operation.sequence()).append(' ');
       line.append(Moments.text(operation.timestampNs())).append(" #");

@@ -41,15 +41,14 @@ final class StatCommand implements Callable<Integer> {
       StatisticsText text = new StatisticsText(statistics);
       long diskBytes = DiskUsage.realBytes(directory.path());
       if (isJson) {
-        text.appendJson(lines.line(), scan.bytesRead(), diskBytes);
-        lines.end();
+        lines.print(text.json(scan.bytesRead(), diskBytes));
       } else if (statistics.all().records() == 0) {
         lines.line().append("no records");
         lines.end();
       } else {
         text.appendText(lines, scan.bytesRead(), diskBytes);
       }
-      Path outputs = directory.path().resolve(JournalVerification.OUTPUTS);
+      Path outputs = Records.outputsIn(directory.path());
       if (!isJson && Files.isDirectory(outputs)) {
         lines.line().append("outputs   are a journal of their own, in ").append(outputs);
         lines.end();

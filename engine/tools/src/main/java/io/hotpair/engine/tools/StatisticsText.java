@@ -1,5 +1,6 @@
 package io.hotpair.engine.tools;
 
+import io.hotpair.engine.report.Json;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.Comparator;
 import java.util.List;
@@ -84,46 +85,29 @@ record StatisticsText(JournalStatistics statistics) {
     lines.end();
   }
 
-  void appendJson(StringBuilder out, long dataBytes, long diskBytes) {
-    Json json = new Json(out);
-    members(json, statistics.all());
-    json.number("peakPerSecond", statistics.peak())
-        .number("peakSecondNs", statistics.peakNs())
-        .number("leastPayload", statistics.leastPayload())
-        .number("greatestPayload", statistics.greatestPayload())
-        .number("dataBytes", dataBytes)
-        .number("diskBytes", diskBytes)
-        .number("clockStepsBack", statistics.stepsBack());
-    StringBuilder gaps = json.name("gaps").append('[');
-    for (JournalStatistics.Gap gap : statistics.gaps()) {
-      gaps.append(gaps.charAt(gaps.length() - 1) == '[' ? "" : ",");
-      new Json(gaps).number("beforeSequence", gap.sequence()).number("ns", gap.lengthNs()).end();
-    }
-    gaps.append(']');
-    map(json.name("kinds"), statistics.kinds());
-    map(json.name("epochs"), statistics.epochs());
-    map(json.name("sessions"), statistics.sessions());
-    json.end();
+  Json json(long dataBytes, long diskBytes) {
+    return json(statistics.all())
+        .put("peakPerSecond", statistics.peak())
+        .put("peakSecondNs", statistics.peakNs())
+        .put("leastPayload", statistics.leastPayload())
+        .put("greatestPayload", statistics.greatestPayload())
+        .put("dataBytes", dataBytes)
+        .put("diskBytes", diskBytes)
+        .put("clockStepsBack", statistics.stepsBack())
+        .put("gaps", statistics.gaps().stream().map(JournalStatistics.Gap::json).toList())
+        .put("kinds", Json.of(statistics.kinds(), StatisticsText::json))
+        .put("epochs", Json.of(statistics.epochs(), StatisticsText::json))
+        .put("sessions", Json.of(statistics.sessions(), StatisticsText::json));
   }
 
-  private static void map(StringBuilder out, Map<?, JournalStatistics.Tally> tallies) {
-    Json json = new Json(out);
-    tallies.forEach(
-        (key, tally) -> {
-          Json member = new Json(json.name(key.toString()));
-          members(member, tally);
-          member.end();
-        });
-    json.end();
-  }
-
-  private static void members(Json json, JournalStatistics.Tally tally) {
-    json.number("records", tally.records())
-        .number("firstSequence", tally.firstSequence())
-        .number("lastSequence", tally.lastSequence())
-        .number("firstTimestampNs", tally.firstNs())
-        .number("lastTimestampNs", tally.lastNs())
-        .number("payloadBytes", tally.payloadBytes())
-        .number("perSecond", tally.rate());
+  private static Json json(JournalStatistics.Tally tally) {
+    return new Json()
+        .put("records", tally.records())
+        .put("firstSequence", tally.firstSequence())
+        .put("lastSequence", tally.lastSequence())
+        .put("firstTimestampNs", tally.firstNs())
+        .put("lastTimestampNs", tally.lastNs())
+        .put("payloadBytes", tally.payloadBytes())
+        .put("perSecond", tally.rate());
   }
 }

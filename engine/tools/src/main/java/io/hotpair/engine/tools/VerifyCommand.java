@@ -35,7 +35,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   private int verify() {
     verify("", directory.path());
-    Path outputs = directory.path().resolve(JournalVerification.OUTPUTS);
+    Path outputs = Records.outputsIn(directory.path());
     if (Files.isDirectory(outputs)) {
       verify("outputs ", outputs);
     }

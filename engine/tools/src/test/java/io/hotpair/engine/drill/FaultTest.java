@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.drill.matrix.MatrixCell;
 import io.hotpair.engine.process.CommandException;
 import org.junit.jupiter.api.Test;
 

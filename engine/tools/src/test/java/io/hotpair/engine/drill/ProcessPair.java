@@ -35,17 +35,15 @@ final class ProcessPair implements AutoCloseable {
     this(directory, changed, Placement.HERE);
   }
 
-  ProcessPair(Path directory, Settings changed, Placement placement) throws IOException {
+  ProcessPair(Path directory, Settings changed, Placement testbed) throws IOException {
     settings = changed.with(Setting.IDLE, "backoff").with(Setting.PORT_BASE, FreePorts.findBase());
-    site = DrillSite.ofPair(Optional.of(directory), settings, placement);
-    fleet = new ProcessFleet(site);
+    site = DrillSite.ofPair(Optional.of(directory), settings, testbed);
+    fleet = site.newFleet();
     observer = new PairObserver(site.pair());
   }
 
   void startAll() throws IOException {
-    for (String name : site.processes()) {
-      fleet.start(name);
-    }
+    site.processes().forEach(fleet::start);
     await("the pair is whole", observer::isWhole, () -> {});
   }
 

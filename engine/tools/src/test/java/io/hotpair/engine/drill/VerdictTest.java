@@ -4,12 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.drill.proof.AnswerGap;
+import io.hotpair.engine.drill.proof.AnswerLog;
+import io.hotpair.engine.drill.proof.ClientEvidence;
+import io.hotpair.engine.drill.proof.ClientHistory;
+import io.hotpair.engine.drill.proof.OutputEvidence;
+import io.hotpair.engine.drill.proof.ReferenceRun;
 import io.hotpair.engine.load.LoadResult;
 import io.hotpair.engine.runqueue.RunQueueLatency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
@@ -133,7 +141,7 @@ class VerdictTest {
   void shouldFailWhenAnOutputWasMissed() {
     outputs = new OutputEvidence(10, 1, 0, 0, 0, "3 of trades");
     assertProblem("1 outputs were missed, first 3 of trades");
-    assertTrue(VerdictJson.summary(verdict()).contains(outputs.text()));
+    assertTrue(verdict().summary().contains(outputs.text()));
   }
 
   @Test
@@ -158,6 +166,17 @@ class VerdictTest {
         new Failover(kill, 10, 15, grantedAtNs, 25, 40, hotAtNs), new AnswerGap(9, 30, 1));
   }
 
+  /** It offers 100 operations; the first one's answer may come last, or again. */
+  private ClientHistory client() {
+    AnswerLog answers = new AnswerLog(100);
+    LongStream.rangeClosed(1, 100).forEach(number -> answers.onOffered(number, number));
+    LongStream.concat(
+            LongStream.rangeClosed(1 + outOfOrder, answered),
+            LongStream.generate(() -> 1).limit(outOfOrder + repeatedAnswers))
+        .forEach(number -> answers.onAnswer(number, 0, 200, new UnsafeBuffer(new byte[1]), 0, 1));
+    return new ClientHistory(1, answers, () -> null, false);
+  }
+
   private Verdict verdict() {
     LoadResult load =
         new LoadResult(100, answered, outOfOrder, 0, 0, 1_000, 1_000, new Histogram(1_000_000, 3));
@@ -167,9 +186,7 @@ class VerdictTest {
         new Evidence(
             load,
             runQueue,
-            List.of(
-                new ClientEvidence(
-                    100, answered, 100 - answered, outOfOrder, repeatedAnswers, reference)),
+            List.of(ClientEvidence.of(client(), reference)),
             List.of(
                 new NodeEvidence(
                     "",

@@ -2,6 +2,7 @@ package io.hotpair.engine.drill.lab;
 
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
+import io.hotpair.engine.process.CommandException;
 
 /** The few system calls that Java has no words for. 64-bit Linux. */
 final class LibC {
@@ -35,7 +36,7 @@ final class LibC {
   static int opened(String path, int flags) {
     int descriptor = open(path, flags);
     if (descriptor < 0) {
-      throw new LabException("cannot open " + path + " (error " + Native.getLastError() + ")");
+      throw new CommandException("cannot open " + path + " (error " + Native.getLastError() + ")");
     }
     return descriptor;
   }

@@ -1,15 +1,9 @@
 package io.hotpair.engine.drill.lab;
 
 /**
- * How a link treats the frames that go one way.
- *
- * @param loss fraction of frames that are lost, 0 to 1.
- * @param duplication fraction of frames that arrive twice.
- * @param late fraction of frames that are overtaken by those behind them.
- * @param delayNs how long every frame takes.
- * @param jitterNs up to how much longer a frame takes, at random; more than the distance between
- *     frames reorders them.
- * @param lateNs how much longer a late frame takes.
+ * How a link treats the frames that go one way: which fractions of them, 0 to 1, are lost, arrive
+ * twice, or are late and so overtaken. Every frame takes the delay and, at random, up to the jitter
+ * more, which reorders frames if it exceeds their distance.
  */
 public record LinkState(
     double loss, double duplication, double late, long delayNs, long jitterNs, long lateNs) {

@@ -1,9 +1,13 @@
 package io.hotpair.engine.drill.lab;
 
+import io.hotpair.engine.process.CommandException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -32,7 +36,7 @@ public final class NetworkLab implements AutoCloseable {
   public static Optional<String> whyUnavailable() {
     try (NetworkLab lab = create(List.of("probe"), 0)) {
       return lab.hosts.isEmpty() ? Optional.of("there is no host") : Optional.empty();
-    } catch (LabException e) {
+    } catch (CommandException e) {
       return Optional.of("needs root, ip netns and /dev/net/tun: " + e.getMessage());
     } catch (UnsatisfiedLinkError e) {
       return Optional.of("needs Linux: " + e.getMessage());
@@ -68,7 +72,7 @@ public final class NetworkLab implements AutoCloseable {
     try {
       for (int i = 0; i < hosts.size(); i++) {
         String namespace = "hp" + ProcessHandle.current().pid() + "t" + i;
-        IpCommand.run("netns", "add", namespace);
+        ip("netns", "add", namespace);
         namespaces.add(namespace);
         String device = wiring.apply(i);
         ipIn(i, "addr", "add", addressOf(i) + "/24", "dev", device);
@@ -76,14 +80,14 @@ public final class NetworkLab implements AutoCloseable {
         ipIn(i, "link", "set", device, "up");
         ipIn(i, "route", "add", "224.0.0.0/4", "dev", device);
       }
-    } catch (LabException | UnsatisfiedLinkError e) {
+    } catch (CommandException | UnsatisfiedLinkError e) {
       close();
       throw e;
     }
   }
 
   private void ipIn(int host, String... arguments) {
-    IpCommand.run(
+    ip(
         Stream.concat(Stream.of("-n", namespaces.get(host)), Stream.of(arguments))
             .toArray(String[]::new));
   }
@@ -92,7 +96,7 @@ public final class NetworkLab implements AutoCloseable {
   private String addTap(int host) {
     TapDevice tap = TapDevice.create(namespaces.get(host));
     taps.add(tap);
-    IpCommand.run("link", "set", tap.name(), "netns", namespaces.get(host));
+    ip("link", "set", tap.name(), "netns", namespaces.get(host));
     String address = String.format(Locale.ROOT, "02:00:00:00:00:%02x", host);
     ipIn(host, "link", "set", tap.name(), "address", address);
     return tap.name();
@@ -143,7 +147,7 @@ public final class NetworkLab implements AutoCloseable {
     int result = LibC.setns(descriptor, LibC.NEW_NET);
     LibC.close(descriptor);
     if (result < 0) {
-      throw new LabException("cannot enter the namespace " + path);
+      throw new CommandException("cannot enter the namespace " + path);
     }
   }
 
@@ -152,18 +156,20 @@ public final class NetworkLab implements AutoCloseable {
     network.link(indexOf(from), indexOf(to), state);
   }
 
-  /** Makes all links good. */
-  public void heal() {
+  /** Sets how frames go over those links, from a host to another one, that are meant. */
+  public void links(BiPredicate<String, String> isMeant, LinkState state) {
     for (String from : hosts) {
       for (String to : hosts) {
-        link(from, to, LinkState.GOOD);
+        if (!from.equals(to) && isMeant.test(from, to)) {
+          link(from, to, state);
+        }
       }
     }
   }
 
-  /** The names of the hosts. */
-  public List<String> hosts() {
-    return hosts;
+  /** Makes all links good. */
+  public void heal() {
+    links((from, to) -> true, LinkState.GOOD);
   }
 
   @Override
@@ -183,14 +189,34 @@ public final class NetworkLab implements AutoCloseable {
     taps.clear();
     for (String namespace : namespaces) {
       try {
-        IpCommand.run("netns", "del", namespace);
-      } catch (LabException e) {
+        ip("netns", "del", namespace);
+      } catch (CommandException e) {
         System.err.println("hotpair: " + e.getMessage());
       }
     }
     namespaces.clear();
     if (isInterrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Runs {@code ip}, of iproute2, or says what it said. */
+  private static void ip(String... arguments) {
+    List<String> command = new ArrayList<>(List.of("ip"));
+    command.addAll(List.of(arguments));
+    try {
+      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      process.getOutputStream().close();
+      String output =
+          new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+      if (process.waitFor() != 0) {
+        throw new CommandException(String.join(" ", command) + " failed: " + output);
+      }
+    } catch (IOException e) {
+      throw new CommandException("ip (of iproute2) cannot be run: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandException(String.join(" ", command) + " was interrupted");
     }
   }
 }

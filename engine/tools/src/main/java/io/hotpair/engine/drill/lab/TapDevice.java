@@ -3,6 +3,7 @@ package io.hotpair.engine.drill.lab;
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
 import com.sun.jna.Pointer;
+import io.hotpair.engine.process.CommandException;
 
 /** A TAP device: what its host sends can be read, what is written its host receives. One thread. */
 final class TapDevice implements AutoCloseable {
@@ -30,7 +31,7 @@ final class TapDevice implements AutoCloseable {
     if (LibC.ioctl(descriptor, SET_INTERFACE, request) < 0) {
       int error = Native.getLastError();
       LibC.close(descriptor);
-      throw new LabException("cannot make the TAP device " + name + " (error " + error + ")");
+      throw new CommandException("cannot make the TAP device " + name + " (error " + error + ")");
     }
     return new TapDevice(name, descriptor);
   }

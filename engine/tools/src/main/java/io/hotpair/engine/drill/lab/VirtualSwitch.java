@@ -37,6 +37,16 @@ final class VirtualSwitch implements Runnable {
   private volatile boolean isStopping;
   private long order;
 
+  /** A frame on its way to a port; of those that are due at the same time the order decides. */
+  private record DelayedFrame(long dueNs, long order, int to, byte[] bytes)
+      implements Comparable<DelayedFrame> {
+    @Override
+    public int compareTo(DelayedFrame other) {
+      int byTime = Long.signum(dueNs - other.dueNs);
+      return byTime != 0 ? byTime : Long.compare(order, other.order);
+    }
+  }
+
   VirtualSwitch(List<TapDevice> ports, long seed) {
     this.ports = List.copyOf(ports);
     random = new SplittableRandom(seed);

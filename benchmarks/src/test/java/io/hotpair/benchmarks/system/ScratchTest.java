@@ -1,0 +1,57 @@
+package io.hotpair.benchmarks.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.drill.ChildProcess;
+import io.hotpair.engine.process.CommandException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class ScratchTest {
+  @TempDir private Path directory;
+
+  /** What a child runs: wants directories while it ends, as a run that follows Ctrl-C does. */
+  static final class Ending {
+    public static void main(String[] arguments) {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> create(Path.of(arguments[0]))));
+    }
+
+    private static void create(Path parent) {
+      try {
+        Scratch.create(parent, "late");
+      } catch (CommandException e) {
+        System.out.println(e.getMessage());
+      }
+    }
+  }
+
+  @Test
+  void shouldHaveDirectoriesForSystemsWithAPathAmongTheirSettings() {
+    try (Scratch scratch = Scratch.create(directory, "hotpair with {hotpair.key.file=/a/b}")) {
+      assertEquals(directory.toAbsolutePath(), scratch.directory().getParent());
+    }
+  }
+
+  @Test
+  void shouldLeaveNothingBehindWhenProcessIsEnding() throws Exception {
+    Path parent = Files.createDirectory(directory.resolve("parent"));
+    Path output = directory.resolve("out");
+    try (ChildProcess child =
+        ChildProcess.start(
+            "child",
+            ChildJava.command(List.of(), Ending.class.getName(), List.of(parent.toString())),
+            output)) {
+      ProcessHandle.of(child.pid()).ifPresent(process -> process.onExit().join());
+    }
+    assertEquals("stopped before all runs were made", Files.readString(output).strip());
+    try (Stream<Path> left = Files.list(parent)) {
+      assertEquals(List.of(), left.toList());
+    }
+  }
+}

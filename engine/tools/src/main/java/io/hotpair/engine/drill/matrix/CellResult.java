@@ -1,0 +1,93 @@
+package io.hotpair.engine.drill.matrix;
+
+import io.hotpair.engine.drill.Evidence;
+import io.hotpair.engine.drill.Verdict;
+import io.hotpair.engine.drill.proof.AnswerGap;
+import io.hotpair.engine.drill.proof.ClientEvidence;
+import io.hotpair.engine.load.Latencies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** What came of a cell's runs. One thread. */
+final class CellResult {
+  private final MatrixCell cell;
+  private final List<Verdict> verdicts = new ArrayList<>();
+  private final List<String> problems = new ArrayList<>();
+  private boolean isSkipped;
+
+  CellResult(MatrixCell cell) {
+    this.cell = cell;
+  }
+
+  void add(Verdict verdict) {
+    verdicts.add(verdict);
+    problems.addAll(verdict.problems());
+  }
+
+  /** A run could not be carried through. */
+  void fail(String problem) {
+    problems.add(problem);
+  }
+
+  /** The cell cannot be run here. */
+  void skip() {
+    isSkipped = true;
+  }
+
+  boolean isOk() {
+    return problems.isEmpty();
+  }
+
+  List<String> problems() {
+    return problems;
+  }
+
+  static List<String> header() {
+    return List.of(
+        "| cell | runs | lost | repeated | mismatched | linearizable | gap median / max ms |"
+            + " verdict |",
+        "|---|---:|---:|---:|---:|---|---:|---|");
+  }
+
+  /** The cell as a line of a Markdown table. */
+  String row() {
+    if (isSkipped) {
+      return "| " + cell.name() + " | 0 | | | | | | skipped |";
+    }
+    List<Double> gapsMs =
+        verdicts.stream().flatMap(verdict -> gapsMs(verdict.evidence())).sorted().toList();
+    boolean isInOrder = verdicts.stream().allMatch(it -> it.evidence().misplaced().isEmpty());
+    return String.format(
+        Locale.ROOT,
+        "| %s | %d | %d | %d | %d | %s | %s | %s |",
+        cell.name(),
+        gapsMs.size(),
+        sum(ClientEvidence::lost),
+        sum(ClientEvidence::repeated),
+        sum(ClientEvidence::mismatched),
+        isInOrder ? "yes" : "NO",
+        gapsMs.isEmpty()
+            ? ""
+            : String.format(
+                Locale.ROOT,
+                "%.1f / %.1f",
+                Latencies.median(gapsMs),
+                gapsMs.get(gapsMs.size() - 1)),
+        isOk() ? "ok" : "NOT ok");
+  }
+
+  private static Stream<Double> gapsMs(Evidence evidence) {
+    return Stream.concat(
+        evidence.faults().stream().map(AnswerGap::lengthMs),
+        evidence.failovers().stream()
+            .filter(each -> !each.failover().kill().isByHand() && each.gap().isKnown())
+            .map(each -> each.gap().lengthMs()));
+  }
+
+  private long sum(ToLongFunction<ClientEvidence> count) {
+    return verdicts.stream().map(Verdict::counts).mapToLong(count).sum();
+  }
+}

@@ -1,0 +1,108 @@
+package io.hotpair.engine.drill.matrix;
+
+import io.hotpair.engine.drill.Fault;
+import io.hotpair.engine.drill.KillTarget;
+import io.hotpair.engine.process.ServiceKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A fault on a service; without a fault, processes are killed one after the other. */
+public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind service) {
+  private static final List<String> OF_PROCESSES =
+      List.of(
+          "kill:primary",
+          "kill:hot",
+          "kill:watchdog",
+          "kill:primary+hot",
+          "kill:primary+watchdog",
+          "kill:hot+watchdog",
+          "kill:primary+hot+watchdog",
+          "stop:primary",
+          "stop:hot",
+          "stop:watchdog",
+          "stop:primary+hot",
+          "stop:primary+watchdog",
+          "stop:hot+watchdog",
+          "storm:primary",
+          "storm:hot",
+          "storm:watchdog",
+          "storm:primary+hot",
+          "kill:client",
+          "stop:client",
+          "kill:client+primary",
+          "storm:client");
+  private static final List<String> OF_LINKS =
+      List.of(
+          "cut:primary-hot",
+          "cut:primary>hot",
+          "cut:hot>primary",
+          "cut:watchdog-primary",
+          "cut:primary>watchdog",
+          "cut:watchdog>primary",
+          "cut:watchdog-hot",
+          "cut:client-primary",
+          "cut:client>primary",
+          "cut:primary>client",
+          "cut:client-hot",
+          "cut:primary",
+          "cut:hot",
+          "cut:watchdog",
+          "loss:all",
+          "delay:all",
+          "duplicate:all",
+          "reorder:all");
+  private static final List<String> WITH_ORDERS =
+      List.of("kill:primary", "kill:primary+hot", "stop:primary", "cut:primary-hot", "loss:all");
+  private static final List<String> QUICK =
+      List.of(
+          "kill:primary",
+          "kill:primary+hot",
+          "kill:primary+watchdog",
+          "stop:primary",
+          "stop:hot+watchdog",
+          "storm:hot",
+          "cut:primary-hot",
+          "cut:client-primary",
+          "loss:all",
+          "reorder:all");
+
+  /** All cells; the history of the key-value service can be judged, so it gets every fault. */
+  public static List<MatrixCell> all() {
+    List<MatrixCell> cells = of(ServiceKind.KV);
+    add(cells, WITH_ORDERS, ServiceKind.ORDERBOOK);
+    return cells;
+  }
+
+  /** Every fault on one service. */
+  static List<MatrixCell> of(ServiceKind service) {
+    List<MatrixCell> cells = new ArrayList<>();
+    add(cells, OF_PROCESSES, service);
+    cells.add(new MatrixCell(Optional.empty(), KillTarget.WATCHDOG_PRIMARY, service));
+    add(cells, OF_LINKS, service);
+    return cells;
+  }
+
+  /** A few cells, for a first look. */
+  static List<MatrixCell> quick(ServiceKind service) {
+    List<MatrixCell> cells = new ArrayList<>();
+    add(cells, QUICK, service);
+    return cells;
+  }
+
+  private static void add(List<MatrixCell> cells, List<String> faults, ServiceKind service) {
+    faults.stream()
+        .map(fault -> new MatrixCell(Optional.of(Fault.parse(fault)), KillTarget.NONE, service))
+        .forEach(cells::add);
+  }
+
+  /** Name for people, and for choosing: {@code kill:primary/kv}. */
+  String name() {
+    String what =
+        fault
+            .map(Fault::toString)
+            .orElseGet(() -> "kill:" + kill.toString().toLowerCase(Locale.ROOT).replace(',', '>'));
+    return what + "/" + service;
+  }
+}

@@ -1,0 +1,102 @@
+package io.hotpair.engine.drill.proof;
+
+import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.tools.Records;
+import io.hotpair.journal.JournalReader;
+import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Holds what a component said on a stream, by the reference run over its journal, against the
+ * operations that another one has of it in its own: each once, in order, the same bytes.
+ */
+public final class LinkProof implements OutputSink {
+  private final SystemSettings.Link link;
+  private final long streamId;
+  private final OutputRecord output = new OutputRecord();
+  private final TakenOutputs.Checksum checksum = new TakenOutputs.Checksum();
+  private final LongArrayList said = new LongArrayList();
+  private final List<String> problems = new ArrayList<>();
+  private long taken;
+
+  /** The stream is -n for the source's public stream n. */
+  public LinkProof(SystemSettings.Link link, long streamId) {
+    this.link = link;
+    this.streamId = streamId;
+  }
+
+  public SystemSettings.Link link() {
+    return link;
+  }
+
+  @Override
+  public void onOutput(DirectBuffer record, int length) {
+    output.wrap(record, 0, length);
+    if (output.stream() == streamId) {
+      said.addLong(
+          checksum.of(output.epoch(), 0, 0, output.buffer(), output.offset(), output.length()));
+    }
+  }
+
+  /** Reads what came over the link; so many outputs must have, and more may. */
+  public void compare(JournalReader target, long due) {
+    long sessionId = LinkSession.idOf(link.source());
+    Records.forEach(
+        target,
+        record -> {
+          if (record.sessionId() == sessionId && record.kind() == RecordKind.OPERATION) {
+            check(record, ++taken);
+          }
+        });
+    if (taken < due) {
+      problems.add((due - taken) + " outputs are missing, the first is " + (taken + 1));
+    }
+  }
+
+  private void check(RecordFlyweight record, long expected) {
+    if (!problems.isEmpty()) {
+      return; // the first one says where to look
+    }
+    String where = "record " + record.sequence();
+    long number = record.clientSequence();
+    if (number != expected) {
+      problems.add(where + " is output " + number + ", but " + expected + " is due");
+    } else if (number > said.size()) {
+      problems.add(where + " is output " + number + ", which was never said");
+    } else if (checksum(record) != said.getLong((int) number - 1)) {
+      problems.add(where + " differs from output " + number);
+    }
+  }
+
+  private long checksum(RecordFlyweight record) {
+    int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
+    int offset = record.payloadOffset();
+    long epoch = record.buffer().getLong(offset + length, ByteOrder.LITTLE_ENDIAN);
+    return checksum.of(epoch, 0, 0, record.buffer(), offset, length);
+  }
+
+  /** Each thing that is wrong, in words. */
+  public List<String> problems() {
+    return problems.stream().map(problem -> name() + ": " + problem).toList();
+  }
+
+  public String name() {
+    return link.source() + " -> " + link.to();
+  }
+
+  public long count() {
+    return said.size();
+  }
+
+  public String text() {
+    return String.format(Locale.ROOT, "%s %,d", name(), said.size());
+  }
+}

@@ -1,0 +1,47 @@
+package io.hotpair.engine.drill.proof;
+
+import io.hotpair.engine.report.Json;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * What followers took, held against what the reference run said. Different is what that says
+ * otherwise or not at all; the first output that was missed or is different is named in words, if
+ * there is one.
+ */
+public record OutputEvidence(
+    long said, long missed, long repeated, long outOfOrder, long different, String first) {
+
+  /** Each thing that is wrong, in words. */
+  public List<String> problems() {
+    Map<String, Long> counts = new LinkedHashMap<>();
+    counts.put(" outputs were missed, first " + first, missed);
+    counts.put(" outputs came more than once", repeated);
+    counts.put(" outputs came out of order", outOfOrder);
+    counts.put(" outputs differ from the reference run's, first " + first, different);
+    return counts.entrySet().stream()
+        .filter(each -> each.getValue() > 0)
+        .map(each -> each.getValue() + each.getKey())
+        .toList();
+  }
+
+  public String text() {
+    return String.format(
+        Locale.ROOT,
+        "outputs %,d, missed %d, repeated %d, out of order %d",
+        said,
+        missed + different,
+        repeated,
+        outOfOrder);
+  }
+
+  public Json json() {
+    return new Json()
+        .put("said", said)
+        .put("missed", missed + different)
+        .put("repeated", repeated)
+        .put("outOfOrder", outOfOrder);
+  }
+}

@@ -1,0 +1,109 @@
+package io.hotpair.engine.drill.proof;
+
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.session.OutputStreams;
+import java.util.List;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Holds what the reference run says against what followers took, and against what the nodes have
+ * kept for everybody else, output by output.
+ */
+public class OutputProof implements OutputSink {
+  private final List<TakenOutputs> all;
+  private final List<KeptOutputs> logs;
+  private final Long2ObjectHashMap<TakenOutputs> taken = new Long2ObjectHashMap<>();
+  private final OutputRecord output = new OutputRecord();
+  private final TakenOutputs.Checksum checksum = new TakenOutputs.Checksum();
+  private long said;
+  private long missed;
+  private long different;
+  private String first;
+
+  /** Over one reference run, of all that followers took and the nodes' logs have. */
+  public OutputProof(List<TakenOutputs> all, List<KeptOutputs> logs) {
+    this.all = all;
+    this.logs = logs;
+    all.forEach(stream -> taken.put(stream.streamId(), stream));
+  }
+
+  @Override
+  public void onOutput(DirectBuffer record, int length) {
+    output.wrap(record, 0, length);
+    said++;
+    TakenOutputs stream = taken.get(output.stream());
+    long found = stream == null ? TakenOutputs.NONE : stream.checksum(output.number());
+    if (found == TakenOutputs.NONE && stream != null && stream.isDue(output.number())) {
+      missed++;
+      note(output.number(), stream.name());
+    } else if (found != TakenOutputs.NONE && found != expected()) {
+      different++;
+      note(output.number(), stream.name());
+    } else {
+      compareLogs(record, length);
+    }
+  }
+
+  /** Who is told something asks one node after the other, so one that has it is enough. */
+  private void compareLogs(DirectBuffer record, int length) {
+    boolean isKept = logs.isEmpty();
+    for (KeptOutputs log : logs) {
+      switch (log.find(output, record, length)) {
+        case DIFFERENT -> {
+          different++;
+          note(output.number(), nameOf(output.stream()) + " in node " + log.node() + "'s log");
+          return;
+        }
+        case SAME, GONE -> isKept = true;
+        case MISSING -> {
+          // it may have ended before the others
+        }
+      }
+    }
+    if (!isKept) {
+      missed++;
+      note(output.number(), nameOf(output.stream()) + ", which no node's log has");
+    }
+  }
+
+  private static String nameOf(long stream) {
+    return stream < 0 ? "stream " + -stream : "owner " + stream;
+  }
+
+  private long expected() {
+    return checksum.of(
+        output.epoch(),
+        output.madeBy(),
+        output.timestampNs(),
+        output.buffer(),
+        output.offset(),
+        output.length());
+  }
+
+  private void note(long number, String stream) {
+    first = first == null ? number + " of " + stream : first;
+  }
+
+  /** The reference run has ended: nobody may have heard more than it said. */
+  @Override
+  public void end(OutputStreams streams) {
+    for (TakenOutputs stream : all) {
+      long last = streams.lastNumber(stream.streamId());
+      if (stream.last() > last) {
+        different += stream.last() - last;
+        note(last + 1, stream.name());
+      }
+    }
+  }
+
+  public OutputEvidence evidence() {
+    return new OutputEvidence(
+        said,
+        missed,
+        all.stream().mapToLong(TakenOutputs::repeated).sum(),
+        all.stream().mapToLong(TakenOutputs::outOfOrder).sum(),
+        different,
+        first);
+  }
+}

@@ -1,0 +1,154 @@
+package io.hotpair.engine.drill.proof;
+
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.RecordPlayer;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.session.Session;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.RecordFlyweight;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+
+/**
+ * Applies a journal to a fresh service, on one thread and without the pipeline, and compares every
+ * answer with the one that the client got.
+ */
+public final class ReferenceRun implements AnswerOutput {
+  private static final long NO_END = Long.MAX_VALUE;
+
+  private final long sessionId;
+  private final AnswerLog answers;
+  private final OutputSink outputs;
+  private final BitSet applied = new BitSet();
+  private final RecordFlyweight record = new RecordFlyweight();
+  private final RecordPlayer player = new RecordPlayer(record);
+  private long mismatched;
+  private long repeated;
+  private long uncompared;
+  private String firstMismatch;
+  private final Map<Long, Long> digests = new HashMap<>();
+
+  private ReferenceRun(long sessionId, AnswerLog answers, OutputSink outputs) {
+    this.sessionId = sessionId;
+    this.answers = answers;
+    this.outputs = outputs;
+  }
+
+  /**
+   * What came of it, counted as {@link ClientEvidence} says: the digest of the state after the last
+   * record, and by sequence after those that a node ended with.
+   */
+  public record Result(
+      long digest,
+      Map<Long, Long> digests,
+      long mismatched,
+      long repeated,
+      String firstMismatch,
+      long uncompared) {
+    public long digestAt(long sequence) {
+      return digests.getOrDefault(sequence, digest);
+    }
+  }
+
+  /**
+   * Runs it from record 1 on, or from a snapshot where the journal begins later. The ends are the
+   * last record that each node applied, 0 if that is not known: what is behind all of them never
+   * counted, and if none is known the run goes to the journal's end. What the service says unasked
+   * goes to the outputs, unless they are null.
+   */
+  public static Result of(
+      ProvenJournal journal,
+      ReplicatedService service,
+      int sessionWindow,
+      long sessionId,
+      AnswerLog answers,
+      Collection<Long> ends,
+      OutputSink outputs) {
+    ReferenceRun run = new ReferenceRun(sessionId, answers, outputs);
+    ReplicatedState state = new ReplicatedState(service, run, sessionWindow);
+    journal.snapshot().ifPresent(file -> run.begin(file, state));
+    long end =
+        ends.stream().mapToLong(Long::longValue).filter(last -> last > 0).max().orElse(NO_END);
+    try (JournalCursor cursor = journal.reader().cursor(journal.begin() + 1)) {
+      while (cursor.next() && cursor.sequence() <= end) {
+        run.apply(state, cursor);
+        if (ends.contains(cursor.sequence())) {
+          run.digests.put(cursor.sequence(), state.digest());
+        }
+      }
+    }
+    run.findUnrecorded();
+    if (outputs != null) {
+      outputs.end(state.outputStreams());
+    }
+    return new Result(
+        state.digest(),
+        run.digests,
+        run.mismatched,
+        run.repeated,
+        run.firstMismatch,
+        run.uncompared);
+  }
+
+  private void begin(SnapshotFile snapshot, ReplicatedState state) {
+    snapshot.restore(state);
+    snapshot.forEachSession(
+        (id, last) -> {
+          if (id == sessionId) {
+            applied.set(1, (int) last + 1);
+            uncompared = last;
+          }
+        });
+  }
+
+  private void apply(ReplicatedState state, JournalCursor cursor) {
+    record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+    player.apply(state);
+  }
+
+  @Override
+  public void onAnswer(
+      Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    if (session.id() != sessionId) {
+      return;
+    }
+    if (applied.get((int) clientSequence)) {
+      repeated++;
+      return;
+    }
+    applied.set((int) clientSequence);
+    answers.recorded(clientSequence, sequence);
+    if (!answers.isOffered(clientSequence)) {
+      mismatch("operation " + clientSequence + " was never offered, but is in the journal");
+    } else if (answers.isAnswered(clientSequence)
+        && !answers.isAnswer(clientSequence, buffer, length)) {
+      mismatch("the answer to operation " + clientSequence + " (record " + sequence + ") differs");
+    }
+  }
+
+  private void mismatch(String what) {
+    mismatched++;
+    firstMismatch = firstMismatch == null ? what : firstMismatch;
+  }
+
+  /** What was answered must be there. */
+  private void findUnrecorded() {
+    for (int i = 1; i <= answers.capacity(); i++) {
+      if (answers.isAnswered(i) && !applied.get(i)) {
+        mismatch("operation " + i + " was answered, but is not in the journal");
+      }
+    }
+  }
+
+  @Override
+  public void onOutput(DirectBuffer said, int length) {
+    if (outputs != null) {
+      outputs.onOutput(said, length);
+    }
+  }
+}

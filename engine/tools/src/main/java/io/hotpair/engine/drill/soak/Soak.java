@@ -1,0 +1,305 @@
+package io.hotpair.engine.drill.soak;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.drill.DrillEvent;
+import io.hotpair.engine.drill.DrillSite;
+import io.hotpair.engine.drill.DrilledSystem;
+import io.hotpair.engine.drill.PairObserver;
+import io.hotpair.engine.drill.PairSite;
+import io.hotpair.engine.drill.Placement;
+import io.hotpair.engine.drill.Polling;
+import io.hotpair.engine.drill.Screen;
+import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.load.Latencies;
+import io.hotpair.engine.load.LoadObserver;
+import io.hotpair.engine.load.LoadPlan;
+import io.hotpair.engine.load.LoadResult;
+import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.SnapshotRequest;
+import io.hotpair.engine.report.Json;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.HdrHistogram.SingleWriterRecorder;
+
+/** A pair under load for a while, nobody killed; what it takes, and how fast it answers. */
+public final class Soak implements LoadObserver {
+  private static final long STEP_MS = 20;
+  private static final long WARM_UP_S = 3;
+  private static final long PATIENCE_S = 120;
+  private static final long SNAPSHOT_TIMEOUT_S = 300;
+  private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
+  private static final long RECORD_BYTES = 256;
+
+  private final SoakPlan plan;
+  private final Screen screen;
+  private final DrilledSystem pair;
+  private final PairSite site;
+  private final PairObserver observer;
+  private final SingleWriterRecorder latencies =
+      new SingleWriterRecorder(TimeUnit.HOURS.toNanos(1), 3);
+  private final List<String> problems = new ArrayList<>();
+  private final Json result = new Json();
+
+  private Soak(SoakPlan plan, Screen screen, DrilledSystem pair) {
+    this.plan = plan;
+    this.screen = screen;
+    this.pair = pair;
+    site = pair.entry().site();
+    observer = pair.entry().observer();
+  }
+
+  /**
+   * Runs it; returns whether the verdict holds. Whatever happens, no process that it started is
+   * left behind. On a terminal lines are redrawn.
+   */
+  public static boolean run(SoakPlan plan, PrintWriter out, boolean isTerminal)
+      throws IOException, InterruptedException {
+    Screen screen = new Screen(out, isTerminal);
+    DrillSite site = DrillSite.ofPair(plan.directory(), plan.settings(), Placement.HERE);
+    try (DrilledSystem pair = new DrilledSystem(site, screen)) {
+      boolean isOk = new Soak(plan, screen, pair).carryOut();
+      if (isOk && !plan.isKept() && plan.directory().isEmpty()) {
+        pair.discard();
+      }
+      return isOk;
+    }
+  }
+
+  private boolean carryOut() throws IOException, InterruptedException {
+    screen.line("soak in " + pair.site().directory());
+    pair.start();
+    if (!until(observer::isWhole, PATIENCE_S)) {
+      throw new CommandException(
+          "the pair did not become whole within " + PATIENCE_S + " s of its start");
+    }
+    fill();
+    if (plan.isOfWindows()) {
+      compare();
+    } else {
+      soak();
+    }
+    if (!until(() -> observer.isWhole() && pair.levelling().isLevel(), PATIENCE_S)) {
+      problems.add("the pair was not whole and level at the end");
+    }
+    for (DrillEvent event : observer.events()) {
+      if (event.is("snapshotFailed") || event.is("divergence") || event.is("snapshotSkipped")) {
+        problems.add(event.source() + ": " + event.name() + ": " + event.text("message"));
+      }
+    }
+    pair.end();
+    result.put("ok", problems.isEmpty());
+    result.put("problems", problems);
+    if (plan.json().isPresent()) {
+      Files.writeString(plan.json().get(), result + "\n");
+    }
+    problems.forEach(problem -> screen.line("PROBLEM: " + problem));
+    screen.line("VERDICT: " + (problems.isEmpty() ? "OK" : "FAILED"));
+    return problems.isEmpty();
+  }
+
+  /** On the load's thread; this one takes what was recorded, window by window. */
+  @Override
+  public void onLatency(long intendedNs, long latencyNs) {
+    latencies.recordValue(latencyNs);
+  }
+
+  /** Reads the event logs on; whatever ended by itself ends the run. */
+  private void step() {
+    pair.poll();
+    pair.fleet().requireAlive();
+  }
+
+  private boolean until(BooleanSupplier condition, long timeoutS) throws InterruptedException {
+    return Polling.until(condition, timeoutS, STEP_MS, this::step);
+  }
+
+  private void untilNs(long atNs) throws InterruptedException {
+    until(() -> System.nanoTime() - atNs >= 0, Polling.FOR_EVER);
+  }
+
+  /** Loads the pair, on a thread of its own. */
+  private LoadRunner load(OperationSource source, long count, long rate, LoadObserver observer) {
+    Settings settings = pair.site().clientSettings();
+    LoadRunner load = new LoadRunner(settings, source, LoadPlan.of(count, rate), observer);
+    new Thread(load, "soak-client").start();
+    return load;
+  }
+
+  /** Waits until all was offered and answered. */
+  private LoadResult await(LoadRunner load, long aboutSeconds) throws InterruptedException {
+    if (!until(load::isDone, aboutSeconds + PATIENCE_S)) {
+      throw new CommandException(
+          "only "
+              + load.answered()
+              + " operations were answered in "
+              + (aboutSeconds + PATIENCE_S)
+              + " s: choose a lower rate");
+    }
+    if (load.trouble() != null) {
+      throw new CommandException(load.trouble());
+    }
+    return load.result();
+  }
+
+  private void fill() throws InterruptedException {
+    if (plan.book() == 0) {
+      return;
+    }
+    screen.line(String.format(Locale.ROOT, "filling the book with %,d orders", plan.book()));
+    try (OperationSource source = FlowSources.restingOrders(plan.book())) {
+      LoadRunner load = load(source, plan.book(), plan.fillRate(), LoadObserver.NONE);
+      LoadResult filled = await(load, plan.book() / plan.fillRate());
+      if (filled.answered() < plan.book()) {
+        throw new CommandException(
+            "only " + filled.answered() + " of " + plan.book() + " orders were answered");
+      }
+    }
+    result.put("restingOrders", plan.book());
+  }
+
+  private void soak() throws IOException, InterruptedException {
+    long count = Math.multiplyExact(plan.rate(), plan.seconds());
+    List<SoakSample> samples = new ArrayList<>();
+    try (OperationSource source = plan.open(count)) {
+      LoadRunner load = load(source, count, plan.rate(), this);
+      until(load::isFlowing, SNAPSHOT_TIMEOUT_S);
+      long startNs = System.nanoTime();
+      long answered = 0;
+      for (long at = plan.sampleSeconds(); at <= plan.seconds(); at += plan.sampleSeconds()) {
+        untilNs(startNs + at * NS_PER_SECOND);
+        long now = load.answered();
+        SoakSample sample =
+            new SoakSample(at, now - answered, latencies.getIntervalHistogram(), usage());
+        answered = now;
+        samples.add(sample);
+        screen.line(sample.text());
+      }
+      requireAnswered(await(load, 1));
+    }
+    result.put("samples", samples.stream().map(SoakSample::json).toList());
+    screen.line(LevelJudge.rule());
+    long segmentRecords =
+        plan.settings().getLong(Setting.JOURNAL_SEGMENT_RECORDS, 1, Long.MAX_VALUE);
+    problems.addAll(new LevelJudge(samples, segmentRecords * RECORD_BYTES).problems());
+    Map<String, NodeUsage> last = samples.get(samples.size() - 1).nodes();
+    last.forEach(
+        (letter, usage) -> {
+          if (usage.snapshots() == 0 || usage.prunings() == 0) {
+            problems.add(
+                "node "
+                    + letter
+                    + " took "
+                    + usage.snapshots()
+                    + " snapshots and pruned its journal "
+                    + usage.prunings()
+                    + " times: soak longer, or have it take snapshots sooner");
+          }
+        });
+  }
+
+  /** What the nodes take now, by letter. */
+  private Map<String, NodeUsage> usage() throws IOException {
+    Map<String, NodeUsage> usage = new LinkedHashMap<>();
+    for (int nodeId : site.nodeIds()) {
+      String name = DrillSite.nameOf(nodeId);
+      long pid = pair.fleet().process(name).pid();
+      usage.put(
+          site.letterOf(nodeId),
+          NodeUsage.of(name, site.directoryOf(name), pid, observer.events()));
+    }
+    return usage;
+  }
+
+  private void requireAnswered(LoadResult load) {
+    long lost = load.offered() - load.answered();
+    result.put("offered", load.offered());
+    result.put("answered", load.answered());
+    result.put("latencyMicros", Latencies.json(load.latencies()));
+    screen.line(
+        String.format(
+            Locale.ROOT,
+            "offered %,d at %,.0f/s  answered %,d  lost %d  out of order %d",
+            load.offered(),
+            load.measuredRate(),
+            load.answered(),
+            lost,
+            load.outOfOrder()));
+    if (lost != 0) {
+      problems.add(lost + " operations were never answered");
+    }
+  }
+
+  private void compare() throws InterruptedException {
+    List<SnapshotWindow> windows = new ArrayList<>();
+    try (OperationSource source = plan.open(Long.MAX_VALUE)) {
+      LoadRunner load = load(source, Long.MAX_VALUE >> 1, plan.rate(), this);
+      until(load::isFlowing, SNAPSHOT_TIMEOUT_S);
+      // The first snapshot has the whole history to replay; those that are measured have not.
+      Path hot = site.directoryOf(observer.otherThan(observer.primary()));
+      SnapshotRequest request = SnapshotRequest.of(new SnapshotStore(hot));
+      request.make();
+      awaitDone(request);
+      // Nor are these: while they are taken the node compiles what takes them.
+      screen.line("not measured: " + window(request, true).text());
+      for (int i = 0; i < 2 * plan.windows(); i++) {
+        // By turns, and the order within a pair by turns too, so that no drift favours either.
+        boolean isWithSnapshots = (i % 2 == 1) != (i / 2 % 2 == 1);
+        SnapshotWindow window = window(request, isWithSnapshots);
+        windows.add(window);
+        screen.line(window.text());
+      }
+      load.finish();
+      requireAnswered(await(load, 1));
+    }
+    WindowComparison comparison = new WindowComparison(windows);
+    comparison.lines().forEach(screen::line);
+    screen.line(WindowComparison.rule());
+    comparison.addTo(result);
+    problems.addAll(comparison.problems());
+  }
+
+  private void awaitDone(SnapshotRequest request) throws InterruptedException {
+    if (!until(request::isDone, SNAPSHOT_TIMEOUT_S)) {
+      throw new CommandException(
+          "the hot node took no snapshot within " + SNAPSHOT_TIMEOUT_S + " s");
+    }
+  }
+
+  private SnapshotWindow window(SnapshotRequest request, boolean isWithSnapshots)
+      throws InterruptedException {
+    awaitDone(request);
+    untilNs(System.nanoTime() + WARM_UP_S * NS_PER_SECOND);
+    // A request that comes before there is anything new is done at once: so events are counted.
+    long before = snapshots();
+    latencies.getIntervalHistogram();
+    long endNs = System.nanoTime() + plan.windowSeconds() * NS_PER_SECOND;
+    while (System.nanoTime() - endNs < 0) {
+      if (isWithSnapshots && request.isDone()) {
+        request.make();
+      }
+      step();
+      Thread.sleep(STEP_MS);
+    }
+    int unfinished = request.isDone() ? 0 : 1;
+    int taken = (int) (snapshots() - before) + unfinished;
+    return new SnapshotWindow(isWithSnapshots, taken, latencies.getIntervalHistogram());
+  }
+
+  /** How many snapshots the nodes have taken so far. */
+  private long snapshots() {
+    return observer.events().stream().filter(event -> event.is("snapshot")).count();
+  }
+}

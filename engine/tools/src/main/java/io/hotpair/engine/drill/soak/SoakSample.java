@@ -1,0 +1,49 @@
+package io.hotpair.engine.drill.soak;
+
+import io.hotpair.engine.load.Latencies;
+import io.hotpair.engine.report.Json;
+import io.hotpair.engine.tools.Sizes;
+import java.util.Locale;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+
+/**
+ * One look at a soaking pair, so many seconds into the load: what was answered since the last one
+ * and how fast, and what each node takes, by its letter.
+ */
+record SoakSample(long seconds, long answered, Histogram latencies, Map<String, NodeUsage> nodes) {
+
+  String text() {
+    StringBuilder line = new StringBuilder();
+    line.append(
+        String.format(
+            Locale.ROOT,
+            "%5d s %,9d answered  p50 %,7.0f  p99 %,8.0f  p99.9 %,8.0f µs",
+            seconds,
+            answered,
+            Latencies.micros(latencies, 50),
+            Latencies.micros(latencies, 99),
+            Latencies.micros(latencies, 99.9)));
+    nodes.forEach(
+        (letter, usage) ->
+            line.append(
+                String.format(
+                    Locale.ROOT,
+                    " | %s journal %s, snapshots %s, memory %s, %d taken, %d pruned",
+                    letter,
+                    Sizes.text(usage.journalBytes()),
+                    Sizes.text(usage.snapshotBytes()),
+                    Sizes.text(usage.memoryBytes()),
+                    usage.snapshots(),
+                    usage.prunings())));
+    return line.toString();
+  }
+
+  Json json() {
+    return new Json()
+        .put("seconds", seconds)
+        .put("answered", answered)
+        .put("latencyMicros", Latencies.json(latencies))
+        .put("nodes", Json.of(nodes, NodeUsage::json));
+  }
+}
