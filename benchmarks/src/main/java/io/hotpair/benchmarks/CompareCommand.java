@@ -56,17 +56,16 @@ final class CompareCommand extends RateCommand {
   }
 
   @Override
-  public Integer call() {
+  public void run() {
     if (measure == Measure.FAILOVER && failover.needsLab()) {
       throw new CommandException("peers have no lab: use bench failover --blow cut or link");
     }
     List<BenchSystem> systems = systems();
     int count = systems.size();
-    return switch (measure) {
+    switch (measure) {
       case LATENCY, COST -> latency(systems, measure == Measure.COST);
-      case THROUGHPUT -> output.carryOut(systems, search.rig(load, count, output.progress())::run);
-      case FAILOVER ->
-          output.carryOut(systems, failover.rig(load, count, rates.get(0), output.progress())::run);
-    };
+      case THROUGHPUT -> measure(systems, search.rig(load, count));
+      case FAILOVER -> measure(systems, failover.rig(load, count, rates.get(0)));
+    }
   }
 }

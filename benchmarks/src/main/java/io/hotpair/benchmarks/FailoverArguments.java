@@ -2,7 +2,6 @@ package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.rig.FailoverPlan;
 import io.hotpair.benchmarks.rig.FailoverRig;
-import io.hotpair.benchmarks.rig.Progress;
 import picocli.CommandLine.Option;
 
 /** Options of the failover rig. */
@@ -40,9 +39,8 @@ final class FailoverArguments {
     return blow.needsLab();
   }
 
-  FailoverRig rig(LoadArguments load, int systems, long rate, Progress progress) {
+  FailoverRig rig(LoadArguments load, int systems, long rate) {
     int times = repeat != null ? repeat : load.isQuick() ? QUICK_KILLS / systems : 20;
-    return new FailoverRig(
-        load.options(QUICK_LOADS), new FailoverPlan(rate, times, victim, blow), progress);
+    return new FailoverRig(load.options(QUICK_LOADS), new FailoverPlan(rate, times, victim, blow));
   }
 }

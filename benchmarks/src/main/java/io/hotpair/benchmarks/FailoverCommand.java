@@ -2,7 +2,6 @@ package io.hotpair.benchmarks;
 
 import io.hotpair.benchmarks.system.HotpairSystem;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -10,12 +9,10 @@ import picocli.CommandLine.Option;
 /** The gap that a death leaves. */
 @Command(
     name = "failover",
-    description = "Hits a node at random moments: the gap between answers, step by step.",
-    mixinStandardHelpOptions = true)
-final class FailoverCommand implements Callable<Integer> {
-  @Mixin private LoadArguments load;
+    description = "Hits a node at random moments: the gap between answers, step by step.")
+final class FailoverCommand extends RigCommand {
+
   @Mixin private FailoverArguments failover;
-  @Mixin private Output output;
 
   @Option(
       names = "--rate",
@@ -24,8 +21,8 @@ final class FailoverCommand implements Callable<Integer> {
   private long rate;
 
   @Override
-  public Integer call() {
+  public void run() {
     HotpairSystem hotpair = failover.needsLab() ? load.hotpair().inLab() : load.hotpair();
-    return output.carryOut(List.of(hotpair), failover.rig(load, 1, rate, output.progress())::run);
+    measure(List.of(hotpair), failover.rig(load, 1, rate));
   }
 }

@@ -108,6 +108,10 @@ final class LoadArguments {
   @Option(names = "--quick", description = "An answer in two minutes, good for a first look only.")
   private boolean isQuick;
 
+  int runs() {
+    return runs != null ? runs : isQuick ? 1 : 5;
+  }
+
   boolean isQuick() {
     return isQuick;
   }
@@ -118,7 +122,7 @@ final class LoadArguments {
         size,
         seed,
         clients,
-        runs != null ? runs : isQuick ? 1 : 5,
+        runs(),
         warmUp != null ? warmUp : isQuick ? QuickLook.warmUpSeconds(loads, WARM_UP_S) : WARM_UP_S,
         seconds != null ? seconds : isQuick ? QuickLook.SECONDS : SECONDS,
         directory);

@@ -12,16 +12,11 @@ import io.hotpair.engine.service.ReplicatedService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Latency of some systems, in turn, at given rates. */
-@Command(mixinStandardHelpOptions = true)
-abstract class RateCommand implements Callable<Integer> {
-  @Mixin LoadArguments load;
-  @Mixin Output output;
+abstract class RateCommand extends RigCommand {
 
   @Option(
       names = "--rate",
@@ -40,14 +35,13 @@ abstract class RateCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    return latency(systems(), isCosted());
+  public void run() {
+    latency(systems(), isCosted());
   }
 
-  final int latency(List<BenchSystem> systems, boolean isCosted) {
+  final void latency(List<BenchSystem> systems, boolean isCosted) {
     LoadOptions options = load.options(systems.size() * rates.size());
-    return output.carryOut(
-        systems, new LatencyRig(options, rates, isCosted, output.progress())::run);
+    measure(systems, new LatencyRig(options, rates, isCosted));
   }
 
   /** Hotpair alone. */

@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.rig.Progress;
 import io.hotpair.benchmarks.rig.ThroughputRig;
 import picocli.CommandLine.Option;
 
@@ -26,12 +25,11 @@ final class SearchArguments {
       defaultValue = "20000")
   private double boundUs;
 
-  ThroughputRig rig(LoadArguments load, int systems, Progress progress) {
+  ThroughputRig rig(LoadArguments load, int systems) {
     return new ThroughputRig(
         load.options(systems * QUICK_LOADS),
         start,
         boundUs,
-        load.isQuick() ? QUICK_PRECISION : PRECISION,
-        progress);
+        load.isQuick() ? QUICK_PRECISION : PRECISION);
   }
 }

@@ -1,11 +1,9 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.trace.StageRig;
+import io.hotpair.benchmarks.trace.TracedNode;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Where the time goes. */
@@ -14,11 +12,8 @@ import picocli.CommandLine.Option;
     description =
         "Where an operation's time goes: offered, ingress, sequenced, journaled, sent, received,"
             + " acked, applied, answered by primary and by hot node, first heard. Every 16th"
-            + " operation is stamped.",
-    mixinStandardHelpOptions = true)
-final class StagesCommand implements Callable<Integer> {
-  @Mixin private LoadArguments load;
-  @Mixin private Output output;
+            + " operation is stamped.")
+final class StagesCommand extends RigCommand {
 
   @Option(
       names = "--rate",
@@ -27,9 +22,8 @@ final class StagesCommand implements Callable<Integer> {
   private long rate;
 
   @Override
-  public Integer call() {
-    HotpairSystem hotpair = load.hotpair();
-    StageRig rig = new StageRig(load.options(1), rate);
-    return output.carryOut(List.of(hotpair), systems -> rig.run(hotpair));
+  public void run() {
+    measure(
+        List.of(load.hotpair().withNodes(TracedNode.class)), new StageRig(load.options(1), rate));
   }
 }

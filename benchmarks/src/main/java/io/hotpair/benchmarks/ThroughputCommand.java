@@ -1,24 +1,21 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.rig.ThroughputRig;
+import io.hotpair.benchmarks.rig.Rig;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The highest rate. */
 @Command(
     name = "throughput",
-    description = "The highest rate that a pair sustains for --seconds with p99 under a bound.",
-    mixinStandardHelpOptions = true)
-final class ThroughputCommand implements Callable<Integer> {
-  @Mixin private LoadArguments load;
+    description = "The highest rate that a pair sustains for --seconds with p99 under a bound.")
+final class ThroughputCommand extends RigCommand {
+
   @Mixin private SearchArguments search;
-  @Mixin private Output output;
 
   @Override
-  public Integer call() {
-    ThroughputRig rig = search.rig(load, 1, output.progress());
-    return output.carryOut(List.of(load.hotpair()), rig::run);
+  public void run() {
+    Rig rig = search.rig(load, 1);
+    measure(List.of(load.hotpair()), rig);
   }
 }

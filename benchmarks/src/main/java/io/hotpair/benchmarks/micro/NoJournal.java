@@ -11,9 +11,6 @@ public final class NoJournal implements Journal {
   private final EpochTable epochs = new EpochTable();
   private final RecordFlyweight record = new RecordFlyweight();
 
-  /** Creates an empty one. */
-  public NoJournal() {}
-
   @Override
   public long firstSequence() {
     return 1;

@@ -5,12 +5,7 @@ import io.hotpair.benchmarks.result.Ratio;
 import io.hotpair.benchmarks.result.Spread;
 import io.hotpair.benchmarks.result.Table;
 import io.hotpair.engine.runqueue.RunQueueLatency;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 
 /** A result as Markdown. */
@@ -36,29 +31,17 @@ public final class Markdown {
   }
 
   private static Table medians(BenchResult result) {
-    Set<String> figures = new LinkedHashSet<>();
-    Map<List<String>, Map<String, Spread>> rows = new LinkedHashMap<>();
+    Table table = new Table("system", "load", "runs");
     for (Spread spread : result.spreads()) {
-      figures.add(spread.figure());
-      rows.computeIfAbsent(List.of(spread.system(), spread.label()), key -> new LinkedHashMap<>())
-          .put(spread.figure(), spread);
+      List<String> row = List.of(spread.system(), spread.label());
+      table.put(row, "runs", Integer.toString(spread.runs()));
+      table.put(row, spread.figure(), cell(spread));
     }
-    Table table = new Table(heads(List.of("system", "load", "runs"), figures));
-    rows.forEach(
-        (key, own) -> {
-          int runs = own.values().iterator().next().runs();
-          List<String> cells = new ArrayList<>(key);
-          cells.add(Integer.toString(runs));
-          figures.forEach(figure -> cells.add(cell(own.get(figure))));
-          table.row(cells.toArray(String[]::new));
-        });
     return table;
   }
 
   private static String cell(Spread spread) {
-    if (spread == null) {
-      return "";
-    }
+
     String median = Table.number(spread.median());
     return spread.runs() == 1
         ? median
@@ -70,28 +53,11 @@ public final class Markdown {
   }
 
   private static Table ratios(BenchResult result, String what, Function<Ratio, String> cell) {
-    Set<String> figures = new LinkedHashSet<>();
-    Map<List<String>, Map<String, String>> rows = new LinkedHashMap<>();
+    Table table = new Table("ratio of " + what, "load");
     for (Ratio ratio : result.ratios()) {
-      figures.add(ratio.figure());
-      rows.computeIfAbsent(
-              List.of(ratio.system() + " / " + ratio.other(), ratio.label()),
-              key -> new LinkedHashMap<>())
-          .put(ratio.figure(), cell.apply(ratio));
+      List<String> row = List.of(ratio.system() + " / " + ratio.other(), ratio.label());
+      table.put(row, ratio.figure(), cell.apply(ratio));
     }
-    Table table = new Table(heads(List.of("ratio of " + what, "load"), figures));
-    rows.forEach(
-        (key, own) -> {
-          List<String> cells = new ArrayList<>(key);
-          figures.forEach(figure -> cells.add(own.getOrDefault(figure, "")));
-          table.row(cells.toArray(String[]::new));
-        });
     return table;
-  }
-
-  private static String[] heads(List<String> first, Set<String> figures) {
-    List<String> heads = new ArrayList<>(first);
-    heads.addAll(figures);
-    return heads.toArray(String[]::new);
   }
 }

@@ -10,15 +10,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /**
- * Where figures were measured.
- *
- * @param processor model by /proc/cpuinfo.
- * @param cores that Java sees.
- * @param memoryMb physical memory in MiB.
- * @param system kernel's name and version.
- * @param jvm version and vendor.
- * @param time when the command began, UTC.
- * @param load1 the load average over a minute then: above 0.5, others used the machine.
+ * Where figures were measured, and when the command began, in UTC. The load is the average over a
+ * minute then: above 0.5, others used the machine.
  */
 public record Machine(
     String processor,

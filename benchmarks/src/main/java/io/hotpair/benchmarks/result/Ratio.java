@@ -6,17 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Two systems beside each other, for one figure. Runs of the same number make a pair: they followed
- * each other, so a bad hour of the machine met both.
- *
- * @param label what was asked of both.
- * @param figure its name, with its unit.
- * @param system above the line.
- * @param other below the line.
- * @param ratio of the medians.
- * @param pairs how many there are.
- * @param lower in how many of them the first system's figure was lower.
- * @param pairRatio median of the pairs' ratios.
+ * Two systems beside each other, for one figure: the ratio of their medians. Runs of the same
+ * number make a pair: they followed each other, so a bad hour of the machine met both. In so many
+ * pairs the first system's figure was lower, and the pair ratio is the median of theirs.
  */
 public record Ratio(
     String label,

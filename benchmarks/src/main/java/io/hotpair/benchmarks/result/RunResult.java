@@ -1,17 +1,13 @@
 package io.hotpair.benchmarks.result;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * What one run of one system gave.
- *
- * @param system its name.
- * @param label what was asked of it, such as "10,000/s".
- * @param run number of the run, from 1.
- * @param figures by name, in order; names end with their unit.
- * @param curve latency curve: rows of percentile and µs; empty if latency was not measured.
- * @param series latency over time: rows of s, mean µs, greatest µs, answers; may be empty.
+ * What one run of one system gave; the label is what was asked of it, such as "10,000/s". Figures
+ * are in order, and their names end with their unit. The curve has rows of percentile and µs, the
+ * series of seconds, mean µs, greatest µs and answers; either may be empty.
  */
 public record RunResult(
     String system,
@@ -22,7 +18,7 @@ public record RunResult(
     List<double[]> series) {
   /** Keeps its own copies, in order. */
   public RunResult {
-    figures = new java.util.LinkedHashMap<>(figures);
+    figures = new LinkedHashMap<>(figures);
     curve = List.copyOf(curve);
     series = List.copyOf(series);
   }

@@ -1,23 +1,42 @@
 package io.hotpair.benchmarks.result;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** A table in Markdown, which people can read as it is. */
 public final class Table {
   private static final int DIGITS = 3;
 
-  private final List<List<String>> rows = new ArrayList<>();
+  private final Set<String> columns = new LinkedHashSet<>();
+  private final Map<List<String>, Map<String, String>> cells = new LinkedHashMap<>();
 
-  /** Creates a table with these columns. */
+  /** Begins with these columns; the first ones have the rows' keys. */
   public Table(String... heads) {
-    rows.add(List.of(heads));
+    columns.addAll(List.of(heads));
   }
 
-  /** Adds a row, with a cell for each column. */
-  public void row(String... cells) {
-    rows.add(List.of(cells));
+  /** Fills a cell, unless it has a text already; new rows and columns go to the end. */
+  public void put(List<String> key, String column, String text) {
+    columns.add(column);
+    cells.computeIfAbsent(key, any -> new HashMap<>()).putIfAbsent(column, text);
+  }
+
+  private List<List<String>> rows() {
+    List<List<String>> rows = new ArrayList<>(List.of(List.copyOf(columns)));
+    cells.forEach(
+        (key, own) -> {
+          Stream<String> rest =
+              columns.stream().skip(key.size()).map(it -> own.getOrDefault(it, ""));
+          rows.add(Stream.concat(key.stream(), rest).toList());
+        });
+    return rows;
   }
 
   /** A number with about three digits that matter. */
@@ -33,10 +52,10 @@ public final class Table {
 
   @Override
   public String toString() {
-    int columns = rows.get(0).size();
-    int[] widths = new int[columns];
+    List<List<String>> rows = rows();
+    int[] widths = new int[columns.size()];
     for (List<String> row : rows) {
-      for (int i = 0; i < columns; i++) {
+      for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], row.get(i).length());
       }
     }
@@ -44,7 +63,7 @@ public final class Table {
     for (int r = 0; r < rows.size(); r++) {
       append(text, rows.get(r), widths);
       if (r == 0) {
-        for (int i = 0; i < columns; i++) {
+        for (int i = 0; i < widths.length; i++) {
           String line = "-".repeat(widths[i] + 1);
           text.append('|').append(i == 0 ? ":" + line : line + ":");
         }

@@ -1,13 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
-/**
- * What the failover rig does.
- *
- * @param ratePerSecond operations per second while it does it.
- * @param repeat kills in each run.
- * @param victim who is hit.
- * @param blow how.
- */
+/** What the failover rig does: at which rate, how often in each run, to whom, and how. */
 public record FailoverPlan(long ratePerSecond, int repeat, Victim victim, Blow blow) {
   /** Who is hit. */
   public enum Victim {

@@ -31,7 +31,7 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * Hits a node at random moments of a load and looks at the gap between answers as the client sees
  * it. One thread, beside that of the load.
  */
-public final class FailoverRig {
+public final class FailoverRig implements Rig {
   private static final long TIMEOUT_S = 90;
   private static final long LEAST_AFTER_MS = 300;
 
@@ -66,36 +66,26 @@ public final class FailoverRig {
 
   private final LoadOptions options;
   private final FailoverPlan plan;
-  private final Progress progress;
+
   private final Random random;
 
   /** Does what a plan says. */
-  public FailoverRig(LoadOptions options, FailoverPlan plan, Progress progress) {
+  public FailoverRig(LoadOptions options, FailoverPlan plan) {
     this.options = options;
     this.plan = plan;
-    this.progress = progress;
+
     random = new Random(options.seed());
   }
 
   /**
-   * Runs all of it, the systems in turn. There is a result for each kill, and one with the losses
-   * of each run; if a group did not answer or was not whole again in time, which ends that run
-   * only, they come in an {@link io.hotpair.benchmarks.result.IncompleteException}.
+   * There is a result for each kill, and one with the losses. If the group does not answer or is
+   * not whole again in time, that ends this run only. It has a thread of its own, which in a lab
+   * moves to the client's network namespace for good.
    */
-  public List<RunResult> run(List<BenchSystem> systems) {
-    Findings findings = new Findings(progress);
-    Turns.forEach(
-        systems,
-        options.runs(),
-        (system, run) ->
-            findings.run(
-                system.name() + " run " + run, () -> apart(() -> run(system, run, findings))));
-    return findings.all();
-  }
-
-  /** In a thread of its own: in a lab it moves to the client's network namespace for good. */
-  private static void apart(Runnable run) {
-    result(start("bench-failover", Executors.callable(run)));
+  @Override
+  public void run(BenchSystem system, int run, Findings findings) {
+    Callable<Object> work = Executors.callable(() -> hitUnderLoad(system, run, findings));
+    findings.attempt(system.name() + " run " + run, () -> result(start("bench-failover", work)));
   }
 
   private static <T> Future<T> start(String name, Callable<T> work) {
@@ -116,7 +106,7 @@ public final class FailoverRig {
     }
   }
 
-  private void run(BenchSystem system, int run, Findings findings) {
+  private void hitUnderLoad(BenchSystem system, int run, Findings findings) {
     Histogram gaps = new Histogram(LONGEST_GAP_NS, DIGITS);
     try (Trial trial = new Trial(system, options, new SleepingIdleStrategy(CLIENT_SLEEP_NS))) {
       LoadPlan load = LoadPlan.ofSeconds(plan.ratePerSecond(), 0, LONGEST_S);

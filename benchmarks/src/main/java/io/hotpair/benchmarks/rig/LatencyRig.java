@@ -4,7 +4,6 @@ import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.engine.load.LoadPlan;
 import io.hotpair.engine.load.LoadResult;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,27 +11,18 @@ import java.util.Map;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Latency at given rates, one after the other with the same processes, and what it costs; several
- * systems in turn. One thread.
- *
- * @param isCosted whether CPU, memory, wire and disk are measured as well.
+ * Latency at given rates, one after the other with the same processes; if it is costed, CPU,
+ * memory, wire and disk as well. One thread.
  */
-public record LatencyRig(
-    LoadOptions options, List<Long> rates, boolean isCosted, Progress progress) {
+public record LatencyRig(LoadOptions options, List<Long> rates, boolean isCosted) implements Rig {
   /** In place of a rate: as many operations as a system takes. No client's thread offers more. */
   public static final long HIGHEST = 10_000_000;
 
   /** Of its warm-up, and of what counts: each of them may fill a gigabyte of the disk. */
   private static final double MOST_SECONDS_AT_HIGHEST = 5;
 
-  /** Runs all of it; every second run has the systems in reverse order. */
-  public List<RunResult> run(List<BenchSystem> systems) {
-    List<RunResult> results = new ArrayList<>();
-    Turns.forEach(systems, options.runs(), (system, run) -> run(system, run, results));
-    return results;
-  }
-
-  private void run(BenchSystem system, int run, List<RunResult> results) {
+  @Override
+  public void run(BenchSystem system, int run, Findings findings) {
     try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
       for (long rate : rates) {
         LoadPlan plan = rate == HIGHEST ? highest() : options.plan(rate);
@@ -58,16 +48,14 @@ public record LatencyRig(
         if (before != null) {
           figures.putAll(Figures.cost(before, trial.resources(), Math.max(1, load.offered())));
         }
-        RunResult result =
+        findings.add(
             new RunResult(
                 system.name(),
                 rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate),
                 run,
                 figures,
                 Figures.curve(load.latencies()),
-                measured.series());
-        results.add(result);
-        progress.onRun(result);
+                measured.series()));
       }
     }
   }

@@ -4,15 +4,8 @@ import io.hotpair.engine.load.LoadPlan;
 import java.nio.file.Path;
 
 /**
- * What all rigs ask of their load.
- *
- * @param size of the operations; 0 for generated orders.
- * @param seed of the generator.
- * @param clients how many.
- * @param runs how often, each with new processes.
- * @param warmUpSeconds left out of the figures.
- * @param seconds that count.
- * @param parent directory in which those of the runs are made.
+ * What all rigs ask of their load. Operations have a size, or are generated orders for 0. Each run
+ * has new processes, and a directory in the parent.
  */
 public record LoadOptions(
     int size, long seed, int clients, int runs, double warmUpSeconds, double seconds, Path parent) {

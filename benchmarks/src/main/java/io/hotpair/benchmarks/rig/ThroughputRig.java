@@ -4,7 +4,6 @@ import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.engine.load.LoadPlan;
 import io.hotpair.engine.load.LoadResult;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,14 +14,11 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * The highest rate that a system sustains for a time with its p99 under a bound. A rate that was
  * not sustained leaves a backlog behind, so the next one gets new processes. These are warmed up at
  * a rate that they bear while nothing is compiled: where cores are few, an overload from the start
- * leaves the compilers so little that it lasts, and the search would find how fast they are. One
- * thread.
- *
- * @param startRate the first one.
- * @param precision 1.05 ends the search at 5 %.
+ * leaves the compilers so little that it lasts, and the search would find how fast they are. A
+ * precision of 1.05 ends the search at 5 %. One thread.
  */
 public record ThroughputRig(
-    LoadOptions options, long startRate, double p99BoundUs, double precision, Progress progress) {
+    LoadOptions options, long startRate, double p99BoundUs, double precision) implements Rig {
   private static final long MOST = 4_000_000;
 
   /** Of the answers that were asked for: a system that gives fewer does not keep up. */
@@ -33,14 +29,8 @@ public record ThroughputRig(
   /** Share of the warm-up that processes need to get used to another rate. */
   private static final double SHARE_WHEN_WARM = 0.25;
 
-  /** Runs all of it, the systems in turn. */
-  public List<RunResult> run(List<BenchSystem> systems) {
-    List<RunResult> results = new ArrayList<>();
-    Turns.forEach(systems, options.runs(), (system, run) -> results.add(search(system, run)));
-    return results;
-  }
-
-  private RunResult search(BenchSystem system, int run) {
+  @Override
+  public void run(BenchSystem system, int run, Findings findings) {
     RateSearch search = new RateSearch(startRate, MOST, precision);
     Trial.Measurement best = null;
     Trial trial = null;
@@ -60,7 +50,7 @@ public record ThroughputRig(
             load.answered() == load.offered()
                 && load.answersPerSecond() >= LEAST_SHARE * rate
                 && p99Us <= p99BoundUs;
-        progress.note(
+        findings.note(
             String.format(
                 Locale.ROOT,
                 "%s run %d: %,d/s asked, %,.0f/s answered, p99 %,.0f µs: %s",
@@ -83,7 +73,7 @@ public record ThroughputRig(
         trial.close();
       }
     }
-    return result(system, run, search.best(), best);
+    findings.add(result(system, run, search.best(), best));
   }
 
   private void warmUp(Trial trial, long rate) {
@@ -98,20 +88,17 @@ public record ThroughputRig(
     if (best != null) {
       figures.putAll(Figures.latency(best));
     }
-    RunResult result =
-        new RunResult(
-            system.name(),
-            String.format(
-                Locale.ROOT,
-                "%s, %d client(s), p99 under %,.0f µs",
-                options.size() == 0 ? "orders" : options.size() + " B",
-                options.clients(),
-                p99BoundUs),
-            run,
-            figures,
-            best == null ? List.of() : Figures.curve(best.load().latencies()),
-            List.of());
-    progress.onRun(result);
-    return result;
+    return new RunResult(
+        system.name(),
+        String.format(
+            Locale.ROOT,
+            "%s, %d client(s), p99 under %,.0f µs",
+            options.size() == 0 ? "orders" : options.size() + " B",
+            options.clients(),
+            p99BoundUs),
+        run,
+        figures,
+        best == null ? List.of() : Figures.curve(best.load().latencies()),
+        List.of());
   }
 }

@@ -33,10 +33,7 @@ final class Trial implements LoadObserver, AutoCloseable {
   private LatencySeries series;
 
   /**
-   * What came of a load, and how much of its latency the machine made.
-   *
-   * @param series latency over time, as {@link LatencySeries#rows} has it.
-   * @param runQueue for how long the threads of nodes and client waited for a core.
+   * What came of a load, also as {@link LatencySeries#rows}, and how much of it the machine made.
    */
   record Measurement(
       LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stoodStillNs) {}

@@ -12,9 +12,6 @@ public class CountingService implements ReplicatedService {
   private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
   private long count;
 
-  /** Creates one that has counted none. */
-  public CountingService() {}
-
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     answer.putLong(0, ++count);

@@ -15,9 +15,6 @@ public final class SpeakingService extends CountingService {
 
   private Outputs outputs;
 
-  /** Creates one that has said nothing. */
-  public SpeakingService() {}
-
   @Override
   public void onStart(ServiceContext context) {
     outputs = context.outputs("operations");

@@ -1,7 +1,10 @@
 package io.hotpair.benchmarks.trace;
 
 import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.rig.Findings;
 import io.hotpair.benchmarks.rig.LoadOptions;
+import io.hotpair.benchmarks.rig.Rig;
+import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.RunningSystem;
 import io.hotpair.benchmarks.system.Scratch;
@@ -11,7 +14,6 @@ import io.hotpair.engine.load.LoadObserver;
 import io.hotpair.engine.load.OpenLoop;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,23 +23,19 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** Where the time goes, at one rate, with one client. One thread. */
-public record StageRig(LoadOptions options, long rate) {
+public record StageRig(LoadOptions options, long rate) implements Rig {
 
-  /** Runs all of it on Hotpair. */
-  public List<RunResult> run(HotpairSystem system) {
-    HotpairSystem traced = system.withNodes(TracedNode.class);
-    List<RunResult> results = new ArrayList<>();
-    for (int run = 1; run <= options.runs(); run++) {
-      try (Scratch scratch = Scratch.create(options.parent(), "stages")) {
-        results.add(run(traced, run, scratch));
-      } catch (IOException e) {
-        throw new CommandException("stamps cannot be read: " + e.getMessage(), e);
-      }
+  /** The system is Hotpair with {@link TracedNode}s. */
+  @Override
+  public void run(BenchSystem traced, int run, Findings findings) {
+    try (Scratch scratch = Scratch.create(options.parent(), "stages")) {
+      findings.keep(run(traced, run, scratch));
+    } catch (IOException e) {
+      throw new CommandException("stamps cannot be read: " + e.getMessage(), e);
     }
-    return results;
   }
 
-  private RunResult run(HotpairSystem traced, int run, Scratch scratch) throws IOException {
+  private RunResult run(BenchSystem traced, int run, Scratch scratch) throws IOException {
     Stamps client = new Stamps();
     int primary;
     LoadObserver stamping =

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.benchmarks.result.IncompleteException;
 import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.system.BarePart;
+import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.engine.process.CommandException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,26 +19,35 @@ import org.junit.jupiter.api.Test;
 class FindingsTest {
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
   private final Findings findings =
-      new Findings(new Progress(new PrintStream(said, true, StandardCharsets.UTF_8)));
+      new Findings(new PrintStream(said, true, StandardCharsets.UTF_8));
+
+  @Test
+  void shouldAlternateSoThatNoSystemAlwaysComesFirst() {
+    List<String> order = new ArrayList<>();
+    List<BenchSystem> systems = List.of(new BarePart("a", null), new BarePart("b", null));
+    findings.gather((system, run, found) -> order.add(system.name() + run), systems, 3);
+    assertEquals(List.of("a1", "b1", "b2", "a2", "a3", "b3"), order);
+  }
 
   @Test
   void shouldGiveAllResultsInOrder() {
-    findings.run("hotpair run 1", () -> findings.add(result("hotpair")));
-    findings.run("peer run 1", () -> findings.add(result("peer")));
-    assertEquals(List.of("hotpair", "peer"), systems(findings.all()));
+    findings.attempt("hotpair run 1", () -> findings.add(result("hotpair")));
+    findings.attempt("peer run 1", () -> findings.add(result("peer")));
+    findings.requireComplete();
+    assertEquals(List.of("hotpair", "peer"), systems(findings.results()));
   }
 
   @Test
   void shouldKeepWhatWasFoundBeforeARunEndedEarlyAndTheRunsAfterIt() {
-    findings.run(
+    findings.attempt(
         "peer run 1",
         () -> {
           findings.add(result("peer"));
           throw new CommandException("not within 90 s: the return of node 0");
         });
-    findings.run("hotpair run 1", () -> findings.add(result("hotpair")));
-    IncompleteException e = assertThrows(IncompleteException.class, findings::all);
-    assertEquals(List.of("peer", "hotpair"), systems(e.results()));
+    findings.attempt("hotpair run 1", () -> findings.add(result("hotpair")));
+    CommandException e = assertThrows(CommandException.class, findings::requireComplete);
+    assertEquals(List.of("peer", "hotpair"), systems(findings.results()));
     String trouble = "peer run 1 ended early: not within 90 s: the return of node 0";
     assertEquals(trouble, e.getMessage());
     assertTrue(said.toString(StandardCharsets.UTF_8).contains(trouble));
@@ -47,7 +58,7 @@ class FindingsTest {
     assertThrows(
         IllegalStateException.class,
         () ->
-            findings.run(
+            findings.attempt(
                 "hotpair run 1",
                 () -> {
                   throw new IllegalStateException("a fault");

@@ -1,5 +1,6 @@
 package io.hotpair.engine.check;
 
+import io.hotpair.engine.drill.ChildProcess;
 import io.hotpair.engine.drill.JavaCommand;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
@@ -221,24 +222,21 @@ public final class DeterminismCheck {
   /** Runs the service once, in a process of its own; returns what it wrote down. */
   private Path trial(Variation variation) throws IOException, InterruptedException {
     Path trace = Files.createTempDirectory(directory, "trace");
-    Path output = directory.resolve("output");
-    Process process =
-        new ProcessBuilder(command(variation, trace))
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+    Path output = trace.resolve("output");
+    ChildProcess process = ChildProcess.start("trial", command(variation, trace), output);
     try {
-      if (process.waitFor() != 0) {
+      process.awaitEnd(Long.MAX_VALUE);
+      if (process.exitCode() != 0) {
         throw new CommandException(
             "the run with "
                 + variation.name()
                 + " ended with exit code "
-                + process.exitValue()
+                + process.exitCode()
                 + ": "
                 + reason(output));
       }
     } finally {
-      process.destroyForcibly();
+      process.kill();
     }
     return trace;
   }

@@ -10,14 +10,8 @@ import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The first call at which two runs differ.
- *
- * @param index of the call in the first run.
- * @param event that the service was called for.
- * @param number of the operation, or of the last one before; 0 for the beginning.
- * @param what differs.
- * @param first value, of the first run.
- * @param second value.
+ * The first call at which two runs differ, by its index in the first run; its event and number are
+ * as a {@link Step} has them.
  */
 record Difference(long index, String event, long number, String what, String first, String second) {
   /** What differs where the states do that two runs have written. */

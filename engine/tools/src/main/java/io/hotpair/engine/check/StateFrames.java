@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Locale;
+import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -90,10 +90,8 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
     if (frame == null) {
       return "no frame " + number;
     }
-    StringBuilder text = new StringBuilder("frame " + number + ", from byte " + at + ": ");
-    for (int i = at; i < Math.min(frame.length, at + SHOWN_BYTES); i++) {
-      text.append(String.format(Locale.ROOT, "%02x", frame[i]));
-    }
-    return text.append(at + SHOWN_BYTES < frame.length ? "..." : "").toString();
+    int end = Math.min(frame.length, at + SHOWN_BYTES);
+    String shown = HexFormat.of().formatHex(frame, at, end) + (end < frame.length ? "..." : "");
+    return "frame " + number + ", from byte " + at + ": " + shown;
   }
 }

@@ -5,15 +5,11 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * What a call of the service led to.
- *
- * @param event that it was called for; {@link io.hotpair.engine.process.ServiceRun#OPERATION} or
- *     what else happened to it.
- * @param number of the operation, or of the last one before.
- * @param failure what the service threw; empty if nothing.
- * @param answer of the service; of a snapshot its fingerprint.
- * @param said unasked: to whom (a stream below 0), length and bytes of each.
- * @param digest of the service's state afterwards.
+ * What a call of the service led to. The event is {@link
+ * io.hotpair.engine.process.ServiceRun#OPERATION} or what else it was called for, the number that
+ * of the operation or of the last one before. The failure is empty if it threw nothing, and the
+ * answer of a snapshot is its fingerprint. Of each thing that it said unasked there are to whom (a
+ * stream below 0), length and bytes.
  */
 record Step(String event, long number, String failure, byte[] answer, byte[] said, long digest) {
   void write(DataOutputStream out) throws IOException {

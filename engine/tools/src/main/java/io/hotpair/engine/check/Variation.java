@@ -6,14 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that may differ between two nodes, and must make no difference.
- *
- * @param name for people.
- * @param advice what a service that it makes a difference to may be looking at.
- * @param jvmOptions over those of the first run.
- * @param javaHome another JDK; null for this one.
- * @param begin where the run begins.
- * @param offset of the operations in their buffer.
+ * One thing that may differ between two nodes, and must make no difference; the advice is what a
+ * service that it makes one to may be looking at. JVM options go over those of the first run, the
+ * Java home is null for this one, and operations lie at the offset in their buffer.
  */
 record Variation(
     String name,

@@ -6,8 +6,8 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
+import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.process.ServiceKind;
-import io.hotpair.engine.tools.OutputText;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -88,7 +88,7 @@ final class FollowCommand implements Callable<Integer> {
     ServiceKind service = ServiceKind.of(settings);
     OutputPrinter printer =
         new OutputPrinter(
-            spec.commandLine().getOut(), new OutputText(isHex ? null : service.newCodec()), isJson);
+            spec.commandLine().getOut(), isHex ? new HexCodec() : service.newCodec(), isJson);
     FollowerContext context =
         new FollowerContext()
             .settings(settings)

@@ -5,9 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What people call nodes: by their ids, and in a system of several components by their hosts.
- *
- * @param hosts by node id; empty without a system.
+ * What people call nodes: by their ids, and in a system of several components by their hosts, which
+ * are listed by node id.
  */
 record NodeNames(List<String> hosts) {
   private static final Pattern NODE = Pattern.compile("node (\\d{1,2})\\b");

@@ -2,30 +2,47 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.client.Output;
 import io.hotpair.engine.client.OutputListener;
-import io.hotpair.engine.tools.OutputText;
+import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.report.Json;
+import io.hotpair.engine.tools.Moments;
 import java.io.PrintWriter;
 
-/** Prints outputs, one a line. One thread. */
+/**
+ * Prints outputs, one a line: as {@code hotpair journal dump} shows records, or as JSON. One
+ * thread.
+ */
 final class OutputPrinter implements OutputListener {
   private final PrintWriter out;
-  private final OutputText text;
+  private final ServiceCodec codec;
   private final boolean isJson;
   private final StringBuilder lines = new StringBuilder();
   private long count;
   private String stopped;
 
-  OutputPrinter(PrintWriter out, OutputText text, boolean isJson) {
+  OutputPrinter(PrintWriter out, ServiceCodec codec, boolean isJson) {
     this.out = out;
-    this.text = text;
+    this.codec = codec;
     this.isJson = isJson;
   }
 
   @Override
   public void onOutput(Output output) {
+    String time = Moments.text(output.timestampNs());
     if (isJson) {
-      text.appendJson(output, lines);
+      Json json =
+          new Json()
+              .put("number", output.number())
+              .put("epoch", output.epoch())
+              .put("sequence", output.sequence())
+              .put("timestampNs", output.timestampNs())
+              .put("time", time)
+              .put("possibleRepeat", output.possibleRepeat());
+      codec.describeOutput(
+          output.buffer(), output.offset(), output.length(), json.member("output"));
+      lines.append(json);
     } else {
-      text.appendText(output, lines);
+      lines.append(output.number() + " e" + output.epoch() + " " + time + " ");
+      codec.describeOutput(output.buffer(), output.offset(), output.length(), lines);
     }
     lines.append('\n');
     count++;

@@ -46,7 +46,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** Exit code, as a shell shows it: 137 for SIGKILL; only once it is dead. */
-  int exitCode() {
+  public int exitCode() {
     return process.exitValue();
   }
 
@@ -60,7 +60,7 @@ public final class ChildProcess implements AutoCloseable {
     process.destroy();
   }
 
-  boolean awaitEnd(long timeoutMs) throws InterruptedException {
+  public boolean awaitEnd(long timeoutMs) throws InterruptedException {
     return process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
   }
 

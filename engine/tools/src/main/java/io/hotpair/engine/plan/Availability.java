@@ -4,11 +4,7 @@ import io.hotpair.engine.report.Json;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * How much of a year clients get no answers, and why.
- *
- * @param outages each reason with how often and how long.
- */
+/** How much of a year clients get no answers, and why. */
 record Availability(Map<Outage, Share> outages) {
   static final double YEAR_S = 365 * 86_400.0;
 

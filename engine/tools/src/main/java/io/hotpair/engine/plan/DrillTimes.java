@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a drill has measured.
- *
- * @param failoverS the mean time without an answer when a node was killed: detection and promotion.
- * @param rejoinS the mean time from a node's start until it was hot.
+ * What a drill has measured: the mean time without an answer when a node was killed, which is
+ * detection and promotion, and that from a node's start until it was hot.
  */
 public record DrillTimes(double failoverS, double rejoinS) {
   /** On an ordinary machine that others use, too. */

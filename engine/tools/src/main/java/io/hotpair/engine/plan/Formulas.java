@@ -1,12 +1,8 @@
 package io.hotpair.engine.plan;
 
 /**
- * What is calculated without repair: does a system get through a period, if each replica fails in
- * it with the same probability?
- *
- * @param components that must all work, n.
- * @param probability that a replica fails in the period, p.
- * @param replicas of each component, r.
+ * What is calculated without repair: does a system of n components with r replicas each get through
+ * a period, if each replica fails in it with the same probability p?
  */
 record Formulas(int components, double probability, int replicas) {
 

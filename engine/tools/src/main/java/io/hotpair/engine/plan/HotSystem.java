@@ -2,14 +2,8 @@ package io.hotpair.engine.plan;
 
 /**
  * What is calculated: hosts that carry a replica of every component each, and watchdogs on hosts of
- * their own.
- *
- * @param replicas of each component, which is the number of hosts.
- * @param host any of these hosts.
- * @param watchdogs how many there are.
- * @param watchdog any of their hosts.
- * @param commonShare the part of a host's failures that take all hosts at once, from 0 to 1.
- * @param failoverS how long no client gets an answer when a replica dies and others go on.
+ * their own. The common share, 0 to 1, of a host's failures takes all hosts at once. In a failover
+ * no client gets an answer.
  */
 public record HotSystem(
     int replicas,

@@ -1,10 +1,8 @@
 package io.hotpair.engine.plan;
 
 /**
- * A host that fails now and then, with all that runs on it.
- *
- * @param mtbfS mean time between failures, in seconds.
- * @param repairS mean time from a failure until it does its work again, in seconds.
+ * A host that fails now and then, with all that runs on it: the mean times between failures, and
+ * from one until it does its work again.
  */
 public record Machine(double mtbfS, double repairS) {
   double failuresPerS() {

@@ -2,12 +2,7 @@ package io.hotpair.engine.plan;
 
 import io.hotpair.engine.report.Json;
 
-/**
- * How reliable a system is, by three models.
- *
- * @param components that must all work.
- * @param system that carries them.
- */
+/** How reliable a system is, by three models; its components must all work. */
 public record Plan(int components, HotSystem system) {
   private static final double DAY_S = 86_400;
 

@@ -9,14 +9,9 @@ import java.util.Map;
  * drops and admits members, another one takes over only if all members are there, and where no
  * member lives, all of the last view must be back.
  *
- * @param isWatched whether the watchdog that decides is up.
- * @param standingBy other watchdogs that are up.
- * @param isDark whether something has taken all hosts at once, and lasts.
- * @param serving members of the view that live.
- * @param dead members of the view that are down.
- * @param restarted members of the view that died and are up again, but not let in yet.
- * @param waiting hosts outside of the view that are up, but not let in yet.
- * @param away hosts outside of the view that are down.
+ * <p>It is watched while the watchdog that decides is up, and dark while something lasts that has
+ * taken all hosts at once. Members of the view are serving, dead, or restarted but not let in yet;
+ * other hosts are waiting to be let in, or away.
  */
 record SystemState(
     boolean isWatched,

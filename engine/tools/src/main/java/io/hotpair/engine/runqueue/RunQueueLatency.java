@@ -3,12 +3,9 @@ package io.hotpair.engine.runqueue;
 import java.util.Locale;
 
 /**
- * For how long threads were ready to run and had no core. What a tail has beyond it is the
- * program's own.
- *
- * @param p99Micros what an operation that comes at any moment meets of it in one of a hundred
- *     cases; not a number if the system does not tell.
- * @param maxMicros the longest wait of one thread; not a number if the system does not tell.
+ * For how long threads were ready to run and had no core: what an operation that comes at any
+ * moment meets of it in one of a hundred cases, and the longest wait of one thread. What a tail has
+ * beyond it is the program's own.
  */
 public record RunQueueLatency(double p99Micros, double maxMicros) {
   /** Where the system does not tell. */

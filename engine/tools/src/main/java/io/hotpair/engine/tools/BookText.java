@@ -41,22 +41,17 @@ final class BookText {
   }
 
   void appendText(Lines lines) {
-    lines
-        .line()
-        .append("symbol ")
-        .append(symbolId)
-        .append(isHalted ? ", halted" : "")
-        .append(bids.isEmpty() && asks.isEmpty() ? ": no orders" : "");
-    lines.end();
+    String empty = bids.isEmpty() && asks.isEmpty() ? ": no orders" : "";
+    lines.print("symbol " + symbolId + (isHalted ? ", halted" : "") + empty);
     int rows = Math.max(bids.size(), asks.size());
     if (rows > 0) {
-      row(lines, "orders", "quantity", "bid", "ask", "quantity", "orders");
+      lines.format(ROW, "orders", "quantity", "bid", "ask", "quantity", "orders");
     }
     for (int i = 0; i < rows; i++) {
       Level bid = i < bids.size() ? bids.get(i) : null;
       Level ask = i < asks.size() ? asks.get(i) : null;
-      row(
-          lines,
+      lines.format(
+          ROW,
           bid == null ? "" : bid.orders(),
           bid == null ? "" : bid.quantity(),
           bid == null ? "" : price(bid),
@@ -68,11 +63,6 @@ final class BookText {
 
   private static String price(Level level) {
     return String.format(Locale.ROOT, "%.4f", level.price() / PRICE_UNIT);
-  }
-
-  private static void row(Lines lines, Object... cells) {
-    lines.line().append(String.format(Locale.ROOT, ROW, cells).stripTrailing());
-    lines.end();
   }
 
   Json json() {

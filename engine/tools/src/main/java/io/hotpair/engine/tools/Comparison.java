@@ -1,12 +1,8 @@
 package io.hotpair.engine.tools;
 
 /**
- * What a comparison found.
- *
- * @param isEqual whether both are the same from end to end.
- * @param isPrefix whether both are the same up to the end of one of them.
- * @param last sequence up to which they are the same.
- * @param text for people.
+ * What a comparison found: both are the same up to the last sequence, which is the end of both if
+ * they are equal, and of one if that is a prefix.
  */
 public record Comparison(boolean isEqual, boolean isPrefix, long last, String text) {
   static Comparison equal(long last, String text) {

@@ -1,14 +1,11 @@
 package io.hotpair.engine.tools;
 
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Compares two journals, or two replays. */
 @Command(
@@ -18,10 +15,8 @@ import picocli.CommandLine.Spec;
           + " first operation whose answer or state differs between two replays: of one journal,"
           + " because the service is not deterministic, or of two.",
       "Exit code 0 if they are equal, 1 if they differ or cannot be read."
-    },
-    mixinStandardHelpOptions = true)
-final class DiffCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+    })
+final class DiffCommand extends Tool {
 
   @Parameters(index = "0", paramLabel = "A", description = "directory of a node")
   private Path left;
@@ -44,24 +39,20 @@ final class DiffCommand implements Callable<Integer> {
   private boolean isPrefixFine;
 
   @Override
-  public Integer call() {
+  int run(Lines lines) {
     if (right == null && !isReplays) {
       throw new ParameterException(spec.commandLine(), "give two directories, or --replays");
     }
-    return Tool.run(spec, this::diff);
-  }
-
-  private int diff() {
     Path other = right == null ? left : right;
     Comparison result;
-    try (ProgressBar bar = ProgressBar.of(spec.commandLine().getErr(), left)) {
+    try (ProgressBar bar = progressOf(left)) {
       result =
           isReplays
               ? new ReplayDiff(left, other, service.choiceFor(left)).compare(bar)
               : new RecordDiff(left, other, service.choiceIn(left)).compare(bar::onRecord);
     }
-    spec.commandLine().getOut().println(result.text());
+    lines.print(result.text());
     boolean isFine = result.isEqual() || (result.isPrefix() && isPrefixFine);
-    return isFine ? Tool.FINE : Tool.FAILED;
+    return isFine ? FINE : FAILED;
   }
 }

@@ -5,22 +5,14 @@ import io.hotpair.engine.report.Json;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Prints records. */
-@Command(
-    name = "dump",
-    description = "Prints the records of a journal, their payloads decoded.",
-    mixinStandardHelpOptions = true)
-final class DumpCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+@Command(name = "dump", description = "Prints the records of a journal, their payloads decoded.")
+final class DumpCommand extends Tool {
   @Mixin private JournalDirectory directory;
   @Mixin private RecordFilter filter;
   @Mixin private ServiceOption service;
@@ -43,22 +35,16 @@ final class DumpCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    return Tool.run(spec, this::dump);
-  }
-
-  private int dump() throws IOException {
-    PrintWriter err = spec.commandLine().getErr();
+  int run(Lines lines) throws IOException {
     Path journal = filter.journalIn(directory.path());
     ServiceKind kind = service.choiceIn(journal);
     filter.check(spec.commandLine(), kind);
     RecordText text = new RecordText(kind);
-    try (JournalScan scan = filter.open(journal, err);
-        Lines lines = new Lines(spec.commandLine().getOut());
-        ProgressBar bar = ProgressBar.of(err, journal)) {
-      filter.forEach(scan, bar, err, record -> print(record, text, lines));
+    try (JournalScan scan = filter.open(journal, err());
+        ProgressBar bar = progressOf(journal)) {
+      filter.forEach(scan, bar, err(), record -> print(record, text, lines));
     }
-    return Tool.FINE;
+    return FINE;
   }
 
   private void print(RecordFlyweight record, RecordText text, Lines lines) {

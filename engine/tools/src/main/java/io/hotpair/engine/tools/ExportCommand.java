@@ -8,21 +8,16 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Writes records to a file for other tools. */
 @Command(
@@ -30,13 +25,11 @@ import picocli.CommandLine.Spec;
     description = {
       "Writes the records of a journal to a file, as CSV (RFC 4180) or JSON lines; or its"
           + " operations alone, each behind its length, for 'drill --operations'."
-    },
-    mixinStandardHelpOptions = true)
-final class ExportCommand implements Callable<Integer> {
+    })
+final class ExportCommand extends Tool {
   private static final String HEADER =
       "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload";
 
-  @Spec private CommandSpec spec;
   @Mixin private JournalDirectory directory;
   @Mixin private RecordFilter filter;
   @Mixin private ServiceOption service;
@@ -62,45 +55,42 @@ final class ExportCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    return Tool.run(spec, format == Format.OPERATIONS ? this::exportOperations : this::export);
+  int run(Lines lines) throws IOException {
+    boolean isOfOperations = format == Format.OPERATIONS;
+    long count = isOfOperations ? exportOperations() : exportRecords();
+    lines.print(
+        String.format(
+            Locale.ROOT, "%,d %s in %s", count, isOfOperations ? "operations" : "records", file));
+    return FINE;
   }
 
-  private int export() throws IOException {
-    long count;
+  private long exportRecords() throws IOException {
     Path journal = filter.journalIn(directory.path());
     ServiceKind kind = checked(journal);
-    PrintWriter err = spec.commandLine().getErr();
-    try (JournalScan scan = filter.open(journal, err);
-        PrintWriter out = open();
+    try (JournalScan scan = filter.open(journal, err());
+        PrintWriter out = new PrintWriter(create(), false, StandardCharsets.UTF_8);
         Lines lines = new Lines(out);
-        ProgressBar bar = ProgressBar.of(err, journal)) {
+        ProgressBar bar = progressOf(journal)) {
       if (format == Format.CSV) {
-        lines.line().append(HEADER);
-        lines.end();
+        lines.print(HEADER);
       }
       RecordText text = new RecordText(kind);
-      count = filter.forEach(scan, bar, err, record -> write(record, text, lines));
+      long count = filter.forEach(scan, bar, err(), record -> write(record, text, lines));
       lines.flush();
-    } catch (OutputClosedException e) {
+      return count;
+    } catch (Lines.ClosedException e) {
       throw new IOException("cannot write " + file + ": is the disk full?", e);
     }
-    spec.commandLine().getOut().printf(Locale.ROOT, "%,d records in %s%n", count, file);
-    return Tool.FINE;
   }
 
-  private int exportOperations() throws IOException {
-    long count;
+  private long exportOperations() throws IOException {
     filter.takeOperationsOnly();
     checked(directory.path());
-    PrintWriter err = spec.commandLine().getErr();
-    try (JournalScan scan = filter.open(directory.path(), err);
+    try (JournalScan scan = filter.open(directory.path(), err());
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(create()));
-        ProgressBar bar = ProgressBar.of(err, directory.path())) {
-      count = filter.forEach(scan, bar, err, record -> writeOperation(record, out));
+        ProgressBar bar = progressOf(directory.path())) {
+      return filter.forEach(scan, bar, err(), record -> writeOperation(record, out));
     }
-    spec.commandLine().getOut().printf(Locale.ROOT, "%,d operations in %s%n", count, file);
-    return Tool.FINE;
   }
 
   private ServiceKind checked(Path journal) {
@@ -118,19 +108,11 @@ final class ExportCommand implements Callable<Integer> {
     out.write(bytes);
   }
 
-  private PrintWriter open() throws IOException {
-    return new PrintWriter(new OutputStreamWriter(create(), StandardCharsets.UTF_8));
-  }
-
   private OutputStream create() throws IOException {
-    OpenOption created =
-        isOverwriting ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.CREATE_NEW;
-    OpenOption[] options =
-        isOverwriting
-            ? new OpenOption[] {StandardOpenOption.CREATE, created, StandardOpenOption.WRITE}
-            : new OpenOption[] {created, StandardOpenOption.WRITE};
     try {
-      return Files.newOutputStream(file, options);
+      return isOverwriting
+          ? Files.newOutputStream(file)
+          : Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException e) {
       throw new IllegalArgumentException(
           file + " exists: give another name, or --overwrite to replace it", e);

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,16 +15,18 @@ import java.util.TreeMap;
 final class JournalStatistics {
   private static final long NS_PER_S = 1_000_000_000L;
   private static final int GAPS_KEPT = 5;
+  private static final int SESSIONS_SHOWN = 20;
+  private static final double NS_PER_MS = 1e6;
 
   /** A time without records before one. */
-  record Gap(long sequence, long lengthNs) {
+  private record Gap(long sequence, long lengthNs) {
     Json json() {
       return new Json().put("beforeSequence", sequence).put("ns", lengthNs);
     }
   }
 
   /** Records of one kind, epoch or session. */
-  static final class Tally {
+  private static final class Tally {
     private long records;
     private long firstSequence;
     private long lastSequence;
@@ -42,34 +45,31 @@ final class JournalStatistics {
       payloadBytes += record.payloadLength();
     }
 
-    long records() {
-      return records;
-    }
-
-    long firstSequence() {
-      return firstSequence;
-    }
-
-    long lastSequence() {
-      return lastSequence;
-    }
-
-    long firstNs() {
-      return firstNs;
-    }
-
-    long lastNs() {
-      return lastNs;
-    }
-
-    long payloadBytes() {
-      return payloadBytes;
-    }
-
     /** Records a second between the first and the last; NaN if no time passed. */
     double rate() {
       long spanNs = lastNs - firstNs;
       return spanNs <= 0 ? Double.NaN : (double) (records - 1) * NS_PER_S / spanNs;
+    }
+
+    String rateText() {
+      return Double.isNaN(rate()) ? "-" : String.format(Locale.ROOT, "%,.1f", rate());
+    }
+
+    void print(Lines lines, String what) {
+      lines.format(
+          "%-32s %,12d records, %d to %d, %s a second",
+          what, records, firstSequence, lastSequence, rateText());
+    }
+
+    Json json() {
+      return new Json()
+          .put("records", records)
+          .put("firstSequence", firstSequence)
+          .put("lastSequence", lastSequence)
+          .put("firstTimestampNs", firstNs)
+          .put("lastTimestampNs", lastNs)
+          .put("payloadBytes", payloadBytes)
+          .put("perSecond", rate());
     }
   }
 
@@ -80,15 +80,18 @@ final class JournalStatistics {
   private final List<Gap> gaps = new ArrayList<>();
   private long leastPayload = Long.MAX_VALUE;
   private long greatestPayload;
+
+  /** How often a record's time was before that of the record before it. */
   private long stepsBack;
+
   private long second;
   private long inSecond;
   private long peakSecond;
   private long peak;
 
   void add(RecordFlyweight record) {
-    if (all.records() > 0) {
-      onStep(record.sequence(), record.timestampNs() - all.lastNs());
+    if (all.records > 0) {
+      onStep(record.sequence(), record.timestampNs() - all.lastNs);
     }
     all.add(record);
     kinds.computeIfAbsent(record.kind(), kind -> new Tally()).add(record);
@@ -126,47 +129,62 @@ final class JournalStatistics {
     }
   }
 
-  Tally all() {
-    return all;
+  void print(Lines lines, long dataBytes, long diskBytes) {
+    if (all.records == 0) {
+      lines.print("no records");
+      return;
+    }
+    lines.format(
+        "records   %,d (sequences %d to %d)", all.records, all.firstSequence, all.lastSequence);
+    lines.format("time      %s to %s", Moments.text(all.firstNs), Moments.text(all.lastNs));
+    lines.format(
+        "rate      %s a second, at most %,d in the second from %s",
+        all.rateText(), peak, Moments.text(peakSecond * NS_PER_S));
+    lines.format(
+        "payload   %s, %d to %d bytes each, %.1f on average",
+        Sizes.text(all.payloadBytes),
+        leastPayload,
+        greatestPayload,
+        (double) all.payloadBytes / all.records);
+    lines.format("journal   %s of data, %s on disk", Sizes.text(dataBytes), Sizes.text(diskBytes));
+    if (stepsBack > 0) {
+      lines.format("clock     %,d steps back", stepsBack);
+    }
+    for (Gap gap : gaps) {
+      lines.format("gap       %,.3f ms before record %d", gap.lengthNs / NS_PER_MS, gap.sequence);
+    }
+    kinds.forEach((kind, tally) -> tally.print(lines, "kind      " + kind));
+    epochs.forEach((epoch, tally) -> tally.print(lines, "epoch     " + epoch));
+    sessions.entrySet().stream()
+        .sorted(Comparator.comparingLong(entry -> -entry.getValue().records))
+        .limit(SESSIONS_SHOWN)
+        .forEach(entry -> entry.getValue().print(lines, sessionOrStream(entry.getKey())));
+    int more = sessions.size() - SESSIONS_SHOWN;
+    if (more > 0) {
+      lines.format("sessions  %,d more with fewer records: see --json", more);
+    }
   }
 
-  Map<RecordKind, Tally> kinds() {
-    return kinds;
+  /** In an output log the streams take the place of sessions. */
+  private String sessionOrStream(long id) {
+    if (!kinds.containsKey(RecordKind.OUTPUT)) {
+      return "session   " + id;
+    }
+    return id < 0 ? "stream    " + -id : "owner     " + id;
   }
 
-  Map<Long, Tally> epochs() {
-    return epochs;
-  }
-
-  Map<Long, Tally> sessions() {
-    return sessions;
-  }
-
-  /** The longest gaps, longest first. */
-  List<Gap> gaps() {
-    return gaps;
-  }
-
-  long leastPayload() {
-    return all.records() == 0 ? 0 : leastPayload;
-  }
-
-  long greatestPayload() {
-    return greatestPayload;
-  }
-
-  /** How often a record's time was before that of the record before it. */
-  long stepsBack() {
-    return stepsBack;
-  }
-
-  /** Most records in one second of the clock. */
-  long peak() {
-    return peak;
-  }
-
-  /** That second, nanoseconds since 1970-01-01T00:00Z. */
-  long peakNs() {
-    return peakSecond * NS_PER_S;
+  Json json(long dataBytes, long diskBytes) {
+    return all.json()
+        .put("peakPerSecond", peak)
+        .put("peakSecondNs", peakSecond * NS_PER_S)
+        .put("leastPayload", all.records == 0 ? 0 : leastPayload)
+        .put("greatestPayload", greatestPayload)
+        .put("dataBytes", dataBytes)
+        .put("diskBytes", diskBytes)
+        .put("clockStepsBack", stepsBack)
+        .put("gaps", gaps.stream().map(Gap::json).toList())
+        .put("kinds", Json.of(kinds, Tally::json))
+        .put("epochs", Json.of(epochs, Tally::json))
+        .put("sessions", Json.of(sessions, Tally::json));
   }
 }

@@ -10,16 +10,8 @@ import java.util.function.Consumer;
 
 /**
  * What verifying a whole journal found, as {@code hotpair journal verify} does it: every record's
- * checksum, sequences without a gap, epochs that begin as they must.
- *
- * @param firstSequence of the first record.
- * @param lastSequence of the last record; 0 if there is none.
- * @param epochs how many.
- * @param segments how many.
- * @param bytes that were read.
- * @param nodeId of the journal's owner.
- * @param cluster of the journal's owner.
- * @param tail what lies behind the last record and is no damage; empty if nothing does.
+ * checksum, sequences without a gap, epochs that begin as they must. The last sequence is 0 if
+ * there is no record; the tail is what lies behind that and is no damage, if anything does.
  */
 public record JournalVerification(
     long firstSequence,

@@ -10,6 +10,11 @@ final class Lines implements AutoCloseable {
   private final PrintWriter out;
   private final StringBuilder pending = new StringBuilder();
 
+  /** Nobody reads the output any more, as under {@code | head}. */
+  static final class ClosedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
   Lines(PrintWriter out) {
     this.out = out;
   }
@@ -42,7 +47,7 @@ final class Lines implements AutoCloseable {
     out.append(pending);
     pending.setLength(0);
     if (out.checkError()) {
-      throw new OutputClosedException();
+      throw new ClosedException();
     }
   }
 

@@ -7,13 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists the segments of a journal. */
 @Command(
@@ -22,25 +18,19 @@ import picocli.CommandLine.Spec;
       "Lists the segments of a journal: epochs, sequences, times, sizes, and which records were"
           + " cut.",
       "Exit code 1 if a segment is damaged."
-    },
-    mixinStandardHelpOptions = true)
-final class ListCommand implements Callable<Integer> {
+    })
+final class ListCommand extends Tool {
   private static final String ROW = "%-22s %9s %12s %12s %11s %9s %11s %11s  %-27s %-27s %s";
 
-  @Spec private CommandSpec spec;
   @Mixin private JournalDirectory directory;
 
   @Option(names = "--json", description = "one JSON object for each segment")
   private boolean isJson;
 
   @Override
-  public Integer call() {
-    return Tool.run(spec, this::list);
-  }
-
-  private int list() throws IOException {
+  int run(Lines lines) throws IOException {
     List<SegmentReport> segments;
-    try (ProgressBar bar = ProgressBar.of(spec.commandLine().getErr(), directory.path())) {
+    try (ProgressBar bar = progressOf(directory.path())) {
       segments =
           JournalSegments.read(
               directory.path(),
@@ -50,50 +40,40 @@ final class ListCommand implements Callable<Integer> {
                 }
               });
     }
-    boolean isWhole = true;
-    try (Lines lines = new Lines(spec.commandLine().getOut())) {
-      if (!isJson) {
-        row(
-            lines,
-            "segment",
-            "epochs",
-            "first",
-            "last",
-            "records",
-            "cut",
-            "on disk",
-            "apparent",
-            "begin",
-            "end",
-            "");
-      }
-      for (SegmentReport segment : segments) {
-        if (isJson) {
-          lines.print(json(segment));
-        } else {
-          text(lines, segment);
-        }
-        isWhole &= segment.damage().isEmpty();
-      }
-      Path outputs = Records.outputsIn(directory.path());
-      if (!isJson && Files.isDirectory(outputs)) {
-        lines.line().append("outputs (").append(Sizes.text(DiskUsage.realBytes(outputs)));
-        lines.line().append(") are a journal of their own, in ").append(outputs);
-        lines.end();
+    if (!isJson) {
+      lines.format(
+          ROW,
+          "segment",
+          "epochs",
+          "first",
+          "last",
+          "records",
+          "cut",
+          "on disk",
+          "apparent",
+          "begin",
+          "end",
+          "");
+    }
+    for (SegmentReport segment : segments) {
+      if (isJson) {
+        lines.print(json(segment));
+      } else {
+        text(lines, segment);
       }
     }
-    return isWhole ? Tool.FINE : Tool.FAILED;
-  }
-
-  private static void row(Lines lines, Object... cells) {
-    lines.line().append(String.format(Locale.ROOT, ROW, cells).stripTrailing());
-    lines.end();
+    Path outputs = Records.outputsIn(directory.path());
+    if (!isJson && Files.isDirectory(outputs)) {
+      String size = Sizes.text(DiskUsage.realBytes(outputs));
+      lines.print("outputs (" + size + ") are a journal of their own, in " + outputs);
+    }
+    return segments.stream().allMatch(segment -> segment.damage().isEmpty()) ? FINE : FAILED;
   }
 
   private static void text(Lines lines, SegmentReport segment) throws IOException {
     boolean isEmpty = segment.records() == 0;
-    row(
-        lines,
+    lines.format(
+        ROW,
         segment.path().getFileName(),
         isEmpty ? "-" : epochs(segment),
         segment.firstSequence(),

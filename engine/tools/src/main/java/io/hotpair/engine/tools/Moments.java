@@ -6,10 +6,11 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads and writes moments: an ISO 8601 instant in UTC, or nanoseconds since 1970-01-01T00:00Z. */
-final class Moments implements ITypeConverter<Long> {
+public final class Moments implements ITypeConverter<Long> {
   private static final long NS_PER_S = 1_000_000_000L;
 
-  static String text(long ns) {
+  /** A moment as people read it. */
+  public static String text(long ns) {
     return Instant.ofEpochSecond(Math.floorDiv(ns, NS_PER_S), Math.floorMod(ns, NS_PER_S))
         .toString();
   }

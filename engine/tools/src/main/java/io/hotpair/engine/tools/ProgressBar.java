@@ -40,22 +40,10 @@ final class ProgressBar implements AutoCloseable {
     nextNs = startNs + QUIET_NS;
   }
 
-  /** A bar for reading journals, if there is a terminal. */
-  static ProgressBar of(PrintWriter err, Path... directories) {
+  /** A bar for reading a journal, if there is a terminal. */
+  static ProgressBar of(PrintWriter err, Path directory) {
     return new ProgressBar(
-        err, hasTerminal(), SystemNanoClock.INSTANCE, () -> bytesOf(directories));
-  }
-
-  private static long bytesOf(Path... directories) {
-    long sum = 0;
-    for (Path directory : directories) {
-      long bytes = DiskUsage.realBytes(directory);
-      if (bytes == DiskUsage.UNKNOWN) {
-        return bytes;
-      }
-      sum += bytes;
-    }
-    return sum;
+        err, hasTerminal(), SystemNanoClock.INSTANCE, () -> DiskUsage.realBytes(directory));
   }
 
   private static boolean hasTerminal() {

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Stack;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.ITypeConverter;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Replays a journal through a service and answers questions. */
@@ -31,12 +29,10 @@ import picocli.CommandLine.TypeConversionException;
       "Replays a journal through a service, up to a record or a moment, then answers questions.",
       "The same records give the same digest as on the live node. The last records of a running or"
           + " killed node may not be committed yet."
-    },
-    mixinStandardHelpOptions = true)
-final class ReplayCommand implements Callable<Integer> {
+    })
+final class ReplayCommand extends Tool {
   private static final String NEWEST = "newest";
 
-  @Spec private CommandSpec spec;
   @Mixin private JournalDirectory directory;
   @Mixin private ServiceOption service;
   @Mixin private ReplayQuestions questions;
@@ -101,36 +97,30 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  int run(Lines lines) {
     questions.check(spec.commandLine(), service.choice());
-    return Tool.run(spec, this::replay);
-  }
-
-  private int replay() {
     ReplicatedService instance = service.choiceFor(directory.path()).newService();
-    try (Lines lines = new Lines(spec.commandLine().getOut())) {
-      JournalReplay.Context context =
-          new JournalReplay.Context()
-              .directory(directory.path())
-              .service(instance)
-              .toSequence(questions.toSequence())
-              .untilNs(questions.untilNs())
-              .snapshot(snapshot())
-              .speed(speed)
-              .listener(listener(lines));
-      long startNs = System.nanoTime();
-      try (JournalReplay replay = JournalReplay.open(context)) {
-        run(replay, lines);
-        double seconds = (System.nanoTime() - startNs) / 1e9;
-        requireEnd(replay);
-        if (isJson) {
-          summaryJson(replay, instance, seconds, lines);
-        } else {
-          summaryText(replay, instance, seconds, lines);
-        }
+    JournalReplay.Context context =
+        new JournalReplay.Context()
+            .directory(directory.path())
+            .service(instance)
+            .toSequence(questions.toSequence())
+            .untilNs(questions.untilNs())
+            .snapshot(snapshot())
+            .speed(speed)
+            .listener(listener(lines));
+    long startNs = System.nanoTime();
+    try (JournalReplay replay = JournalReplay.open(context)) {
+      play(replay, lines);
+      double seconds = (System.nanoTime() - startNs) / 1e9;
+      requireEnd(replay);
+      if (isJson) {
+        summaryJson(replay, instance, seconds, lines);
+      } else {
+        summaryText(replay, instance, seconds, lines);
       }
     }
-    return Tool.FINE;
+    return FINE;
   }
 
   /** The snapshot to begin with; null for record 1. */
@@ -151,14 +141,13 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   private ReplayListener listener(Lines lines) {
-    Long session = questions.session();
-    return session == null
+    return questions.session == null
         ? ReplayListener.NONE
-        : new SessionHistory(session, service.choice().newCodec(), lines, isJson);
+        : new SessionHistory(questions.session, service.choice().newCodec(), lines, isJson);
   }
 
-  private void run(JournalReplay replay, Lines lines) {
-    try (ProgressBar bar = ProgressBar.of(spec.commandLine().getErr(), directory.path())) {
+  private void play(JournalReplay replay, Lines lines) {
+    try (ProgressBar bar = progressOf(directory.path())) {
       while (replay.step()) {
         if (digestInterval > 0 && replay.sequence() % digestInterval == 0) {
           digest(replay, lines);
@@ -196,24 +185,19 @@ final class ReplayCommand implements Callable<Integer> {
 
   private void summaryText(
       JournalReplay replay, ReplicatedService instance, double seconds, Lines lines) {
-    lines
-        .line()
-        .append(
-            String.format(
-                Locale.ROOT,
-                "%sreplayed %,d operations to sequence %d (epoch %d%s) in %.3f s: %,.0f a second",
-                from(replay),
-                replay.operations(),
-                replay.sequence(),
-                replay.epoch(),
-                replay.sequence() == 0 ? "" : ", " + Moments.text(replay.timestampNs()),
-                seconds,
-                replay.operations() / seconds));
-    lines.end();
+    lines.format(
+        "%sreplayed %,d operations to sequence %d (epoch %d%s) in %.3f s: %,.0f a second",
+        from(replay),
+        replay.operations(),
+        replay.sequence(),
+        replay.epoch(),
+        replay.sequence() == 0 ? "" : ", " + Moments.text(replay.timestampNs()),
+        seconds,
+        replay.operations() / seconds);
     if (isDigestAsked) {
       digest(replay, lines);
     }
-    if (questions.symbol() != null) {
+    if (questions.symbol != null) {
       book(instance).appendText(lines);
     }
   }
@@ -238,14 +222,13 @@ final class ReplayCommand implements Callable<Integer> {
     if (replay.snapshotSequence() > 0) {
       json.put("snapshotSequence", replay.snapshotSequence());
     }
-    if (questions.symbol() != null) {
+    if (questions.symbol != null) {
       json.put("book", book(instance).json());
     }
     lines.print(json);
   }
 
   private BookText book(ReplicatedService instance) {
-    return new BookText(
-        ((OrderBookService) instance).view(), questions.symbol(), questions.depth());
+    return new BookText(((OrderBookService) instance).view(), questions.symbol, questions.depth);
   }
 }

@@ -27,20 +27,20 @@ final class ReplayQuestions {
       names = "--book",
       paramLabel = "SYMBOL",
       description = "print the book of a symbol as it stood (order book)")
-  private Integer symbol;
+  Integer symbol;
 
   @Option(
       names = "--depth",
       paramLabel = "N",
       defaultValue = "10",
       description = "price levels to print (default: ${DEFAULT-VALUE})")
-  private int depth;
+  int depth;
 
   @Option(
       names = "--of-session",
       paramLabel = "S",
       description = "print a session's operations and their answers")
-  private Long session;
+  Long session;
 
   void check(CommandLine command, ServiceKind service) {
     if (symbol != null && service != ServiceKind.ORDERBOOK) {
@@ -62,19 +62,5 @@ final class ReplayQuestions {
 
   long untilNs() {
     return end.momentNs == null ? Long.MAX_VALUE : end.momentNs;
-  }
-
-  /** Null if no book is asked for. */
-  Integer symbol() {
-    return symbol;
-  }
-
-  int depth() {
-    return depth;
-  }
-
-  /** Null if no session is asked for. */
-  Long session() {
-    return session;
   }
 }

@@ -3,57 +3,43 @@ package io.hotpair.engine.tools;
 import io.hotpair.journal.JournalScan;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Prints statistics of a journal. */
 @Command(
     name = "stat",
     description =
-        "Counts a journal's records: rates, sizes, gaps in time; by kind, epoch and session.",
-    mixinStandardHelpOptions = true)
-final class StatCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+        "Counts a journal's records: rates, sizes, gaps in time; by kind, epoch and session.")
+final class StatCommand extends Tool {
   @Mixin private JournalDirectory directory;
 
   @Option(names = "--json", description = "one JSON object")
   private boolean isJson;
 
   @Override
-  public Integer call() {
-    return Tool.run(spec, this::stat);
-  }
-
-  private int stat() {
+  int run(Lines lines) {
     JournalStatistics statistics = new JournalStatistics();
+    long dataBytes;
     try (JournalScan scan = JournalScan.open(directory.path());
-        Lines lines = new Lines(spec.commandLine().getOut())) {
-      try (ProgressBar bar = ProgressBar.of(spec.commandLine().getErr(), directory.path())) {
-        while (scan.next()) {
-          statistics.add(scan.record());
-          bar.onRecord(scan);
-        }
+        ProgressBar bar = progressOf(directory.path())) {
+      while (scan.next()) {
+        statistics.add(scan.record());
+        bar.onRecord(scan);
       }
-      StatisticsText text = new StatisticsText(statistics);
-      long diskBytes = DiskUsage.realBytes(directory.path());
-      if (isJson) {
-        lines.print(text.json(scan.bytesRead(), diskBytes));
-      } else if (statistics.all().records() == 0) {
-        lines.line().append("no records");
-        lines.end();
-      } else {
-        text.appendText(lines, scan.bytesRead(), diskBytes);
-      }
-      Path outputs = Records.outputsIn(directory.path());
-      if (!isJson && Files.isDirectory(outputs)) {
-        lines.line().append("outputs   are a journal of their own, in ").append(outputs);
-        lines.end();
-      }
+      dataBytes = scan.bytesRead();
     }
-    return Tool.FINE;
+    long diskBytes = DiskUsage.realBytes(directory.path());
+    if (isJson) {
+      lines.print(statistics.json(dataBytes, diskBytes));
+      return FINE;
+    }
+    statistics.print(lines, dataBytes, diskBytes);
+    Path outputs = Records.outputsIn(directory.path());
+    if (Files.isDirectory(outputs)) {
+      lines.print("outputs   are a journal of their own, in " + outputs);
+    }
+    return FINE;
   }
 }

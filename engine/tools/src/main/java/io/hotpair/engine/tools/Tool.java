@@ -4,37 +4,46 @@ import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.journal.JournalException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 
-/** Runs the body of a tool, and tells what went wrong in one line. */
-final class Tool {
+/** A command that reads journals: it prints lines, and tells what went wrong in one. */
+@Command(mixinStandardHelpOptions = true)
+abstract class Tool implements Callable<Integer> {
   static final int FINE = ExitCode.OK;
   static final int FAILED = ExitCode.SOFTWARE;
 
-  /** What a tool does. */
-  @FunctionalInterface
-  interface Body {
-    /** Does it; returns the exit code. */
-    int run() throws IOException;
-  }
+  @Spec CommandSpec spec;
 
-  private Tool() {}
+  /** Does it; returns the exit code. */
+  abstract int run(Lines lines) throws IOException;
 
-  static int run(CommandSpec spec, Body body) {
-    PrintWriter err = spec.commandLine().getErr();
-    try {
-      return body.run();
-    } catch (OutputClosedException e) {
+  @Override
+  public final Integer call() {
+    try (Lines lines = new Lines(spec.commandLine().getOut())) {
+      return run(lines);
+    } catch (Lines.ClosedException e) {
       return FINE; // whoever reads the output has seen enough
     } catch (JournalException | SnapshotException | IllegalArgumentException e) {
-      err.println(spec.qualifiedName() + ": " + e.getMessage());
+      err().println(spec.qualifiedName() + ": " + e.getMessage());
     } catch (IOException e) {
-      err.println(spec.qualifiedName() + ": " + e);
+      err().println(spec.qualifiedName() + ": " + e);
     } finally {
-      spec.commandLine().getOut().flush();
-      err.flush();
+      err().flush();
     }
     return FAILED;
+  }
+
+  final PrintWriter err() {
+    return spec.commandLine().getErr();
+  }
+
+  /** Shows how much of a journal has been read. */
+  final ProgressBar progressOf(Path journal) {
+    return ProgressBar.of(err(), journal);
   }
 }
