@@ -6,11 +6,10 @@ import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -88,12 +87,10 @@ public final class DeterminismCheck {
   /** Every run reads the same file. */
   private void write(OperationSource source) throws IOException {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
-    try (DataOutputStream file =
-        new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(operations)))) {
+    try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations))) {
       int length = source.next(buffer, 0);
       for (; length != OperationSource.END; length = source.next(buffer, 0)) {
-        file.writeInt(length);
-        file.write(buffer.byteArray(), 0, length);
+        file.write(buffer, 0, length);
         count++;
       }
     }

@@ -1,10 +1,9 @@
 package io.hotpair.engine.check;
 
+import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,23 +21,20 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class StateFrames implements SnapshotOutput, AutoCloseable {
   private static final int SHOWN_BYTES = 24;
 
-  private final DataOutputStream out;
+  private final FrameWriter out;
   private final long[] counts = new long[1 << Byte.SIZE];
 
   StateFrames(Path file) throws IOException {
-    out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+    out = new FrameWriter(Files.newOutputStream(file));
   }
 
   @Override
   public void frame(DirectBuffer buffer, int offset, int length) {
-    byte[] frame = new byte[length];
-    buffer.getBytes(offset, frame);
-    for (byte each : frame) {
-      counts[Byte.toUnsignedInt(each)]++;
+    for (int i = offset; i < offset + length; i++) {
+      counts[Byte.toUnsignedInt(buffer.getByte(i))]++;
     }
     try {
-      out.writeInt(length);
-      out.write(frame);
+      out.write(buffer, offset, length);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

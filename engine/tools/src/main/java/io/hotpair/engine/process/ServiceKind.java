@@ -17,10 +17,14 @@ import io.hotpair.engine.risk.RiskCodec;
 import io.hotpair.engine.risk.RiskService;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.agrona.ExpandableArrayBuffer;
 
 /** A service that the commands can carry: one of Hotpair's by its name, or any by its class. */
 public final class ServiceKind {
@@ -47,6 +51,7 @@ public final class ServiceKind {
   private static final List<ServiceKind> NAMED = List.of(ORDERBOOK, RISK, CLEARING, KV);
 
   private static final int ACCOUNTS = 8;
+  private static final int GENERATED = 50_000;
 
   private final String name;
   private final FlowKind flow;
@@ -133,7 +138,25 @@ public final class ServiceKind {
    * beside the service has made, if there is any.
    */
   public Optional<Path> recorded(Path given) {
-    return given == null ? generators.get().map(GeneratedOperations::of) : Optional.of(given);
+    return given == null ? generators.get().map(ServiceKind::generate) : Optional.of(given);
+  }
+
+  /** Writes what a user's generator makes into a file, which goes with this process. */
+  private static Path generate(OperationGenerator generator) {
+    SplittableRandom random = new SplittableRandom(1);
+    ExpandableArrayBuffer operation = new ExpandableArrayBuffer();
+    try {
+      Path file = Files.createTempFile("hotpair-", ".operations");
+      file.toFile().deleteOnExit();
+      try (FrameWriter out = new FrameWriter(Files.newOutputStream(file))) {
+        for (int i = 0; i < GENERATED; i++) {
+          out.write(operation, 0, generator.next(random, operation));
+        }
+      }
+      return file;
+    } catch (IOException e) {
+      throw new CommandException("generated operations cannot be written: " + e.getMessage(), e);
+    }
   }
 
   /**

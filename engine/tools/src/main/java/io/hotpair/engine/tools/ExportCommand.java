@@ -1,11 +1,10 @@
 package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
-import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -87,7 +86,7 @@ final class ExportCommand extends Tool {
     filter.takeOperationsOnly();
     checked(directory.path());
     try (JournalScan scan = filter.open(directory.path(), err());
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(create()));
+        FrameWriter out = new FrameWriter(create());
         ProgressBar bar = progressOf(directory.path())) {
       return filter.forEach(scan, bar, err(), record -> writeOperation(record, out));
     }
@@ -99,13 +98,9 @@ final class ExportCommand extends Tool {
     return kind;
   }
 
-  private static void writeOperation(RecordFlyweight record, DataOutputStream out)
-      throws IOException {
-    byte[] bytes =
-        new byte[LinkSession.operationLength(record.sessionId(), record.payloadLength())];
-    record.buffer().getBytes(record.payloadOffset(), bytes);
-    out.writeInt(bytes.length);
-    out.write(bytes);
+  private static void writeOperation(RecordFlyweight record, FrameWriter out) throws IOException {
+    int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
+    out.write(record.buffer(), record.payloadOffset(), length);
   }
 
   private OutputStream create() throws IOException {
