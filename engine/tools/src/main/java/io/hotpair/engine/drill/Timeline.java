@@ -15,8 +15,9 @@ record Timeline(Screen screen, PairSite site) {
   private static final Set<String> OF_SYSTEM =
       Set.of("granted", "sequencing", "divergence", "registerFailed", "refused");
 
+  /** No answer waits for a watchdog, so none goes on after its death. */
   void onGap(FailoverGap each) {
-    if (each.gap().isKnown()) {
+    if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {
       print(
           each.gap().toNs(),
           "answers",

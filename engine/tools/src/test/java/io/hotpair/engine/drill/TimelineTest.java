@@ -1,8 +1,10 @@
 package io.hotpair.engine.drill;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.drill.proof.AnswerGap;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -32,5 +34,24 @@ class TimelineTest {
   void shouldSayForHowLongANodeWasSilent() {
     String said = suspected(21_500_000, 20_000_000);
     assertTrue(said.contains("A, silent for 21.5 ms (patience 20.0 ms)"), said);
+  }
+
+  private String gapAfter(String process, String role) {
+    Kill kill = new Kill(process, role, 1, 1_000_000, false);
+    Failover failover = new Failover(kill, 1_000_000, 2, 3, 4, 5, 6);
+    timeline.onGap(new FailoverGap(failover, new AnswerGap(500_000, 4_000_000, 1)));
+    return out.toString();
+  }
+
+  @Test
+  void shouldSayWhenAnswersGoOnAfterANodesDeath() {
+    String said = gapAfter("node-0", "primary");
+
+    assertTrue(said.contains("go on, from B 3.0 ms after the kill; longest silence 3.5 ms"), said);
+  }
+
+  @Test
+  void shouldSayNothingOfAnswersAfterAWatchdogsDeath() {
+    assertEquals("", gapAfter("watchdog", "watchdog"));
   }
 }
