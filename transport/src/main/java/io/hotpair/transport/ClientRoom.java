@@ -168,8 +168,13 @@ final class ClientRoom {
   }
 
   private static long freeFiles() {
-    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
-        ? system.getMaxFileDescriptorCount() - system.getOpenFileDescriptorCount()
-        : Long.MAX_VALUE;
+    if (!(ManagementFactory.getOperatingSystemMXBean()
+        instanceof UnixOperatingSystemMXBean system)) {
+      return Long.MAX_VALUE;
+    }
+    // Linux 6.2 and later give their number as this size; Java lists them, 10 ms for a crowd's.
+    long open = new File("/proc/self/fd").length();
+    return system.getMaxFileDescriptorCount()
+        - (open > 0 ? open : system.getOpenFileDescriptorCount());
   }
 }

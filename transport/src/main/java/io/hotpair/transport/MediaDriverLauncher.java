@@ -136,14 +136,10 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * @throws TransportException from the turn on in which {@link #isLost} becomes true.
    */
   public int invoke() {
-    look();
-    return turn();
-  }
-
-  private void look() {
     if (sockets != null) {
       sockets.look();
     }
+    return turn();
   }
 
   private int turn() {
@@ -242,7 +238,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
    */
   public int invokeInARow(int limit) {
     long beginNs = System.nanoTime();
-    look();
+    if (sockets != null) {
+      sockets.lookUnlessTold(beginNs);
+    }
     int work = turn();
     for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < ROW_NS; i++) {
       work = turn();
@@ -394,7 +392,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
                   new WatchedSendEndpoint(channel, status, driver, senders, sockets));
     }
     try {
-      return MediaDriver.launch(context.driverAdjustment.apply(driverContext));
+      return MediaDriver.launch(
+          IdleSignals.awaitedBy(context.driverAdjustment.apply(driverContext)));
     } catch (RuntimeException e) {
       throw new TransportException(
           "cannot start the media driver in "

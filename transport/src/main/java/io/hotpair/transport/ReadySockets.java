@@ -38,6 +38,12 @@ final class ReadySockets implements AutoCloseable {
 
   private static final long QUIET_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+  /**
+   * For so long after a wait the kernel is not asked again: what woke the thread is done and sent
+   * by then, and its next wait ends at once if more has come.
+   */
+  static final long TOLD_NS = TimeUnit.MICROSECONDS.toNanos(50);
+
   /** Only who waits is worth a system call, and only one for all that comes meanwhile. */
   private enum Waiter {
     AWAKE,
@@ -52,7 +58,7 @@ final class ReadySockets implements AutoCloseable {
   private final IntHashSet quietPorts = new IntHashSet();
   private final IntHashSet cutPorts = new IntHashSet();
   private boolean isWaitedFor;
-  private boolean isTold;
+  private long toldUntilNs = System.nanoTime();
   private boolean mayRest;
   private long busyNs;
   private long quietLookNs;
@@ -145,13 +151,16 @@ final class ReadySockets implements AutoCloseable {
     }
   }
 
-  /** Asks the kernel, without waiting, unless a wait has just told. Allocates nothing. */
+  /** Asks the kernel, without waiting. Allocates nothing. */
   void look() {
-    if (isTold) {
-      isTold = false;
-    } else {
-      select(urgent, 0);
-      lookAtQuiet();
+    select(urgent, 0);
+    lookAtQuiet(System.nanoTime());
+  }
+
+  /** The same, unless a wait has just told. */
+  void lookUnlessTold(long nowNs) {
+    if (nowNs - toldUntilNs >= 0) {
+      look();
     }
   }
 
@@ -178,12 +187,12 @@ final class ReadySockets implements AutoCloseable {
   void await(long mostMs) {
     select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? mostMs : 0);
     waiter.getAndSet(Waiter.AWAKE); // reads, so that it sees what was done before it was woken
-    lookAtQuiet();
-    isTold = true;
+    long nowNs = System.nanoTime();
+    lookAtQuiet(nowNs);
+    toldUntilNs = nowNs + TOLD_NS;
   }
 
-  private void lookAtQuiet() {
-    long nowNs = System.nanoTime();
+  private void lookAtQuiet(long nowNs) {
     if (isWaitedFor && nowNs - quietLookNs >= 0) {
       quietLookNs = nowNs + QUIET_LOOK_NS;
       select(quiet, 0);

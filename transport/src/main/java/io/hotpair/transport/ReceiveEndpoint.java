@@ -43,7 +43,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   /** Null where no clients have keys of their own. */
   private final Speakers speakers;
 
+  private final IdleSignals signals;
   private final LifeFrame question = new LifeFrame();
+  private final DataHeaderFlyweight nextData = new DataHeaderFlyweight();
   private final SetupFlyweight nextSetup = new SetupFlyweight();
 
   /** The driver's buffer, into which it has this socket read; null while it reads others. */
@@ -62,6 +64,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     super(channel, dispatcher, status, context);
     this.room = room;
     this.gate = gate;
+    signals = new IdleSignals(context.receiverCachedNanoClock());
     this.speakers = speakers;
     newcomers = gate.hasKeys() ? new Newcomers() : null;
   }
@@ -71,7 +74,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     datagram = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
-      if (i == MOST_IN_TURN) {
+      if (i >= mostInTurn()) {
         buffer.position(0); // the driver drops what has no length
         return source;
       }
@@ -127,6 +130,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public int sendTo(ByteBuffer frame, InetSocketAddress sender) {
+    if (signals.isSpared(frame)) {
+      return frame.remaining();
+    }
     KnownClient client = speakers == null ? null : speakers.of(LifeFrame.sessionId(frame));
     return gate.sent(super.sendTo(gate.seal(frame, client), sender));
   }
@@ -138,34 +144,50 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       int length,
       InetSocketAddress source,
       int transportIndex) {
-    int bytes = super.onDataPacket(header, buffer, length, source, transportIndex);
-    int most = Math.max(MOST_IN_TURN, room == null ? 0 : room.clients());
-    for (int i = 1; i < most && datagram != null; i++) {
+    return onData(header, buffer, length, source, transportIndex) + readOn(buffer, transportIndex);
+  }
+
+  private int mostInTurn() {
+    return Math.max(MOST_IN_TURN, room == null ? 0 : room.clients());
+  }
+
+  private int readOn(UnsafeBuffer buffer, int transportIndex) {
+    int bytes = 0;
+    for (int i = 1; i < mostInTurn() && datagram != null; i++) {
       InetSocketAddress next = receive(datagram);
       if (next == null) {
         break;
       }
       int nextLength = datagram.position();
       if (isValidFrame(buffer, nextLength)) {
-        bytes += onNext(header, buffer, nextLength, next, transportIndex);
+        bytes += onNext(buffer, nextLength, next, transportIndex);
       }
     }
     return bytes;
   }
 
-  private int onNext(
+  private int onData(
       DataHeaderFlyweight header,
       UnsafeBuffer buffer,
       int length,
       InetSocketAddress source,
       int transportIndex) {
+    if (DataHeaderFlyweight.isHeartbeat(buffer, length)) {
+      signals.onHeard(header.sessionId(), header.streamId(), header.flags());
+    }
+    return super.onDataPacket(header, buffer, length, source, transportIndex);
+  }
+
+  private int onNext(
+      UnsafeBuffer buffer, int length, InetSocketAddress source, int transportIndex) {
     switch (FrameDescriptor.frameType(buffer, 0)) {
       case HeaderFlyweight.HDR_TYPE_DATA, HeaderFlyweight.HDR_TYPE_PAD -> {
-        return super.onDataPacket(header, buffer, length, source, transportIndex);
+        nextData.wrap(buffer);
+        return onData(nextData, buffer, length, source, transportIndex);
       }
       case HeaderFlyweight.HDR_TYPE_SETUP -> {
         nextSetup.wrap(buffer);
-        onSetupMessage(nextSetup, buffer, length, source, transportIndex);
+        onSetup(nextSetup, buffer, source, transportIndex);
       }
       default -> {
         // round trips are measured by a congestion control that is not used here
@@ -181,6 +203,12 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       int length,
       InetSocketAddress source,
       int transportIndex) {
+    onSetup(header, buffer, source, transportIndex);
+    readOn(buffer, transportIndex);
+  }
+
+  private void onSetup(
+      SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
     if (newcomers == null) {
       takeUp(header, buffer, source, transportIndex);
       return;

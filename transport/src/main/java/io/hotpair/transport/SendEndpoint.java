@@ -34,14 +34,22 @@ class SendEndpoint extends SendChannelEndpoint {
 
   private final LongHashSet streams = new LongHashSet();
   private final LifeFrame answer = new LifeFrame();
+  private final IdleSignals signals;
+  private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
 
   /** The driver's buffer, into which it has this socket read. */
   private ByteBuffer report;
 
+  /**
+   * Known from the first report on, without which nothing is sent that could be asked for again.
+   */
+  private DriverConductorProxy conductor;
+
   SendEndpoint(UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
     super(channel, status, context);
     this.gate = gate;
+    signals = new IdleSignals(context.senderCachedNanoClock());
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
   }
 
@@ -61,7 +69,9 @@ class SendEndpoint extends SendChannelEndpoint {
   public int send(ByteBuffer frame) {
     KnownClient client = clientName == null ? null : gate.client(clientName);
     boolean isForNobody = clientName != null && client == null; // its key was taken away
-    return isForNobody ? frame.remaining() : gate.sent(super.send(gate.seal(frame, client)));
+    return isForNobody || signals.isSpared(frame)
+        ? frame.remaining()
+        : gate.sent(super.send(gate.seal(frame, client)));
   }
 
   @Override
@@ -75,7 +85,7 @@ class SendEndpoint extends SendChannelEndpoint {
     report = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
-      if (i == MOST_IN_TURN) {
+      if (i >= mostInTurn()) {
         buffer.position(0); // the driver drops what has no length
         return source;
       }
@@ -92,23 +102,51 @@ class SendEndpoint extends SendChannelEndpoint {
       int length,
       InetSocketAddress source,
       DriverConductorProxy conductor) {
-    super.onStatusMessage(message, buffer, length, source, conductor);
-    for (int i = 1; i < MOST_IN_TURN + REPORTS_OF_STREAM * streams.size(); i++) {
+    this.conductor = conductor;
+    onReport(message, buffer, length, source);
+    readOn(buffer);
+  }
+
+  /** After a pause thousands may ask for repairs, again and again, with the reports behind them. */
+  @Override
+  public void onNakMessage(
+      NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
+    super.onNakMessage(message, buffer, length, source);
+    if (conductor != null) {
+      readOn(buffer);
+    }
+  }
+
+  private void readOn(UnsafeBuffer buffer) {
+    for (int i = 1; i < mostInTurn(); i++) {
       InetSocketAddress next = receive(report);
       if (next == null) {
         break;
       }
-      int nextLength = report.position();
-      if (isValidFrame(buffer, nextLength)) {
+      int length = report.position();
+      if (isValidFrame(buffer, length)) {
         int type = FrameDescriptor.frameType(buffer, 0);
         if (type == HeaderFlyweight.HDR_TYPE_SM) {
-          super.onStatusMessage(message, buffer, nextLength, next, conductor);
+          nextReport.wrap(buffer);
+          onReport(nextReport, buffer, length, next);
         } else if (type == HeaderFlyweight.HDR_TYPE_NAK) {
           nextNak.wrap(buffer);
-          onNakMessage(nextNak, buffer, nextLength, next);
+          super.onNakMessage(nextNak, buffer, length, next);
         }
       }
     }
+  }
+
+  private int mostInTurn() {
+    return MOST_IN_TURN + REPORTS_OF_STREAM * streams.size();
+  }
+
+  private void onReport(
+      StatusMessageFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
+    if (streams.contains(Hashing.compoundKey(message.sessionId(), message.streamId()))) {
+      signals.onHeard(message.sessionId(), message.streamId(), message.flags());
+    }
+    super.onStatusMessage(message, buffer, length, source, conductor);
   }
 
   private boolean isForDriver(ByteBuffer datagram, InetSocketAddress source) {

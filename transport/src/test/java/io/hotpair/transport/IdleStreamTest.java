@@ -1,60 +1,152 @@
 package io.hotpair.transport;
 
+import static io.aeron.driver.status.SystemCounterDescriptor.HEARTBEATS_RECEIVED;
+import static io.aeron.driver.status.SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
+import io.aeron.driver.DefaultReceiveChannelEndpointSupplier;
+import io.aeron.driver.DefaultSendChannelEndpointSupplier;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who has said nothing for a while is heard at once when it speaks again. */
+/** A stream that says nothing stays connected, at the pace of its kind. */
 class IdleStreamTest {
   private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
-  private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(10);
-  private static final int STREAM = 7;
+  private static final long SILENCE_S = 10;
+  private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(SILENCE_S);
 
   /** Of both drivers: no pause of the machine is in it. */
   private long nowNs = 1;
 
+  private MediaDriverLauncher hearing;
+  private MediaDriverLauncher speaking;
+  private Subscription heard;
+  private ExclusivePublication silent;
   private int ended;
 
-  private MediaDriverLauncher launch(String name) {
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(hearing, speaking);
+  }
+
+  /** Aeron's pace is a heartbeat each 110 ms here, and a report each 160. */
+  @ParameterizedTest
+  @CsvSource({
+    "RECORDS, false, false, 9, 6",
+    "INGRESS, false, false, 9, 1",
+    "ANSWERS, false, false, 1, 1",
+    "ANSWERS, true, false, 9, 6",
+    "ANSWERS, false, true, 9, 6",
+    "INGRESS, false, true, 9, 6"
+  })
+  void shouldStayConnectedWhileItSaysNothing(
+      StreamKind kind,
+      boolean isHearingPlain,
+      boolean isSpeakingPlain,
+      int heartbeatsASecond,
+      int reportsASecond) {
+    connect(kind, isHearingPlain, isSpeakingPlain);
+    staySilent();
+    long heartbeats = count(hearing, HEARTBEATS_RECEIVED);
+    long reports = count(speaking, STATUS_MESSAGES_RECEIVED);
+
+    staySilent();
+
+    assertEquals(0, ended, "the receiver has not given it up");
+    assertEquals(heartbeatsASecond, perSecond(count(hearing, HEARTBEATS_RECEIVED) - heartbeats));
+    assertEquals(reportsASecond, perSecond(count(speaking, STATUS_MESSAGES_RECEIVED) - reports));
+  }
+
+  /** Else a loss of the last answer would show a second later. */
+  @Test
+  void shouldSayAtOnceAndAgainHowFarAStreamHasCome() {
+    connect(StreamKind.ANSWERS, false, false);
+    staySilent();
+    assertTrue(silent.offer(new UnsafeBuffer(new byte[8])) > 0);
+    long heartbeats = count(hearing, HEARTBEATS_RECEIVED);
+
+    for (long endNs = nowNs + IdleSignals.INTERVAL_NS / 2; nowNs < endNs; ) {
+      turn(speaking, hearing);
+    }
+
+    assertEquals(IdleSignals.REPEATS, count(hearing, HEARTBEATS_RECEIVED) - heartbeats);
+  }
+
+  /** The long time-out of answers is of them alone, whichever stream was made last. */
+  @Test
+  void shouldGiveUpTheSilentStreamOfAClientAsSoonAsThatOfANode() {
+    connect(StreamKind.ANSWERS, false, false);
+    open(StreamKind.INGRESS);
+    long stoppedNs = nowNs;
+
+    turnUntil(() -> ended > 0, hearing);
+
+    assertTrue(nowNs - stoppedNs < IdleSignals.TIMEOUT_NS, "after " + (nowNs - stoppedNs));
+    assertEquals(0, heard.imageCount());
+    assertEquals(1, ended);
+  }
+
+  private void connect(StreamKind kind, boolean isHearingPlain, boolean isSpeakingPlain) {
+    hearing = launch("hearing", isHearingPlain);
+    speaking = launch("speaking", isSpeakingPlain);
+    open(kind);
+  }
+
+  private void open(StreamKind kind) {
+    String channel = "aeron:udp?endpoint=127.0.0.1:0";
+    heard = hearing.aeron().addSubscription(channel, kind.streamId(), any -> {}, any -> ended++);
+    turnUntil(() -> heard.resolvedEndpoint() != null, hearing, speaking);
+    silent =
+        speaking
+            .aeron()
+            .addExclusivePublication(
+                "aeron:udp?term-length=64k|endpoint=" + heard.resolvedEndpoint(), kind.streamId());
+    turnUntil(() -> heard.isConnected() && silent.isConnected(), hearing, speaking);
+  }
+
+  /** A plain one has Aeron's own sockets, as an external driver has. */
+  private MediaDriverLauncher launch(String name, boolean isPlain) {
     MediaDriverContext context =
         new MediaDriverContext()
             .name(name)
             .threadingMode(ThreadingMode.INVOKER)
             .errorHandler(Throwable::printStackTrace);
-    context.driverAdjustment = driver -> driver.nanoClock(() -> nowNs);
+    context.driverAdjustment =
+        driver -> {
+          if (isPlain) {
+            driver
+                .sendChannelEndpointSupplier(new DefaultSendChannelEndpointSupplier())
+                .receiveChannelEndpointSupplier(new DefaultReceiveChannelEndpointSupplier());
+          }
+          return driver.nanoClock(() -> nowNs);
+        };
     return MediaDriverLauncher.launch(context);
   }
 
-  @Test
-  void shouldStayConnectedWhileItSaysNothing() {
-    try (MediaDriverLauncher hearing = launch("hearing");
-        MediaDriverLauncher speaking = launch("speaking")) {
-      Subscription heard =
-          hearing
-              .aeron()
-              .addSubscription(
-                  "aeron:udp?endpoint=127.0.0.1:0", STREAM, image -> {}, image -> ended++);
-      turnUntil(() -> heard.resolvedEndpoint() != null, hearing, speaking);
-      ExclusivePublication silent =
-          speaking
-              .aeron()
-              .addExclusivePublication(
-                  "aeron:udp?term-length=64k|endpoint=" + heard.resolvedEndpoint(), STREAM);
-      turnUntil(() -> heard.isConnected() && silent.isConnected(), hearing, speaking);
-
-      long endNs = nowNs + SILENCE_NS;
-      while (nowNs < endNs) {
-        turn(hearing, speaking);
-        assertTrue(silent.isConnected(), "the sender thinks that it is heard");
-      }
-      assertEquals(0, ended, "the receiver has not given it up");
+  private void staySilent() {
+    for (long endNs = nowNs + SILENCE_NS; nowNs < endNs; ) {
+      turn(hearing, speaking);
+      assertTrue(silent.isConnected(), "the sender thinks that it is heard");
     }
+  }
+
+  private static long count(MediaDriverLauncher driver, SystemCounterDescriptor counter) {
+    return driver.aeron().countersReader().getCounterValue(counter.id());
+  }
+
+  private static long perSecond(long count) {
+    return Math.round((double) count / SILENCE_S);
   }
 
   private void turnUntil(BooleanSupplier condition, MediaDriverLauncher... drivers) {

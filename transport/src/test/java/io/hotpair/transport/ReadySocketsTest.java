@@ -125,11 +125,12 @@ class ReadySocketsTest {
   @Test
   void shouldNotAskAgainWhatAWaitHasTold() throws IOException {
     send();
+    long beganNs = System.nanoTime();
     sockets.await(FOREVER_MS);
     socket.onRead(null);
-    sockets.look();
+    sockets.lookUnlessTold(beganNs + ReadySockets.TOLD_NS - 1);
     assertFalse(socket.isReady());
-    sockets.look();
+    sockets.lookUnlessTold(System.nanoTime() + ReadySockets.TOLD_NS);
     assertTrue(socket.isReady());
   }
 

@@ -3,9 +3,9 @@ package io.hotpair.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.aeron.Aeron;
-import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -14,9 +14,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One driver for many clients hears the reports to all of them, however few turns it gets. */
 @Timeout(60)
@@ -25,39 +26,46 @@ class SharedDriverTest {
   private static final int STREAM_ID = 10;
   @TempDir private Path base;
 
-  @Test
-  void shouldReadAReportForEachClientInOneTurn() throws IOException {
-    MediaDriver.Context context =
-        DriverSettings.forClients(CLIENTS)
+  /** In front of the reports there are requests for repair, or what is for receivers. */
+  @ParameterizedTest
+  @ValueSource(ints = {HeaderFlyweight.HDR_TYPE_NAK, HeaderFlyweight.HDR_TYPE_DATA})
+  void shouldReadAReportForEachClientInOneTurn(int typeInFront) throws IOException {
+    MediaDriverContext context =
+        new MediaDriverContext()
+            .baseDirectory(base)
             .threadingMode(ThreadingMode.INVOKER)
-            .aeronDirectoryName(base.resolve("driver").toString());
+            .errorHandler(Throwable::printStackTrace);
     try (DatagramChannel node = DatagramChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
-        MediaDriver driver = MediaDriver.launch(context);
-        Aeron aeron =
-            Aeron.connect(
-                new Aeron.Context()
-                    .aeronDirectoryName(driver.aeronDirectoryName())
-                    .useConductorAgentInvoker(true)
-                    .driverAgentInvoker(driver.sharedAgentInvoker()))) {
+        MediaDriverLauncher driver = MediaDriverLauncher.launch(context)) {
+      Aeron aeron = driver.aeron();
       String channel = "aeron:udp?endpoint=127.0.0.1:" + node.socket().getLocalPort();
       int[] sessionIds = new int[CLIENTS];
       Arrays.setAll(sessionIds, i -> aeron.addExclusivePublication(channel, STREAM_ID).sessionId());
       SocketAddress clients = node.receive(ByteBuffer.allocate(DriverSettings.MTU_LENGTH));
+      node.send(report(sessionIds[0]), clients);
+      while (reports(driver) == 0) {
+        driver.invoke();
+      }
+      for (int sessionId : sessionIds) {
+        ByteBuffer other = report(sessionId);
+        node.send(other.put(HeaderFlyweight.TYPE_FIELD_OFFSET, (byte) typeInFront), clients);
+      }
       for (int sessionId : sessionIds) {
         node.send(report(sessionId), clients);
       }
 
-      long heard = 0;
-      while (heard == 0) {
-        driver.sharedAgentInvoker().invoke();
-        heard =
-            aeron
-                .countersReader()
-                .getCounterValue(SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED.id());
+      // Aeron's sender listens in each fourth turn while it has something to send.
+      for (int i = 0; i < 4 && reports(driver) == 1; i++) {
+        driver.invoke();
       }
 
-      assertEquals(CLIENTS, heard);
+      assertEquals(1 + CLIENTS, reports(driver));
     }
+  }
+
+  private static long reports(MediaDriverLauncher driver) {
+    int id = SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED.id();
+    return driver.aeron().countersReader().getCounterValue(id);
   }
 
   private static ByteBuffer report(int sessionId) {
