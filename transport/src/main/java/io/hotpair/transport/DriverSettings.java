@@ -4,7 +4,6 @@ import io.aeron.Aeron;
 import io.aeron.driver.MaxMulticastFlowControlSupplier;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.StaticDelayGenerator;
-import io.aeron.driver.ThreadingMode;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
@@ -236,26 +235,6 @@ public final class DriverSettings {
         .untetheredWindowLimitTimeoutNs(UNTETHERED_TIMEOUT_NS)
         .untetheredLingerTimeoutNs(UNTETHERED_TIMEOUT_NS)
         .untetheredRestingTimeoutNs(UNTETHERED_TIMEOUT_NS);
-  }
-
-  /**
-   * Sets up a driver that many clients and followers of one program share. All of them send through
-   * one socket, of which Aeron by itself reads fewer reports than some hundred of them get.
-   *
-   * @param clients how many there may be, followers included.
-   * @return the context, to be given a directory.
-   */
-  public static MediaDriver.Context forClients(int clients) {
-    Gate gate = new Gate(null, new UnheardSenders(null, error -> {}));
-    // Each hears every node, so it takes more here than there.
-    int countersLength =
-        2 * clients * ClientRoom.COUNTERS_OF_CLIENT * CountersReader.COUNTER_LENGTH;
-    return apply(new MediaDriver.Context())
-        .threadingMode(ThreadingMode.SHARED)
-        .counterValuesBufferLength(
-            BitUtil.findNextPositivePowerOfTwo(COUNTERS_LENGTH + countersLength))
-        .sendChannelEndpointSupplier(
-            (channel, status, driver) -> new SendEndpoint(channel, status, driver, gate));
   }
 
   /**

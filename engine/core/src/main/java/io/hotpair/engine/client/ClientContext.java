@@ -15,6 +15,7 @@ public final class ClientContext {
   private static final int NO_OBSERVER = -1;
 
   private Settings settings = Settings.defaults();
+  private ClientDriver driver;
   private AnswerListener listener;
   private long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
   private long owner = NO_OWNER;
@@ -54,6 +55,17 @@ public final class ClientContext {
    */
   public ClientContext set(Setting setting, Object value) {
     settings = settings.with(setting, value);
+    return this;
+  }
+
+  /**
+   * Uses a media driver that it shares with others of this program.
+   *
+   * @param value null, the default, for one of its own.
+   * @return this.
+   */
+  public ClientContext driver(ClientDriver value) {
+    driver = value;
     return this;
   }
 
@@ -156,6 +168,10 @@ public final class ClientContext {
           Setting.OBSERVERS, "does not name observer " + observerId + ", which is to be asked");
     }
     return this;
+  }
+
+  ClientDriver driver() {
+    return driver;
   }
 
   Settings settings() {

@@ -10,6 +10,7 @@ import org.agrona.ErrorHandler;
 /** What a {@link StreamFollower} follows, and from where on. Filled by one thread. */
 public final class FollowerContext {
   private Settings settings = Settings.defaults();
+  private ClientDriver driver;
   private String stream = "";
   private long owner = ClientContext.NO_OWNER;
   private OutputListener listener;
@@ -70,6 +71,17 @@ public final class FollowerContext {
    */
   public FollowerContext owner(long value) {
     owner = value;
+    return this;
+  }
+
+  /**
+   * Uses a media driver that it shares with others of this program.
+   *
+   * @param value null, the default, for one of its own.
+   * @return this.
+   */
+  public FollowerContext driver(ClientDriver value) {
+    driver = value;
     return this;
   }
 
@@ -153,6 +165,10 @@ public final class FollowerContext {
       throw new IllegalArgumentException("owner, number and epoch are 0 or more");
     }
     return this;
+  }
+
+  ClientDriver driver() {
+    return driver;
   }
 
   Settings settings() {

@@ -71,6 +71,7 @@ public final class HotpairClient implements AutoCloseable {
   private final IdleStrategy idle;
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final PollPace pace = new PollPace(clock.nanoTime());
+  private final ClientDriver usedDriver;
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
   private final PairFinder finder = new PairFinder();
@@ -112,7 +113,8 @@ public final class HotpairClient implements AutoCloseable {
     queries = new Queries(sendAgainAfterNs, this::ask);
     Host host = Host.of(context.settings());
     idle = host.threads().idle().newStrategy();
-    driver = host.driver().forClient(context.errorHandler());
+    usedDriver = ClientDriver.of(this, context.driver(), host, context.errorHandler());
+    driver = usedDriver.launcher();
     try {
       transport =
           ClientTransport.launch(
@@ -123,7 +125,7 @@ public final class HotpairClient implements AutoCloseable {
               new FrameRejections(),
               cluster);
     } catch (RuntimeException e) {
-      CloseHelper.quietClose(driver);
+      usedDriver.remove(this);
       throw e;
     }
     sessionId = driver.newClientId();
@@ -515,6 +517,7 @@ public final class HotpairClient implements AutoCloseable {
       turnDriver();
       state = State.OVER;
     }
-    CloseHelper.quietCloseAll(transport, driver);
+    CloseHelper.quietClose(transport);
+    usedDriver.remove(this);
   }
 }

@@ -37,6 +37,7 @@ public final class StreamFollower implements AutoCloseable {
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final long followerId;
   private final OutputListener listener;
+  private final ClientDriver usedDriver;
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
   private final Following following;
@@ -54,7 +55,8 @@ public final class StreamFollower implements AutoCloseable {
     boolean isKept =
         positionFile != null && positionFile.number() > Math.max(0, context.lastNumber());
     Host host = Host.of(context.settings());
-    driver = host.driver().forClient(context.errorHandler());
+    usedDriver = ClientDriver.of(this, context.driver(), host, context.errorHandler());
+    driver = usedDriver.launcher();
     followerId = driver.newClientId();
     try {
       transport =
@@ -66,7 +68,8 @@ public final class StreamFollower implements AutoCloseable {
               new FrameRejections(),
               cluster);
     } catch (RuntimeException e) {
-      CloseHelper.quietCloseAll(driver, positionFile);
+      CloseHelper.quietClose(positionFile);
+      usedDriver.remove(this);
       throw e;
     }
     ListenerTaker taker = new ListenerTaker(listener);
@@ -213,6 +216,7 @@ public final class StreamFollower implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(transport, driver, positionFile);
+    CloseHelper.quietCloseAll(transport, positionFile);
+    usedDriver.remove(this);
   }
 }

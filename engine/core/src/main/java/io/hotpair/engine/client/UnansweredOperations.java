@@ -1,6 +1,5 @@
 package io.hotpair.engine.client;
 
-import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -29,11 +28,15 @@ final class UnansweredOperations {
 
   UnansweredOperations(int window) {
     entries = new Entry[window];
-    Arrays.setAll(entries, any -> new Entry());
   }
 
   private Entry entry(long clientSequence) {
-    return entries[(int) clientSequence & (entries.length - 1)];
+    int index = (int) clientSequence & (entries.length - 1);
+    if (entries[index]
+        == null) { // all at once are 0.7 MB, also for each of a crowd that offers little
+      entries[index] = new Entry();
+    }
+    return entries[index];
   }
 
   /**

@@ -41,7 +41,8 @@ public final class DriverStart {
    * @param onError told what goes wrong later on, and if memory is scarce.
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
-    return launch("node-" + nodeId, onError, false, BufferNeed.ofNode(topology), CLIENTS);
+    return launch(
+        serving("node-" + nodeId, onError, CLIENTS).bufferNeed(BufferNeed.ofNode(topology)));
   }
 
   /**
@@ -51,7 +52,7 @@ public final class DriverStart {
    */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);
-    return launch("host", onError, false, need, components * CLIENTS);
+    return launch(serving("host", onError, components * CLIENTS).bufferNeed(need));
   }
 
   /**
@@ -61,7 +62,7 @@ public final class DriverStart {
    */
   public MediaDriverLauncher forWatchdogs(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofWatchdog(topology).forGroups(components);
-    return launch("watchdog", onError, threads.isShared(), need, 0);
+    return launch(context("watchdog", onError).bufferNeed(need));
   }
 
   /**
@@ -70,7 +71,7 @@ public final class DriverStart {
    * @param onError told what goes wrong later on.
    */
   public MediaDriverLauncher forWatchdog(ErrorHandler onError) {
-    return launch("watchdog", onError, threads.isShared(), BufferNeed.ofWatchdog(topology), 0);
+    return forWatchdogs(1, onError);
   }
 
   /**
@@ -80,7 +81,20 @@ public final class DriverStart {
    * @param onError told what goes wrong later on, and if memory is scarce.
    */
   public MediaDriverLauncher forClient(ErrorHandler onError) {
-    return launch("client", onError, threads.isShared(), BufferNeed.ofClient(topology), 0);
+    return launch(context("client", onError).bufferNeed(BufferNeed.ofClient(topology)));
+  }
+
+  /**
+   * For all clients and followers of a program, none of which invokes it. Each hears every node, so
+   * it takes more here than there.
+   */
+  public MediaDriverLauncher forManyClients(ErrorHandler onError) {
+    return launch(
+        context("client", onError)
+            .threadingMode(threads.isShared() ? ThreadingMode.SHARED : ThreadingMode.DEDICATED)
+            .clientInvoker(false)
+            .clients(topology.nodeIds().size() * CLIENTS)
+            .bufferNeed(BufferNeed.ofClient(topology)));
   }
 
   /**
@@ -89,16 +103,39 @@ public final class DriverStart {
    * @param onError told what goes wrong later on.
    */
   public MediaDriverLauncher forOther(String name, ErrorHandler onError) {
-    return launch(name, onError, threads.isShared(), null, 0);
+    return launch(context(name, onError));
   }
 
-  private MediaDriverLauncher launch(
-      String name, ErrorHandler onError, boolean isClientInvoked, BufferNeed need, int clients) {
+  private MediaDriverContext context(String name, ErrorHandler onError) {
     MediaDriverContext context =
-        new MediaDriverContext().name(name).errorHandler(onError).bufferNeed(need).clients(clients);
-    context.threadingMode(threads.isShared() ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED);
-    context.idleStrategy(threads.idle()::newStrategy).clientInvoker(isClientInvoked);
-    readKeys(context, clients > 0);
+        new MediaDriverContext()
+            .name(name)
+            .errorHandler(onError)
+            .threadingMode(threads.isShared() ? ThreadingMode.INVOKER : ThreadingMode.DEDICATED)
+            .idleStrategy(threads.idle()::newStrategy)
+            .clientInvoker(threads.isShared());
+    if (TopologySettings.hasKeys(settings)) {
+      context.keys(reader(Setting.KEY_FILE, KeyFile::read));
+    } else if (areClientsKnown()) {
+      throw settings.refuse(
+          Setting.CLIENT_KEYS,
+          "needs hotpair.key.file, or everybody else would be heard as a node");
+    }
+    return context;
+  }
+
+  private MediaDriverContext serving(String name, ErrorHandler onError, int clients) {
+    MediaDriverContext context = context(name, onError).clientInvoker(false).clients(clients);
+    return areClientsKnown()
+        ? context.knownClients(reader(Setting.CLIENT_KEYS, ClientKeysFile::read))
+        : context;
+  }
+
+  private boolean areClientsKnown() {
+    return !settings.get(Setting.CLIENT_KEYS).isEmpty();
+  }
+
+  private MediaDriverLauncher launch(MediaDriverContext context) {
     String directory = settings.get(Setting.AERON_DIR);
     switch (settings.get(Setting.DRIVER)) {
       case "embedded" -> {
@@ -121,20 +158,6 @@ public final class DriverStart {
       default -> throw settings.refuse(Setting.DRIVER, "must be embedded or external");
     }
     return MediaDriverLauncher.launch(context);
-  }
-
-  private void readKeys(MediaDriverContext context, boolean hasClients) {
-    boolean areClientsKnown = !settings.get(Setting.CLIENT_KEYS).isEmpty();
-    if (TopologySettings.hasKeys(settings)) {
-      context.keys(reader(Setting.KEY_FILE, KeyFile::read));
-      if (areClientsKnown && hasClients) {
-        context.knownClients(reader(Setting.CLIENT_KEYS, ClientKeysFile::read));
-      }
-    } else if (areClientsKnown) {
-      throw settings.refuse(
-          Setting.CLIENT_KEYS,
-          "needs hotpair.key.file, or everybody else would be heard as a node");
-    }
   }
 
   /** What cannot be used at the start is refused by the setting's name. */

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Keeps what the service says unasked, then sends it to those who follow and are level. Apply
@@ -27,6 +28,12 @@ public final class OutputSender {
 
   /** To tell a thousand of them the last number every 50 ms would be most of what a node does. */
   private static final long SAY_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /**
+   * Outputs that are looked at in one turn, for all followers together: a thousand times a burst of
+   * them would keep a thread that also beats for longer than a watchdog waits.
+   */
+  static final int MOST_IN_TURN = 4096;
 
   private static final int MOST_TOLD = 4;
   private static final long TELL_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -60,12 +67,14 @@ public final class OutputSender {
   private final LinkHolds holds;
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
   private final List<Follower> followers = new ArrayList<>();
+  private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
   private final OutputCopy copy;
   private final RecentOutputs recent = new RecentOutputs();
   private final OutputRecord output = new OutputRecord();
   private final AtomicLong said = new AtomicLong();
   private volatile int following;
   private long nextSayNs;
+  private int nextInTurn;
   private String lack;
 
   /**
@@ -138,9 +147,7 @@ public final class OutputSender {
       return;
     }
     if (isAnswering) {
-      for (int i = 0; i < followers.size(); i++) {
-        send(followers.get(i));
-      }
+      sendInTurn();
     }
     if (nowNs - nextSayNs >= 0) {
       nextSayNs = nowNs + Math.max(SAY_INTERVAL_NS, followers.size() * SAY_SHARE_NS);
@@ -148,11 +155,22 @@ public final class OutputSender {
     }
   }
 
+  /** Goes on with the follower whose turn it is, until all have had one or it has been enough. */
+  private void sendInTurn() {
+    long looked = 0;
+    for (int i = 0; i < followers.size() && looked < MOST_IN_TURN; i++) {
+      nextInTurn = (nextInTurn + 1) % followers.size();
+      Follower follower = followers.get(nextInTurn);
+      if (!follower.isLate && !follower.feed.isStopped()) {
+        long before = follower.feed.position();
+        send(follower);
+        looked += follower.isLate ? 1 : follower.feed.position() - before;
+      }
+    }
+  }
+
   private void send(Follower follower) {
     Feed feed = follower.feed;
-    if (follower.isLate || feed.isStopped()) {
-      return;
-    }
     long last = streams.position();
     while (feed.position() < last) {
       long position = feed.position() + 1;
@@ -197,18 +215,20 @@ public final class OutputSender {
       long last = streams.lastNumber(streamOf(request));
       holds.onFollow(request.followerId(), request.number(), last, streams.position());
     }
-    for (int i = 0; i < followers.size(); i++) { // an iterator would be allocated each time
-      Follower follower = followers.get(i);
-      if (follower.latest.followerId() == request.followerId()) {
-        follower.heardNs = nowNs;
-        follower.latest = request;
-        if (follower.isLate && request.ask() > follower.feed.request().ask()) {
-          follower.feed.giveUp(); // it comes back at once, and begins where it is wanted now
-        }
-        settle(follower);
-        return;
-      }
+    Follower known = byId.get(request.followerId());
+    if (known == null) {
+      onNewcomer(request, nowNs);
+      return;
     }
+    known.heardNs = nowNs;
+    known.latest = request;
+    if (known.isLate && request.ask() > known.feed.request().ask()) {
+      known.feed.giveUp(); // it comes back at once, and begins where it is wanted now
+    }
+    settle(known);
+  }
+
+  private void onNewcomer(FollowRequest request, long nowNs) {
     String noRoom = whyNoRoom();
     boolean isServed = request.ask() > 0; // by another node, and may come here once there is room
     if (noRoom != null && (isServed || followers.size() >= MOST_FOLLOWERS + MOST_REFUSED)) {
@@ -228,6 +248,7 @@ public final class OutputSender {
     follower.refusal = noRoom == null ? whyRefused(request, follower.feed.streamId()) : noRoom;
     claim(follower);
     followers.add(follower);
+    byId.put(request.followerId(), follower);
     settle(follower);
     begin(follower);
   }
@@ -311,6 +332,7 @@ public final class OutputSender {
       Follower follower = followers.get(i);
       if (nowNs - follower.heardNs > SILENT_NS) {
         followers.remove(i);
+        byId.remove(follower.latest.followerId());
         giveUp(follower);
       } else if (isAnswering && !follower.isLate) {
         follower.tell(streams == null ? 0 : streams.lastNumber(follower.feed.streamId()), nowNs);
@@ -379,6 +401,7 @@ public final class OutputSender {
   public void close() {
     followers.forEach(OutputSender::giveUp);
     followers.clear();
+    byId.clear();
     if (log != null) {
       log.close();
     }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.BytesOperation;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
@@ -19,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,9 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
 
   private int sent;
   private ChronicleJournal journal;
+  private final LateFeeds late = new LateFeeds(() -> {}, why -> {});
+  private ReplicatedState state;
+  private Outputs outputs;
   private OutputSender sender;
 
   @BeforeEach
@@ -48,14 +54,14 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
                 .clusterName("test")
                 .nodeId(0)
                 .blockBytes(1 << 20));
-    ReplicatedState state = new ReplicatedState(this, this, 8);
+    state = new ReplicatedState(this, this, 8);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     sender =
         new OutputSender(
             state.outputStreams(),
             new OutputLog(journal),
             (streamId, channel) -> this,
-            new LateFeeds(() -> {}, why -> {}),
+            late,
             LinkHolds.NONE);
   }
 
@@ -107,6 +113,36 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
     assertEquals(7, sent, "at 0, 50, 100, 150, 650, 1,150 and 1,650 ms");
   }
 
+  @Test
+  void shouldSendABurstToACrowdInSeveralTurns() {
+    int burst = 100;
+    for (int id = 1; id <= MOST; id++) {
+      follow(id, 1);
+    }
+    sender.poll(0, true, null);
+    late.work();
+    sender.poll(0, true, null);
+    state.onSessionOpen(1, 1, "", 0);
+    BytesOperation operation = new BytesOperation();
+    for (int i = 0; i < burst; i++) {
+      state.onOperation(operation.wrap(new UnsafeBuffer(new byte[1]), 0, 1));
+    }
+    sent = 0;
+
+    sender.poll(0, true, null);
+    assertTrue(sent > 0 && sent < OutputSender.MOST_IN_TURN + burst, sent + " in one turn");
+
+    for (int turn = 1; turn < MOST * burst / OutputSender.MOST_IN_TURN; turn++) {
+      sender.poll(0, true, null);
+    }
+    assertEquals(MOST * burst, sent);
+  }
+
+  @Override
+  public void onOutput(DirectBuffer record, int length) {
+    sender.onOutput(record, length);
+  }
+
   @Override
   public Result send(
       Status status,
@@ -124,11 +160,12 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
 
   @Override
   public void onStart(ServiceContext context) {
-    context.outputs(STREAM);
+    outputs = context.outputs(STREAM);
   }
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
+    outputs.toStream(1, 0);
     return 0;
   }
 

@@ -1,0 +1,53 @@
+package io.hotpair.engine.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.ClientDriver;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.samples.TallyService;
+import java.io.File;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients of one program share a media driver, which lasts as long as any of them. */
+class ClientDriverTest {
+  @TempDir private Path directory;
+  @TempDir private Path memory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"multicast", "unicast"})
+  void shouldServeItsLastClientAfterItWasClosedAndEndWithThat(String channel) {
+    try (PairHarness pair = new PairHarness(directory, channel, 2, TallyService::new).startAll()) {
+      Settings settings = pair.settings(0).with(Setting.AERON_DIR, memory);
+      TallyLoad load = new TallyLoad();
+      ClientDriver driver = ClientDriver.launch(settings, Throwable::printStackTrace);
+      ClientContext context = new ClientContext().settings(settings).driver(driver).listener(load);
+      HotpairClient first = HotpairClient.connect(context);
+      try (HotpairClient last = HotpairClient.connect(context)) {
+        assertEquals(1, drivers());
+
+        first.close();
+        first.close();
+        driver.close();
+
+        assertEquals(
+            "this ClientDriver was closed: launch another one",
+            assertThrows(IllegalStateException.class, () -> HotpairClient.connect(context))
+                .getMessage());
+        load.offer(last, 10);
+        load.awaitAnswers(last);
+      }
+      assertEquals(0, drivers());
+    }
+  }
+
+  private int drivers() {
+    return memory.toFile().listFiles(File::isDirectory).length;
+  }
+}
