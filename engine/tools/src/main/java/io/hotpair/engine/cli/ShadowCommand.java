@@ -3,17 +3,17 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.console.ShownProcess;
-import io.hotpair.engine.internal.status.ProcessState;
-import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.shadow.CommittedPosition;
 import io.hotpair.engine.shadow.Shadow;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +37,9 @@ final class ShadowCommand implements Callable<Integer> {
 
   /** It has come as far as the node: to look more often would cost that its cores. */
   private static final long IDLE_MS = 100;
+
+  /** Beside a node it works in short slices, so that whoever shares its core has it back soon. */
+  private static final int CORE_PERCENT = Integer.getInteger("x.pct", 50);
 
   private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -83,7 +86,7 @@ final class ShadowCommand implements Callable<Integer> {
     String name = service == null ? named(settings) : service;
     String present = against == null ? settings.get(Setting.SERVICE_JAR) : against;
     Path directory = from == null ? ShownProcess.directoryOf(settings) : from;
-    LongSupplier committed = from == null ? new Committed(directory) : () -> Long.MAX_VALUE;
+    CommittedPosition committed = new CommittedPosition(directory);
     Shadow.Plan plan =
         new Shadow.Plan(
             directory,
@@ -91,10 +94,12 @@ final class ShadowCommand implements Callable<Integer> {
             ServiceKind.of(name, jar == null ? present : jar),
             settings.getInt(Setting.SESSION_WINDOW, 1, 1 << 20),
             rules,
-            committed);
+            from == null ? committed : () -> Long.MAX_VALUE,
+            from == null ? new Pacer(CORE_PERCENT, SystemNanoClock.INSTANCE) : Pacer.none());
     PrintWriter out = spec.commandLine().getOut();
     Lifetime lifetime = new Lifetime(isTied);
-    try (Shadow shadow = new Shadow(plan, out)) {
+    try (committed;
+        Shadow shadow = new Shadow(plan, out)) {
       follow(shadow, lifetime, out);
       shadow.report();
       return shadow.differences() == 0 ? 0 : 1;
@@ -122,30 +127,6 @@ final class ShadowCommand implements Callable<Integer> {
         out.println();
         out.flush();
       }
-    }
-  }
-
-  /** What the node that runs with a directory knows to be committed; it may be started anew. */
-  private static final class Committed implements LongSupplier {
-    private final Path directory;
-    private long known = -1;
-
-    Committed(Path directory) {
-      this.directory = directory;
-    }
-
-    @Override
-    public long getAsLong() {
-      ProcessState.of(directory).stream()
-          .filter(state -> state.isNode() && state.process().isAlive())
-          .forEach(state -> known = Math.max(known, state.own().value("committed")));
-      if (known < 0) {
-        throw new CommandException(
-            "no node runs with the directory "
-                + directory
-                + " (hotpair.dir): give the --config of one, or --from for what one has recorded");
-      }
-      return known;
     }
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.shadow;
 
 import io.hotpair.engine.check.OutputDifference;
 import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.text.ServiceCodec;
@@ -47,6 +48,7 @@ public final class Shadow implements AutoCloseable {
    * @param sessionWindow that the pair has.
    * @param rules of the service that the next build goes by; -1 for those that the journal says.
    * @param committed the last record that counts; asked again and again.
+   * @param pacer has it rest between records.
    */
   public record Plan(
       Path directory,
@@ -54,7 +56,8 @@ public final class Shadow implements AutoCloseable {
       ServiceKind next,
       int sessionWindow,
       int rules,
-      LongSupplier committed) {}
+      LongSupplier committed,
+      Pacer pacer) {}
 
   /** Starts both builds from the newest snapshot of the node, or else from its first record. */
   public Shadow(Plan plan, PrintWriter out) {
@@ -132,6 +135,7 @@ public final class Shadow implements AutoCloseable {
     while (count < limit && sequence < committed && readNext()) {
       apply(scan.record());
       count++;
+      plan.pacer().onWork();
     }
     return count;
   }

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.BufferUtil;
@@ -67,15 +68,37 @@ public final class CountersFile implements AutoCloseable {
    */
   public Map<String, Long> read(String group) {
     Map<String, Long> values = new TreeMap<>();
+    idsOf(group).forEach((name, id) -> values.put(name, reader.getCounterValue(id)));
+    return values;
+  }
+
+  /** One of them, to be read often until this is closed; -1 if there is none, or none any more. */
+  public LongSupplier follow(String group, String name) {
+    Integer id = idsOf(group).get(name);
+    if (id == null) {
+      return () -> -1;
+    }
+    long registration = reader.getCounterRegistrationId(id);
+    return () -> {
+      long value = reader.getCounterValue(id);
+      boolean isSame =
+          reader.getCounterState(id) == CountersReader.RECORD_ALLOCATED
+              && reader.getCounterRegistrationId(id) == registration;
+      return isSame ? value : -1;
+    };
+  }
+
+  private Map<String, Integer> idsOf(String group) {
+    Map<String, Integer> ids = new TreeMap<>();
     reader.forEach(
-        (value, counterId, label) -> {
+        (counterId, label) -> {
           Matcher matcher = LABEL.matcher(label);
           if (matcher.matches() && group.equals(Objects.toString(matcher.group(2), ""))) {
             String name = NOTE.matcher(matcher.group(3)).replaceFirst("");
-            values.put(matcher.group(1) + " " + name, value);
+            ids.put(matcher.group(1) + " " + name, counterId);
           }
         });
-    return values;
+    return ids;
   }
 
   @Override

@@ -1,0 +1,72 @@
+package io.hotpair.engine.shadow;
+
+import io.hotpair.engine.internal.counters.CountersFile;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.process.CommandException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.CloseHelper;
+
+/**
+ * What the node that runs with a directory knows to be committed. To find its counter takes
+ * milliseconds of a core that the node may need, so it is looked for again only where it has stood
+ * still: the node may have been started anew. One thread.
+ */
+public final class CommittedPosition implements LongSupplier, AutoCloseable {
+  private static final long STILL_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private final Path directory;
+  private CountersFile counters;
+  private LongSupplier counter = () -> -1;
+  private long known = -1;
+  private long nextSearchNs = System.nanoTime();
+
+  /** Creates it; the node is looked for with the first question. */
+  public CommittedPosition(Path directory) {
+    this.directory = directory;
+  }
+
+  @Override
+  public long getAsLong() {
+    long nowNs = System.nanoTime();
+    if (counter.getAsLong() <= known && nowNs - nextSearchNs >= 0) {
+      nextSearchNs = nowNs + STILL_NS;
+      ProcessFile.of(directory).stream().filter(ProcessFile.Entry::isAlive).forEach(this::search);
+    }
+    long committed = counter.getAsLong();
+    if (committed > known) {
+      known = committed;
+      nextSearchNs = nowNs + STILL_NS;
+    }
+    if (known < 0) {
+      throw new CommandException(
+          "no node runs with the directory "
+              + directory
+              + " (hotpair.dir): give the --config of one, or --from for what one has recorded");
+    }
+    return known;
+  }
+
+  private void search(ProcessFile.Entry process) {
+    if (process.name().equals("watchdog")) {
+      return;
+    }
+    try {
+      CountersFile found = CountersFile.open(process.counters());
+      close();
+      counters = found;
+      counter = found.follow(process.group(), process.name().replace('-', ' ') + " committed");
+    } catch (IOException e) {
+      // It ended between the look at its file and this one.
+    }
+  }
+
+  @Override
+  public void close() {
+    counter = () -> -1;
+    CloseHelper.close(counters);
+    counters = null;
+  }
+}
