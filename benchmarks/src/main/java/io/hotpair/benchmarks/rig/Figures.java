@@ -1,8 +1,8 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.engine.load.Latencies;
-import io.hotpair.engine.load.LoadResult;
-import io.hotpair.engine.runqueue.RunQueueLatency;
+import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.harness.load.LoadResult;
+import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.engine.load.LoadPlan;
+import io.hotpair.engine.harness.load.LoadPlan;
 import java.nio.file.Path;
 
 /**

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.rig;
 
-import io.hotpair.engine.drill.ChildProcess;
+import io.hotpair.engine.harness.ChildProcess;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.tools.DiskUsage;
 import java.io.IOException;

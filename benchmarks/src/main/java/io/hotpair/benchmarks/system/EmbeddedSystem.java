@@ -3,8 +3,8 @@ package io.hotpair.benchmarks.system;
 import com.sun.management.ThreadMXBean;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.DrillSite;
-import io.hotpair.engine.load.LoadTarget;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
@@ -66,7 +66,7 @@ record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boo
 
     @Override
     void startAll() {
-      fleet.start(DrillSite.WATCHDOG);
+      fleet.start(Site.WATCHDOG);
       start(OTHER_ID);
       Settings own = settings(OWN_ID);
       ServiceKind service = ServiceKind.of(own);

@@ -1,6 +1,6 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.drill.DrillEvent;
+import io.hotpair.engine.harness.LoggedEvent;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
@@ -19,7 +19,7 @@ final class FailoverSteps {
     lastNs = startNs;
   }
 
-  FailoverSteps to(String step, DrillEvent event) {
+  FailoverSteps to(String step, LoggedEvent event) {
     return event == null ? this : to(step, event.atNs());
   }
 

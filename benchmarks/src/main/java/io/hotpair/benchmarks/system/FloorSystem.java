@@ -2,8 +2,8 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.PairObserver;
-import io.hotpair.engine.load.LoadTarget;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.load.LoadTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -3,17 +3,17 @@ package io.hotpair.benchmarks.system;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.DrillEvent;
-import io.hotpair.engine.drill.DrillSite;
-import io.hotpair.engine.drill.EventLogs;
-import io.hotpair.engine.drill.JavaCommand;
-import io.hotpair.engine.drill.PairObserver;
-import io.hotpair.engine.drill.Placement;
-import io.hotpair.engine.drill.lab.LinkState;
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.harness.EventLogs;
+import io.hotpair.engine.harness.JavaCommand;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
+import io.hotpair.engine.harness.lab.LinkState;
+import io.hotpair.engine.harness.lab.NetworkLab;
+import io.hotpair.engine.harness.load.HotpairTarget;
+import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.internal.operator.MoveRequests;
-import io.hotpair.engine.load.HotpairTarget;
-import io.hotpair.engine.load.LoadTarget;
 import io.hotpair.engine.tools.Records;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.sbe.RecordKind;
@@ -31,16 +31,16 @@ class HotpairProcesses extends RunningSystem {
   private static final String HOME = "pair";
   private static final int MOVE_TIMEOUT_S = 10;
 
-  private final DrillSite site;
+  private final Site site;
   private final PairObserver observer;
 
   /** Starts processes with the options of all systems, and each node on its core. */
   private record BenchTestbed(NetworkLab lab, Class<?> nodeClass, CorePlacement cores)
-      implements Placement {
+      implements Testbed {
 
     @Override
     public Settings adapt(String process, Settings settings) {
-      Settings own = Placement.super.adapt(process, settings);
+      Settings own = Testbed.super.adapt(process, settings);
       boolean isPinned =
           !own.get(Setting.CPU_SEQUENCER).equals(Setting.CPU_SEQUENCER.defaultValue());
       return isPinned || process.equals(CLIENT)
@@ -50,7 +50,7 @@ class HotpairProcesses extends RunningSystem {
 
     @Override
     public List<String> command(String process, List<String> arguments) {
-      boolean isOther = nodeClass != null && !process.equals(DrillSite.WATCHDOG);
+      boolean isOther = nodeClass != null && !process.equals(Site.WATCHDOG);
       String mainClass = isOther ? nodeClass.getName() : JavaCommand.MAIN_CLASS;
       return ChildJava.command(prefix(process), mainClass, arguments);
     }
@@ -60,9 +60,9 @@ class HotpairProcesses extends RunningSystem {
   HotpairProcesses(
       Scratch scratch, Settings settings, Class<?> nodeClass, CorePlacement cores, NetworkLab lab) {
     super(scratch);
-    Placement testbed = new BenchTestbed(lab, nodeClass, cores);
+    Testbed testbed = new BenchTestbed(lab, nodeClass, cores);
     try {
-      site = DrillSite.ofPair(Optional.of(home(scratch)), settings, testbed);
+      site = Site.ofPair(Optional.of(home(scratch)), settings, testbed);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -93,12 +93,12 @@ class HotpairProcesses extends RunningSystem {
 
   /** Of a node. */
   Settings settings(int nodeId) {
-    return Settings.load(site.directory().resolve(DrillSite.nameOf(nodeId) + ".properties"));
+    return Settings.load(site.directory().resolve(Site.nameOf(nodeId) + ".properties"));
   }
 
   @Override
   public void move(int nodeId) {
-    new MoveRequests(site.pair().directoryOf(DrillSite.WATCHDOG))
+    new MoveRequests(site.pair().directoryOf(Site.WATCHDOG))
         .ask(nodeId, MoveRequests.ANY, MOVE_TIMEOUT_S);
   }
 
@@ -137,7 +137,7 @@ class HotpairProcesses extends RunningSystem {
 
   @Override
   public void cut(int nodeId, boolean isFromNodesOnly) {
-    String victim = DrillSite.nameOf(nodeId);
+    String victim = Site.nameOf(nodeId);
     BiPredicate<String, String> isOut =
         (from, to) -> from.equals(victim) && (!isFromNodesOnly || PairObserver.nodeOf(to) >= 0);
     site.testbed()
@@ -154,11 +154,11 @@ class HotpairProcesses extends RunningSystem {
   public Map<String, Double> steps(long killedAtNs, int nodeId, LongUnaryOperator answerAfter) {
     observer.poll();
     EventLogs events = observer.logs();
-    DrillEvent moved =
+    LoggedEvent moved =
         events.first(killedAtNs, e -> e.is("granted") && e.text("why").equals("MOVED"));
-    DrillEvent suspected =
+    LoggedEvent suspected =
         events.first(killedAtNs, e -> e.is("suspected") && e.number("node") == nodeId);
-    DrillEvent granted =
+    LoggedEvent granted =
         moved != null
             ? moved
             : events.first(killedAtNs, e -> e.is("granted") && e.memberIncarnation(nodeId) == 0);
@@ -169,7 +169,7 @@ class HotpairProcesses extends RunningSystem {
     long fromNs = granted.atNs();
     if (moved != null) {
       // The old primary answers until it takes up the new view, so clients wait from there on.
-      DrillEvent left = events.first(killedAtNs, e -> e.is("view") && e.isFrom(nodeId));
+      LoggedEvent left = events.first(killedAtNs, e -> e.is("view") && e.isFrom(nodeId));
       if (left == null) {
         return Map.of();
       }

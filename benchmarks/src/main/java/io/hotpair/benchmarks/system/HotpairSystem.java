@@ -2,9 +2,9 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.DrillSite;
-import io.hotpair.engine.drill.Placement;
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
+import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FreePorts;
 import java.nio.file.Path;
@@ -95,7 +95,7 @@ public final class HotpairSystem implements BenchSystem {
 
   /** {@code hotpair.dir} of a node. */
   public static Path directoryOf(Scratch scratch, int nodeId) {
-    return HotpairProcesses.home(scratch).resolve(DrillSite.nameOf(nodeId));
+    return HotpairProcesses.home(scratch).resolve(Site.nameOf(nodeId));
   }
 
   private static Settings with(Settings settings, Map<String, String> overrides) {
@@ -136,7 +136,7 @@ public final class HotpairSystem implements BenchSystem {
   @Override
   public RunningSystem start(Scratch scratch) {
     Settings own = in(scratch, settings);
-    NetworkLab lab = isInLab ? NetworkLab.create(Placement.hostsOf(own), SEED) : null;
+    NetworkLab lab = isInLab ? NetworkLab.create(Testbed.hostsOf(own), SEED) : null;
     HotpairProcesses running = new HotpairProcesses(scratch, own, nodeClass, cores, lab);
     return running.launch(running::startAll);
   }

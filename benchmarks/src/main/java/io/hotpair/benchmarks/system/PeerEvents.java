@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.drill.DrillSite;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.process.ProcessLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,12 +15,12 @@ final class PeerEvents implements AutoCloseable {
   private boolean isSettled;
 
   PeerEvents(Path directory, int nodeId) throws IOException {
-    log = EventLog.open(file(directory, nodeId), DrillSite.nameOf(nodeId));
+    log = EventLog.open(file(directory, nodeId), Site.nameOf(nodeId));
     log.event("processStarted", "pid", ProcessHandle.current().pid());
   }
 
   static Path file(Path directory, int nodeId) {
-    return ProcessLog.file(directory, DrillSite.nameOf(nodeId));
+    return ProcessLog.file(directory, Site.nameOf(nodeId));
   }
 
   void role(String role) {

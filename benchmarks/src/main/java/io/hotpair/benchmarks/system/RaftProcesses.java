@@ -1,9 +1,9 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.drill.DrillEvent;
-import io.hotpair.engine.drill.EventLogs;
-import io.hotpair.engine.drill.PairObserver;
-import io.hotpair.engine.load.LoadTarget;
+import io.hotpair.engine.harness.EventLogs;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.load.LoadTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -55,11 +55,11 @@ final class RaftProcesses extends RunningSystem {
   @Override
   public int leader() {
     events.poll();
-    DrillEvent last = events.last(RaftProcesses::isOfLeader);
+    LoggedEvent last = events.last(RaftProcesses::isOfLeader);
     return last == null ? -1 : PairObserver.nodeOf(last.source());
   }
 
-  private static boolean isOfLeader(DrillEvent event) {
+  private static boolean isOfLeader(LoggedEvent event) {
     return event.is("role") && event.text("role").equals("LEADER");
   }
 
@@ -71,9 +71,9 @@ final class RaftProcesses extends RunningSystem {
   /** Whether a node's latest process has come out of its last election. */
   private boolean isSettled(int nodeId) {
     long pid = node(nodeId).pid();
-    DrillEvent started =
+    LoggedEvent started =
         events.last(e -> e.isFrom(nodeId) && e.is("processStarted") && e.number("pid") == pid);
-    DrillEvent last = events.last(e -> e.isFrom(nodeId) && (e.is("settled") || e.is("electing")));
+    LoggedEvent last = events.last(e -> e.isFrom(nodeId) && (e.is("settled") || e.is("electing")));
     return started != null && last != null && last.is("settled") && last.atNs() > started.atNs();
   }
 

@@ -1,10 +1,10 @@
 package io.hotpair.benchmarks.system;
 
-import io.hotpair.engine.drill.ChildProcess;
-import io.hotpair.engine.drill.DrillSite;
-import io.hotpair.engine.drill.Polling;
-import io.hotpair.engine.drill.ProcessFleet;
-import io.hotpair.engine.load.LoadTarget;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.Polling;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ public abstract class RunningSystem implements AutoCloseable {
     fleet = scratch.newFleet(this::command);
   }
 
-  /** How a process is started; a node's name is as {@link DrillSite#nameOf} has it. */
+  /** How a process is started; a node's name is as {@link Site#nameOf} has it. */
   abstract List<String> command(String name, boolean isFirst);
 
   /** Connects a client and waits until operations can be offered. */
@@ -47,12 +47,12 @@ public abstract class RunningSystem implements AutoCloseable {
 
   /** The latest process of a node. */
   public ChildProcess node(int nodeId) {
-    return fleet.process(DrillSite.nameOf(nodeId));
+    return fleet.process(Site.nameOf(nodeId));
   }
 
   /** Starts a node, also one that has died. */
   public void start(int nodeId) {
-    fleet.start(DrillSite.nameOf(nodeId));
+    fleet.start(Site.nameOf(nodeId));
   }
 
   /** Cuts a node's links, but for those to watchdog and clients if only nodes are meant. */

@@ -162,7 +162,7 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage("io.hotpair.engine..", "io.hotpair.journal..")
           .and()
-          .resideOutsideOfPackage("io.hotpair.engine.drill..")
+          .resideOutsideOfPackages("io.hotpair.engine.drill..", "io.hotpair.engine.harness..")
           .and()
           .doNotHaveSimpleName("DurableFiles")
           .should()

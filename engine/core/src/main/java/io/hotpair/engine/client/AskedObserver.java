@@ -22,8 +22,6 @@ final class AskedObserver {
   /**
    * Creates it.
    *
-   * @param observerId of the observer.
-   * @param way to it.
    * @param patienceNs after which a question is asked again.
    */
   AskedObserver(int observerId, IngressPublisher way, long patienceNs) {

@@ -4,7 +4,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.lifeline.Lifeline;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.Place;
+import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.KeyRing;
@@ -35,7 +35,7 @@ final class BackgroundWork {
   }
 
   /** Lets the watchdogs see at once that this process is gone. */
-  void holdLifelines(ClusterId cluster, Place place, KeyRing keys) {
+  void holdLifelines(ClusterId cluster, SharedRole sharedRole, KeyRing keys) {
     if (context.isObserver()) {
       return;
     }
@@ -46,7 +46,7 @@ final class BackgroundWork {
               watchdog.getPort(),
               cluster::get,
               context.nodeId(),
-              place::incarnation,
+              sharedRole::incarnation,
               new LoggedLifeline(log, watchdog),
               SystemNanoClock.INSTANCE,
               keys);
@@ -71,14 +71,14 @@ final class BackgroundWork {
     threads.startInBackground(outputs, BACKGROUND_IDLE_NS);
   }
 
-  /** Tells the embedding program of the node's place, if it wants to know. */
+  /** Tells the embedding program of the node's role, if it wants to know. */
   void tellRoles(Node node) {
     if (context.roles().listener() != null) {
       RoleAgent teller =
           new RoleAgent(
               context.roles(),
               node::applied,
-              node.place()::heldByPrimary,
+              node.sharedRole()::heldByPrimary,
               failure,
               log,
               SystemNanoClock.INSTANCE);
@@ -87,7 +87,7 @@ final class BackgroundWork {
   }
 
   /** Has the code of a promotion compiled before there is one. */
-  void rehearse(EpochNanoClock epochClock, Place place) {
+  void rehearse(EpochNanoClock epochClock, SharedRole sharedRole) {
     if (context.isInTest() || context.isObserver()) {
       return;
     }
@@ -95,7 +95,7 @@ final class BackgroundWork {
         new RehearsalAgent(
             context.directory().resolve("rehearsal"),
             epochClock,
-            place,
+            sharedRole,
             log,
             SystemNanoClock.INSTANCE);
     threads.startInBackground(rehearsal, UPKEEP_IDLE_NS);

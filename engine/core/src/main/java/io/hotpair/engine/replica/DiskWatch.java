@@ -1,7 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.node.Place;
+import io.hotpair.engine.internal.node.SharedRole;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -17,15 +17,15 @@ final class DiskWatch {
   private final Path directory;
   private final FileStore disk;
   private final long lowBytes;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final EventLog log;
   private volatile boolean isLow;
   private volatile long freeBytes;
 
-  DiskWatch(Path directory, long lowBytes, Place place, EventLog log) {
+  DiskWatch(Path directory, long lowBytes, SharedRole sharedRole, EventLog log) {
     this.directory = directory;
     this.lowBytes = lowBytes;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.log = log;
     try {
       disk = Files.getFileStore(directory);
@@ -48,7 +48,7 @@ final class DiskWatch {
       boolean isLowNow = free < lowBytes;
       isLow = isLowNow;
       String why = isLowNow ? why(free) : null;
-      place.stopIntake(why);
+      sharedRole.stopIntake(why);
       log.event(
           isLowNow ? "diskLow" : "diskEnough",
           "directory",

@@ -50,7 +50,7 @@ final class MembershipAgent implements Agent {
   @Override
   public int doWork() {
     failure.check();
-    long version = node.place().version();
+    long version = node.sharedRole().version();
     KeptRegister kept = node.keptRegister();
     if (kept != null) {
       kept.flush();

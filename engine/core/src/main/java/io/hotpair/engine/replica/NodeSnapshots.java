@@ -75,7 +75,7 @@ final class NodeSnapshots implements AutoCloseable {
   UpkeepAgent upkeep(Node node, FailureLatch failure) {
     disk =
         new DiskWatch(
-            context.directory(), settings.diskLowBytes(), node.place(), context.eventLog());
+            context.directory(), settings.diskLowBytes(), node.sharedRole(), context.eventLog());
     RulesWord word = new RulesWord(context.directory(), node, context.eventLog());
     return new UpkeepAgent(journal, disk, word, failure);
   }
@@ -101,7 +101,7 @@ final class NodeSnapshots implements AutoCloseable {
         settings.schedule(),
         context.pipelineSettings().terms().digestInterval(),
         journal::appendedBytes,
-        () -> factor(node.place().role()),
+        () -> factor(node.sharedRole().role()),
         events,
         clock);
   }

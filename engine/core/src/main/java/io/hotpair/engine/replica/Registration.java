@@ -4,8 +4,8 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.Place;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
+import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Promise;
@@ -102,9 +102,9 @@ final class Registration {
 
   int onDuty(ControlPublisher publisher, long nowNs) {
     if (clients != null) {
-      Place place = node.place();
-      boolean isConnected = place.isConnected() || place.isAnswering();
-      clients.onDuty(place.role(), isConnected, node.applied(), whyNobodyServes, nowNs);
+      SharedRole sharedRole = node.sharedRole();
+      boolean isConnected = sharedRole.isConnected() || sharedRole.isAnswering();
+      clients.onDuty(sharedRole.role(), isConnected, node.applied(), whyNobodyServes, nowNs);
     }
     answer(publisher, nowNs);
     if (nowNs - spokenAtNs >= SPEAKS_INTERVAL_NS && isPassed()) {

@@ -1,7 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.node.Place;
+import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.node.StageObserver;
 import io.hotpair.engine.internal.rehearsal.NodeRehearsal;
 import io.hotpair.engine.internal.rehearsal.RealParts;
@@ -25,23 +25,27 @@ final class RehearsalAgent implements Agent {
 
   private final Path directory;
   private final EpochNanoClock epochClock;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final EventLog log;
   private final NanoClock clock;
 
   /** The directory is its own, and deleted in the end. */
   RehearsalAgent(
-      Path directory, EpochNanoClock epochClock, Place place, EventLog log, NanoClock clock) {
+      Path directory,
+      EpochNanoClock epochClock,
+      SharedRole sharedRole,
+      EventLog log,
+      NanoClock clock) {
     this.directory = directory;
     this.epochClock = epochClock;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.log = log;
     this.clock = clock;
   }
 
   @Override
   public int doWork() {
-    if (!place.isAnswering()) {
+    if (!sharedRole.isAnswering()) {
       return 0;
     }
     try {

@@ -130,7 +130,7 @@ public final class Replica implements AutoCloseable {
    * @return role.
    */
   public ReplicaRole role() {
-    return node.place().role().told();
+    return node.sharedRole().role().told();
   }
 
   /**
@@ -157,7 +157,7 @@ public final class Replica implements AutoCloseable {
    * @return incarnation; 0 until the watchdog has let it in.
    */
   public long incarnation() {
-    return node.place().incarnation();
+    return node.sharedRole().incarnation();
   }
 
   /**
@@ -270,7 +270,7 @@ public final class Replica implements AutoCloseable {
                         cluster,
                         driver.speakers())));
     output.open(transport, node.protocol());
-    node.place().limitClients(driver::lackForClients);
+    node.sharedRole().limitClients(driver::lackForClients);
     node.ingress().limitClients(driver::lackForClients);
     for (LinkSource link : context.isObserver() ? List.<LinkSource>of() : context.links()) {
       node.linkTo(
@@ -313,12 +313,12 @@ public final class Replica implements AutoCloseable {
     threads = opened(new ReplicaThreads(context, driver, failure));
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
     BackgroundWork background = new BackgroundWork(context, log, failure, threads);
-    background.holdLifelines(cluster, node.place(), driver.keys());
+    background.holdLifelines(cluster, node.sharedRole(), driver.keys());
     background.keepMembership(keeper);
     background.keepSnapshots(snapshots, node);
     background.serveOutputs(outputs);
     background.tellRoles(node);
-    background.rehearse(epochClock, node.place());
+    background.rehearse(epochClock, node.sharedRole());
     background.keepJournal(journal);
     threads.startInBackground(
         new DiskProbe(context.directory(), counters.diskWaitsSinceNs(), log.notices()),

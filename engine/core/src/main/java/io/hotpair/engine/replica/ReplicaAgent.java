@@ -131,7 +131,7 @@ final class ReplicaAgent implements Agent {
 
   /** Whether this node, or one that it sends records to, is behind. */
   private boolean isCatchingUp() {
-    return !node.place().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
+    return !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
   }
 
   /**
@@ -141,7 +141,7 @@ final class ReplicaAgent implements Agent {
    */
   private void hearClientsWhenNear() {
     // An observer is connected to none, and answers who asks it.
-    boolean isToHear = node.place().isConnected() || node.place().isAnswering();
+    boolean isToHear = node.sharedRole().isConnected() || node.sharedRole().isAnswering();
     if (isToHear != isHearingClients) {
       isHearingClients = isToHear;
       transport.hearClients(isToHear);
@@ -167,7 +167,7 @@ final class ReplicaAgent implements Agent {
       driver.onBusy(nowNs);
     }
     ReplicaProtocol protocol = node.protocol();
-    counters.place(protocol.role(), protocol.view());
+    counters.role(protocol.role(), protocol.view());
     counters.state(node.state(), node.rulesInForce());
     counters.sessions(node.sessions());
     OutputSender outputs = node.outputs();

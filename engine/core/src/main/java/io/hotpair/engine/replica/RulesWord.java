@@ -25,7 +25,7 @@ final class RulesWord {
   }
 
   private String raise(RuleVersions next, long without) {
-    if (node.place().role() != NodeRole.PRIMARY) {
+    if (node.sharedRole().role() != NodeRole.PRIMARY) {
       return "not raised: this node is not the primary; say it on the host of the one that is";
     }
     if (!next.equals(node.applicable())) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.node.Place;
+import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RehearsalAgentTest {
   @TempDir private Path directory;
-  private final Place place = new Place();
+  private final SharedRole sharedRole = new SharedRole();
   private Path stage;
   private Path events;
 
@@ -36,7 +36,7 @@ class RehearsalAgentTest {
       RehearsalAgent agent = agent(stage, log);
       agent.doWork();
       assertFalse(Files.exists(stage));
-      place.set(NodeRole.HOT, 0, true, true);
+      sharedRole.set(NodeRole.HOT, 0, true, true);
       assertThrows(AgentTerminationException.class, agent::doWork);
     }
     assertTrue(Files.readString(events).contains("\"rehearsed\""), Files.readString(events));
@@ -45,7 +45,7 @@ class RehearsalAgentTest {
 
   @Test
   void shouldSayWhyItDoesNotRehearseAndLeaveTheNodeAlone() throws IOException {
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     Path noDirectory = Files.createFile(directory.resolve("file")).resolve("rehearsal");
     try (EventLog log = EventLog.open(events, "node-0")) {
       assertThrows(AgentTerminationException.class, agent(noDirectory, log)::doWork);
@@ -55,7 +55,7 @@ class RehearsalAgentTest {
 
   @Test
   void shouldStopAndCleanUpWhenTheNodeIsClosed() throws IOException {
-    place.set(NodeRole.PRIMARY, 1, true, true);
+    sharedRole.set(NodeRole.PRIMARY, 1, true, true);
     try (EventLog log = EventLog.open(events, "node-0")) {
       Thread.currentThread().interrupt();
       RehearsalAgent agent = agent(stage, log);
@@ -67,6 +67,6 @@ class RehearsalAgentTest {
   }
 
   private RehearsalAgent agent(Path at, EventLog log) {
-    return new RehearsalAgent(at, new HostClocks(0), place, log, SystemNanoClock.INSTANCE);
+    return new RehearsalAgent(at, new HostClocks(0), sharedRole, log, SystemNanoClock.INSTANCE);
   }
 }

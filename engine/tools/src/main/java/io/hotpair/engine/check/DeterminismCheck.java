@@ -1,10 +1,10 @@
 package io.hotpair.engine.check;
 
-import io.hotpair.engine.drill.ChildProcess;
-import io.hotpair.engine.drill.JavaCommand;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FrameWriter;
 import io.hotpair.engine.process.ServiceKind;

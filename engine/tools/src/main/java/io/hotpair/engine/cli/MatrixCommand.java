@@ -1,10 +1,10 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.DrillDirectory;
 import io.hotpair.engine.drill.matrix.Matrix;
 import io.hotpair.engine.drill.matrix.MatrixPlan;
 import io.hotpair.engine.flow.FlowSources;
+import io.hotpair.engine.harness.RunDirectory;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
@@ -76,7 +76,7 @@ final class MatrixCommand implements Callable<Integer> {
             cells,
             rate,
             seed,
-            directory == null ? DrillDirectory.fresh("matrix-") : directory,
+            directory == null ? RunDirectory.fresh("matrix-") : directory,
             settings,
             played);
     return Matrix.run(plan, spec.commandLine().getOut()) ? 0 : 1;

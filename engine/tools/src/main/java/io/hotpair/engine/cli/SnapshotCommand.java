@@ -1,7 +1,7 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.drill.Polling;
+import io.hotpair.engine.harness.Polling;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.SnapshotRequest;

@@ -1,7 +1,7 @@
 package io.hotpair.engine.console;
 
-import io.hotpair.engine.drill.DrillEvent;
-import io.hotpair.engine.drill.EventTail;
+import io.hotpair.engine.harness.EventTail;
+import io.hotpair.engine.harness.LoggedEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ final class FailoverSteps {
 
   private final EventTail tail;
   private final List<Map<String, Object>> steps = new ArrayList<>();
-  private final List<DrillEvent> signs = new ArrayList<>();
+  private final List<LoggedEvent> signs = new ArrayList<>();
   private long epoch;
   private long primary = -1;
   private long awaitedVersion = -1;
@@ -44,7 +44,7 @@ final class FailoverSteps {
 
   /** All that is known; reads on where it has stopped. */
   Known read() {
-    List<DrillEvent> news = new ArrayList<>();
+    List<LoggedEvent> news = new ArrayList<>();
     try {
       tail.poll(news);
     } catch (IOException e) {
@@ -57,7 +57,7 @@ final class FailoverSteps {
     return new Known(List.copyOf(steps), count, sumNs);
   }
 
-  private void add(DrillEvent event) {
+  private void add(LoggedEvent event) {
     switch (event.name()) {
       case "ended", "suspected" -> signs.add(event);
       case "cleared" -> signs.removeIf(sign -> sign.number("node") == event.number("node"));
@@ -71,7 +71,7 @@ final class FailoverSteps {
     }
   }
 
-  private void onGranted(DrillEvent event) {
+  private void onGranted(LoggedEvent event) {
     if (event.number("epoch") > epoch) {
       epoch = event.number("epoch");
       awaitedVersion = -1;
@@ -93,7 +93,7 @@ final class FailoverSteps {
     signs.clear();
   }
 
-  private void onAdopted(DrillEvent event) {
+  private void onAdopted(LoggedEvent event) {
     if (event.number("node") == primary && event.number("version") == awaitedVersion) {
       count++;
       sumNs += event.atNs() - lastSignNs;
@@ -101,7 +101,7 @@ final class FailoverSteps {
     }
   }
 
-  private Map<String, Object> step(DrillEvent event, String name, long ofEpoch) {
+  private Map<String, Object> step(LoggedEvent event, String name, long ofEpoch) {
     Map<String, Object> step = new LinkedHashMap<>();
     step.put("epoch", ofEpoch);
     step.put("step", name);

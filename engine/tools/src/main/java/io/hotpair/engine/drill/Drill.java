@@ -4,10 +4,12 @@ import io.hotpair.engine.drill.proof.ClientHistory;
 import io.hotpair.engine.drill.proof.TakenOutputs;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.harness.Polling;
+import io.hotpair.engine.harness.Testbed;
+import io.hotpair.engine.harness.load.LoadRunner;
+import io.hotpair.engine.harness.runqueue.RunQueueLatency;
+import io.hotpair.engine.harness.runqueue.RunQueueSampler;
 import io.hotpair.engine.process.CommandException;
-import io.hotpair.engine.runqueue.RunQueueLatency;
-import io.hotpair.engine.runqueue.RunQueueSampler;
 import io.hotpair.engine.tools.Records;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -67,7 +69,7 @@ public final class Drill {
       throws IOException, InterruptedException {
     FlowSources.check(plan.service().flow(), plan.orders()).ifPresent(out::println);
     Screen screen = new Screen(out, isTerminal);
-    try (Placement testbed = plan.testbed();
+    try (Testbed testbed = plan.testbed();
         DrilledSystem system = new DrilledSystem(plan.site(testbed), screen)) {
       Verdict verdict = new Drill(plan, screen, system).carryOut();
       if (verdict.isOk() && !plan.isKept() && plan.directory().isEmpty()) {

@@ -5,8 +5,9 @@ import io.hotpair.engine.drill.proof.ClientHistory;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
-import io.hotpair.engine.load.LoadPlan;
-import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.process.ServiceKind;
 
 /** A client of a drill: its flow, what it saw, and the thread that it runs on. */
@@ -22,7 +23,7 @@ final class DrillClient {
    * Prepares a client; the first one plays what the plan says, every other one generated operations
    * with a seed of its own. All share the rate and the count.
    */
-  DrillClient(DrillPlan plan, int index, DrillSite site) {
+  DrillClient(DrillPlan plan, int index, Site site) {
     this.plan = plan;
     this.index = index;
     int most = Math.toIntExact(plan.mostCount() / plan.clients() + 1);

@@ -1,7 +1,7 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerLog;
-import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.report.Plot;
 import io.hotpair.engine.report.ReportPage;
 import java.util.ArrayList;

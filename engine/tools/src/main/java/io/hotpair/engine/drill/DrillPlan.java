@@ -1,8 +1,11 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.lab.NetworkLab;
 import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.SystemLayout;
+import io.hotpair.engine.harness.Testbed;
+import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
@@ -97,23 +100,23 @@ public record DrillPlan(
   }
 
   /** Where it lives, with nothing in it. */
-  DrillSite site(Placement testbed) throws IOException {
+  Site site(Testbed testbed) throws IOException {
     return system.isPresent()
-        ? DrillSite.ofSystem(system.get(), directory, settings, testbed)
-        : DrillSite.ofPair(directory, settings, testbed);
+        ? Site.ofSystem(system.get(), directory, settings, testbed)
+        : Site.ofPair(directory, settings, testbed);
   }
 
   /** With namespaces, a host each, on a switch that the drill itself is if links are disturbed. */
-  Placement testbed() {
+  Testbed testbed() {
     List<String> hosts =
         system
-            .map(layout -> Placement.hostsOf(settings, layout.hosts()))
-            .orElseGet(() -> Placement.hostsOf(settings));
+            .map(layout -> Testbed.hostsOf(settings, layout.hosts()))
+            .orElseGet(() -> Testbed.hostsOf(settings));
     if (fault.filter(Fault::isOfLinks).isPresent()) {
-      return Placement.in(NetworkLab.create(hosts, seed));
+      return Testbed.in(NetworkLab.create(hosts, seed));
     }
     try {
-      return isNamespaced ? Placement.in(NetworkLab.bridged(hosts)) : Placement.HERE;
+      return isNamespaced ? Testbed.in(NetworkLab.bridged(hosts)) : Testbed.LOOPBACK;
     } catch (CommandException e) {
       throw new CommandException(
           "--netns needs root and the command ip of iproute2: " + e.getMessage(), e);

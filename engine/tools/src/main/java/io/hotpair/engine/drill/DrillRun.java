@@ -2,7 +2,10 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.AnswerLog;
-import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.load.LoadRunner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

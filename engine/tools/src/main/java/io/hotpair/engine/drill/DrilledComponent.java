@@ -1,7 +1,11 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerLog;
-import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.harness.NodeProgress;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.PairSite;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.load.LoadRunner;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -55,7 +59,7 @@ public final class DrilledComponent implements AutoCloseable {
   /** The watchdog or a node has died; returns what it was. */
   String onDeath(String name, long atNs, boolean isByHand) {
     int nodeId = PairObserver.nodeOf(name);
-    String role = nodeId < 0 ? DrillSite.WATCHDOG : observer.role(nodeId);
+    String role = nodeId < 0 ? Site.WATCHDOG : observer.role(nodeId);
     long incarnation = nodeId < 0 ? 0 : observer.incarnation(nodeId);
     kills.add(new Kill(name, role, incarnation, atNs, isByHand));
     if (nodeId >= 0) {

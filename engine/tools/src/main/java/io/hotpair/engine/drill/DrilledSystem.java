@@ -1,6 +1,10 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.RunDirectory;
+import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.tools.StreamNames;
 import java.io.IOException;
@@ -17,14 +21,14 @@ import org.agrona.IoUtil;
  */
 public final class DrilledSystem implements AutoCloseable {
   private final Screen screen;
-  private final DrillSite site;
+  private final Site site;
   private final ProcessFleet fleet;
   private final List<DrilledComponent> components;
   private final Levelling levelling;
   private final Thread cleaner = new Thread(this::clear, "drill-cleaner");
   private boolean isKept = true;
 
-  public DrilledSystem(DrillSite site, Screen screen) {
+  public DrilledSystem(Site site, Screen screen) {
     this.site = site;
 
     this.screen = screen;
@@ -34,7 +38,7 @@ public final class DrilledSystem implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(cleaner);
   }
 
-  public DrillSite site() {
+  public Site site() {
     return site;
   }
 
@@ -127,7 +131,7 @@ public final class DrilledSystem implements AutoCloseable {
     if (isKept) {
       screen.line("logs, journals and settings are in " + site.directory());
     } else {
-      DrillDirectory.delete(site.directory());
+      RunDirectory.delete(site.directory());
     }
   }
 }

@@ -5,8 +5,8 @@ import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.ClientEvidence;
 import io.hotpair.engine.drill.proof.LinkProof;
 import io.hotpair.engine.drill.proof.OutputEvidence;
-import io.hotpair.engine.load.LoadResult;
-import io.hotpair.engine.runqueue.RunQueueLatency;
+import io.hotpair.engine.harness.load.LoadResult;
+import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import java.util.List;
 import java.util.Optional;
 

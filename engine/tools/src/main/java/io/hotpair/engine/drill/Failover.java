@@ -1,5 +1,6 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.harness.LoggedEvent;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -20,17 +21,17 @@ public record Failover(
     long hotAtNs) {
   static final long NEVER = Long.MIN_VALUE;
 
-  static Failover of(Kill kill, List<DrillEvent> events, int nodeCount) {
+  static Failover of(Kill kill, List<LoggedEvent> events, int nodeCount) {
     return kill.isWatchdog() ? ofWatchdog(kill, events, nodeCount) : ofNode(kill, events);
   }
 
-  private static Failover ofWatchdog(Kill kill, List<DrillEvent> events, int nodeCount) {
+  private static Failover ofWatchdog(Kill kill, List<LoggedEvent> events, int nodeCount) {
     long startedAtNs = first(events, kill.atNs(), e -> isFrom(e, kill) && e.is("started"));
     long[] heard =
         events.stream()
             .filter(e -> startedAtNs != NEVER && e.atNs() >= startedAtNs)
             .filter(e -> isFrom(e, kill) && e.is("heard"))
-            .mapToLong(DrillEvent::atNs)
+            .mapToLong(LoggedEvent::atNs)
             .sorted()
             .toArray();
     long hotAtNs = heard.length < nodeCount ? NEVER : heard[nodeCount - 1];
@@ -39,8 +40,8 @@ public record Failover(
     return new Failover(kill, kill.atNs(), NEVER, takenOverAtNs, NEVER, startedAtNs, hotAtNs);
   }
 
-  private static Failover ofNode(Kill kill, List<DrillEvent> events) {
-    DrillEvent suspicion = suspicion(kill, events);
+  private static Failover ofNode(Kill kill, List<LoggedEvent> events) {
+    LoggedEvent suspicion = suspicion(kill, events);
     long suspectedAtNs = suspicion == null ? NEVER : suspicion.atNs();
     long killedAtNs =
         kill.isByHand() && suspicion != null
@@ -70,9 +71,9 @@ public record Failover(
   }
 
   /** The suspicion that found the death: the last one of that incarnation. */
-  private static DrillEvent suspicion(Kill kill, List<DrillEvent> events) {
-    DrillEvent last = null;
-    for (DrillEvent event : events) {
+  private static LoggedEvent suspicion(Kill kill, List<LoggedEvent> events) {
+    LoggedEvent last = null;
+    for (LoggedEvent event : events) {
       boolean isThis =
           event.is("suspected")
               && event.number("node") == kill.nodeId()
@@ -84,24 +85,25 @@ public record Failover(
     return last;
   }
 
-  private static boolean isFrom(DrillEvent event, Kill kill) {
+  private static boolean isFrom(LoggedEvent event, Kill kill) {
     return event.source().equals(kill.process());
   }
 
-  private static boolean isWithout(DrillEvent granted, Kill kill) {
+  private static boolean isWithout(LoggedEvent granted, Kill kill) {
     return granted.memberIncarnation(kill.nodeId()) != kill.incarnation();
   }
 
-  private static boolean isBack(DrillEvent event, Kill kill) {
+  private static boolean isBack(LoggedEvent event, Kill kill) {
     List<String> roles = kill.isObserver() ? List.of("OBSERVER") : List.of("HOT", "PRIMARY");
     return event.is("view") && roles.contains(event.text("role"));
   }
 
-  private static long first(List<DrillEvent> events, long fromNs, Predicate<DrillEvent> condition) {
+  private static long first(
+      List<LoggedEvent> events, long fromNs, Predicate<LoggedEvent> condition) {
     return events.stream()
         .filter(event -> event.atNs() >= fromNs)
         .filter(condition)
-        .mapToLong(DrillEvent::atNs)
+        .mapToLong(LoggedEvent::atNs)
         .min()
         .orElse(NEVER);
   }

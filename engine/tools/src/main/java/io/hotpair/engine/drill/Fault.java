@@ -1,5 +1,6 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +13,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   static final String PRIMARY = "primary";
   static final String HOT = "hot";
   static final String WATCHDOG = "watchdog";
-  static final String CLIENT = Placement.CLIENT;
+  static final String CLIENT = Testbed.CLIENT;
   private static final List<String> ALL = List.of(PRIMARY, HOT, WATCHDOG, CLIENT);
 
   /** What can be done. */

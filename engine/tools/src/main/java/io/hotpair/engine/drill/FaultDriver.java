@@ -1,9 +1,13 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.Fault.Action;
-import io.hotpair.engine.drill.lab.LinkState;
 import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.AnswerLog;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.PairSite;
+import io.hotpair.engine.harness.Signals;
+import io.hotpair.engine.harness.lab.LinkState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

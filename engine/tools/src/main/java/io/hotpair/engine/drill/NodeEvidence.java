@@ -2,6 +2,8 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.ProvenJournal;
 import io.hotpair.engine.drill.proof.ReferenceRun;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairSite;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
 import io.hotpair.engine.tools.Comparison;
@@ -49,7 +51,7 @@ record NodeEvidence(
       String letter = site.letterOf(nodeId);
       digests.put(letter, "unknown");
       applied.put(letter, 0L);
-      for (DrillEvent event : component.observer().events()) {
+      for (LoggedEvent event : component.observer().events()) {
         if (event.is("stopped") && event.isFrom(nodeId)) {
           digests.put(letter, event.text("digest"));
           applied.put(letter, event.number("applied"));

@@ -8,6 +8,8 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.proof.TakenOutputs;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +27,7 @@ final class OutputFollowers implements AnswerListener {
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Settings settings;
-  private final Placement testbed;
+  private final Testbed testbed;
   private final List<TakenOutputs> taken;
   private final List<StreamFollower> followers = new ArrayList<>();
   private final List<HotpairClient> clients = new ArrayList<>();
@@ -35,7 +37,7 @@ final class OutputFollowers implements AnswerListener {
   private volatile String trouble;
 
   /** One for each of these. */
-  OutputFollowers(List<TakenOutputs> taken, DrillSite site) {
+  OutputFollowers(List<TakenOutputs> taken, Site site) {
     this.taken = taken;
     settings = site.clientSettings().with(Setting.THREADS, "shared");
     testbed = site.testbed();

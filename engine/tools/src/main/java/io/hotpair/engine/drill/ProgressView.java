@@ -1,6 +1,7 @@
 package io.hotpair.engine.drill;
 
-import io.hotpair.engine.load.LoadRunner;
+import io.hotpair.engine.harness.PairSite;
+import io.hotpair.engine.harness.load.LoadRunner;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,5 +1,7 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.process.CommandException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.PairSite;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
@@ -30,13 +33,13 @@ record Timeline(Screen screen, PairSite site) {
     }
   }
 
-  void onEvent(DrillEvent event) {
+  void onEvent(LoggedEvent event) {
     if (site.component().isEmpty() || OF_SYSTEM.contains(event.name())) {
       describe(event).ifPresent(text -> print(event.atNs(), event.name(), text));
     }
   }
 
-  private Optional<String> describe(DrillEvent event) {
+  private Optional<String> describe(LoggedEvent event) {
     String self = site.titleOf(event.source());
     return Optional.ofNullable(
         switch (event.name()) {
@@ -95,7 +98,7 @@ record Timeline(Screen screen, PairSite site) {
         });
   }
 
-  private static String roleOf(DrillEvent event, String self) {
+  private static String roleOf(LoggedEvent event, String self) {
     return switch (event.text("role")) {
       case "CATCHING_UP" -> self + " catches up, in view " + event.number("version");
       case "OBSERVER" -> self + " observes, in view " + event.number("version");
@@ -104,11 +107,11 @@ record Timeline(Screen screen, PairSite site) {
     };
   }
 
-  private static double patienceMs(DrillEvent event) {
+  private static double patienceMs(LoggedEvent event) {
     return event.number("patienceNs") / NS_PER_MS;
   }
 
-  private String node(DrillEvent event) {
+  private String node(LoggedEvent event) {
     return letter(event.number("node"));
   }
 
@@ -116,7 +119,7 @@ record Timeline(Screen screen, PairSite site) {
     return nodeId < 0 ? "nobody" : site.letterOf((int) nodeId);
   }
 
-  private String members(DrillEvent event) {
+  private String members(LoggedEvent event) {
     if (!(event.fields().get("members") instanceof Map<?, ?> members)) {
       return "?";
     }

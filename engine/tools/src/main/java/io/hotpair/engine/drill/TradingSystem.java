@@ -2,6 +2,7 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.SystemLayout;
 import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.process.ServiceKind;
 import java.util.ArrayList;

@@ -2,11 +2,12 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.ClientEvidence;
 import io.hotpair.engine.drill.proof.LinkProof;
-import io.hotpair.engine.load.Latencies;
-import io.hotpair.engine.load.LoadPlan;
-import io.hotpair.engine.load.LoadResult;
+import io.hotpair.engine.harness.PairSite;
+import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.harness.load.LoadResult;
+import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.report.Json;
-import io.hotpair.engine.runqueue.RunQueueLatency;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -130,7 +130,7 @@ class StatusNoticesTest {
   /** What a primary that works shows all the time. */
   private void beat(AtomicReference<View> view, AtomicBoolean isOver) {
     while (!isOver.get()) {
-      counters.place(NodeRole.PRIMARY, view.get());
+      counters.role(NodeRole.PRIMARY, view.get());
       counters.progress(7, 7, 7, 0);
       LockSupport.parkNanos(1_000_000);
     }

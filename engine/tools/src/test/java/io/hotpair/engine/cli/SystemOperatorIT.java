@@ -3,7 +3,7 @@ package io.hotpair.engine.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.drill.JavaCommand;
+import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.hotpair.engine.console;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.hotpair.engine.drill.JavaCommand;
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.harness.JavaCommand;
+import io.hotpair.engine.harness.lab.NetworkLab;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -14,6 +14,8 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that docs/deploy.md names; without root that has no limit.
  */
 @Timeout(900)
-class CrowdIT implements AnswerListener, OutputListener, Placement {
+class CrowdIT implements AnswerListener, OutputListener, Testbed {
   private static final int MOST = 1_024;
   private static final long SHARED_MEMORY_BYTES = 5L << 30;
 
@@ -148,9 +150,9 @@ class CrowdIT implements AnswerListener, OutputListener, Placement {
   private String killPrimary() throws IOException {
     await("both are hot", pair.observer()::isWhole);
     int nodeId = pair.observer().primary();
-    pair.fleet().process(DrillSite.nameOf(nodeId)).kill();
+    pair.fleet().process(Site.nameOf(nodeId)).kill();
     pair.observer().onGone(nodeId, System.nanoTime());
-    return DrillSite.nameOf(nodeId);
+    return Site.nameOf(nodeId);
   }
 
   private void tradeInEachSession() throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.internal.text.JsonReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class FailoverTest {
   private static final int NODES = 2;
-  private final List<DrillEvent> events = new ArrayList<>();
+  private final List<LoggedEvent> events = new ArrayList<>();
 
   @Test
   void shouldFollowAPrimaryFromItsDeathToItsReturn() {
@@ -91,6 +92,6 @@ class FailoverTest {
   private void event(long atNs, String source, String rest) {
     String line = "{\"atNs\":" + atNs + ",\"source\":\"" + source + "\",\"event\":" + rest + "}";
     var fields = JsonReader.object(line);
-    events.add(new DrillEvent(atNs, source, (String) fields.get("event"), fields));
+    events.add(new LoggedEvent(atNs, source, (String) fields.get("event"), fields));
   }
 }

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.NodeProgress;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.Membership;
 import io.hotpair.transport.ClusterId;
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class LastObserverIT {
   private static final int OBSERVER = 2;
-  private static final String NAME = DrillSite.nameOf(OBSERVER);
+  private static final String NAME = Site.nameOf(OBSERVER);
   private static final int OPERATIONS = 2_000;
 
   @TempDir private Path directory;
@@ -81,7 +85,7 @@ class LastObserverIT {
     List<String> arguments = new ArrayList<>(List.of(command));
     arguments.addAll(List.of(options));
     Path output = directory.resolve(command + ".out");
-    List<String> line = Placement.HERE.command("observer", arguments);
+    List<String> line = Testbed.LOOPBACK.command("observer", arguments);
     left.add(ChildProcess.start(command, line, output));
   }
 

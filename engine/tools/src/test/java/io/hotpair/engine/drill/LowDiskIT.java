@@ -10,6 +10,10 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.kv.KeyValueCommands;
 import io.hotpair.engine.tools.Comparison;
 import java.io.IOException;
@@ -57,7 +61,7 @@ class LowDiskIT implements AnswerListener {
   private final UnsafeBuffer value = new UnsafeBuffer(new byte[1000]);
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[2048]);
   private ProcessPair pair;
-  private DrillSite site;
+  private Site site;
   private ProcessFleet fleet;
   private PairObserver observer;
   private HotpairClient client;
@@ -79,8 +83,7 @@ class LowDiskIT implements AnswerListener {
     fleet = pair.fleet();
     observer = pair.observer();
     for (int nodeId : site.pair().nodeIds()) {
-      Optional<TmpfsDisk> disk =
-          TmpfsDisk.mount(pair.directoryOf(DrillSite.nameOf(nodeId)), DISK_BYTES);
+      Optional<TmpfsDisk> disk = TmpfsDisk.mount(pair.directoryOf(Site.nameOf(nodeId)), DISK_BYTES);
       assumeTrue(disk.isPresent(), "skipped: a disk can be mounted by root only");
       disks.add(disk.get());
     }
@@ -137,7 +140,7 @@ class LowDiskIT implements AnswerListener {
   }
 
   private void fillUpAndMakeRoom(int full) throws IOException, InterruptedException {
-    ChildProcess process = fleet.process(DrillSite.nameOf(full));
+    ChildProcess process = fleet.process(Site.nameOf(full));
     disks.get(full).fillUpTo(FULL_FREE_BYTES);
     long startNs = System.nanoTime();
     while (process.isAlive()) {
@@ -164,9 +167,9 @@ class LowDiskIT implements AnswerListener {
   private void assertJournalsAreEqual() throws IOException, InterruptedException {
     assertNull(lost);
     client.close();
-    fleet.end(DrillSite.WATCHDOG);
+    fleet.end(Site.WATCHDOG);
     for (int nodeId : site.pair().nodeIds()) {
-      fleet.end(DrillSite.nameOf(nodeId));
+      fleet.end(Site.nameOf(nodeId));
     }
     List<Comparison> journals = NodeEvidence.compare(site.pair());
     assertEquals(Optional.empty(), NodeEvidence.difference(journals, Long.MAX_VALUE));

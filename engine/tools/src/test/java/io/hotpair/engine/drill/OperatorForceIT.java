@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalReader;
@@ -27,13 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** A pair that lost a member for good waits, until an operator forces the other node. */
 @Timeout(180)
 class OperatorForceIT {
-  private static final String FORCED = DrillSite.nameOf(0);
-  private static final String LATE = DrillSite.nameOf(1);
+  private static final String FORCED = Site.nameOf(0);
+  private static final String LATE = Site.nameOf(1);
   private static final int OPERATIONS = 2_000;
 
   @TempDir private Path directory;
   private ProcessPair pair;
-  private DrillSite site;
+  private Site site;
   private ProcessFleet fleet;
   private PairObserver observer;
   private ChildProcess forcing;
@@ -64,19 +69,19 @@ class OperatorForceIT {
       throws IOException, InterruptedException {
     serveWithNode1Alone();
     killAll();
-    fleet.start(DrillSite.WATCHDOG);
+    fleet.start(Site.WATCHDOG);
     fleet.start(FORCED);
     await("the watchdog waits for node 1", since("waitingFor", event -> true));
     assertNotEquals("primary", observer.role(0));
-    fleet.end(DrillSite.WATCHDOG);
+    fleet.end(Site.WATCHDOG);
 
     Path output = directory.resolve("force.out");
-    List<String> command = new ArrayList<>(site.command(DrillSite.WATCHDOG, false));
+    List<String> command = new ArrayList<>(site.command(Site.WATCHDOG, false));
     command.addAll(List.of("--force", "0"));
-    forcing = ChildProcess.start(DrillSite.WATCHDOG, command, output);
+    forcing = ChildProcess.start(Site.WATCHDOG, command, output);
     await("the force is on record", since("forced", event -> true));
     await("node 0 is primary", () -> observer.role(0).equals("primary"));
-    DrillEvent forced =
+    LoggedEvent forced =
         observer.events().stream().filter(event -> event.is("forced")).findFirst().orElseThrow();
     assertTrue(forced.text("mayBeLost").contains("node 1 was not heard"), forced.toString());
     await(
@@ -132,7 +137,7 @@ class OperatorForceIT {
     site.pair().nodeIds().forEach(id -> observer.onGone(id, System.nanoTime()));
   }
 
-  private ProcessPair.Check since(String name, Predicate<DrillEvent> condition) {
+  private ProcessPair.Check since(String name, Predicate<LoggedEvent> condition) {
     long fromNs = System.nanoTime();
     return () ->
         observer.events().stream()

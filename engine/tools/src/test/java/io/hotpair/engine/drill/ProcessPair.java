@@ -4,6 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,7 +25,7 @@ final class ProcessPair implements AutoCloseable {
   private static final long END_TIMEOUT_MS = 10_000;
 
   private final Settings settings;
-  private final DrillSite site;
+  private final Site site;
   private final ProcessFleet fleet;
   private final PairObserver observer;
 
@@ -32,12 +37,12 @@ final class ProcessPair implements AutoCloseable {
 
   /** One that is not started yet. */
   ProcessPair(Path directory, Settings changed) throws IOException {
-    this(directory, changed, Placement.HERE);
+    this(directory, changed, Testbed.LOOPBACK);
   }
 
-  ProcessPair(Path directory, Settings changed, Placement testbed) throws IOException {
+  ProcessPair(Path directory, Settings changed, Testbed testbed) throws IOException {
     settings = changed.with(Setting.IDLE, "backoff").with(Setting.PORT_BASE, FreePorts.findBase());
-    site = DrillSite.ofPair(Optional.of(directory), settings, testbed);
+    site = Site.ofPair(Optional.of(directory), settings, testbed);
     fleet = site.newFleet();
     observer = new PairObserver(site.pair());
   }
@@ -52,7 +57,7 @@ final class ProcessPair implements AutoCloseable {
     return settings;
   }
 
-  DrillSite site() {
+  Site site() {
     return site;
   }
 

@@ -11,6 +11,8 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * without root the media drivers' directories have no limit, either.
  */
 @Timeout(240)
-class SmallContainerIT implements AnswerListener, Placement {
+class SmallContainerIT implements AnswerListener, Testbed {
   private static final int OPERATIONS = 1_000_000;
   private static final int CONTAINER_KIB = 256 << 10;
   private static final long SHARED_MEMORY_BYTES = 64 << 20;
@@ -89,7 +91,7 @@ class SmallContainerIT implements AnswerListener, Placement {
     }
     // A node that had no core under that load may have been dropped, and is on its way back.
     pair.await("both are hot", pair.observer()::isWhole, client::poll);
-    String primary = DrillSite.nameOf(pair.observer().primary());
+    String primary = Site.nameOf(pair.observer().primary());
     pair.fleet().process(primary).kill();
     pair.observer().onGone(pair.observer().primary(), System.nanoTime());
     try (OperationSource orders = FlowSources.generatedOrders(2, 1_000)) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.proof.AnswerGap;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairSite;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ class TimelineTest {
 
   private String suspected(long silentNs, long patienceNs) {
     Map<String, Object> fields = Map.of("node", 0L, "silentNs", silentNs, "patienceNs", patienceNs);
-    timeline.onEvent(new DrillEvent(0, "watchdog", "suspected", fields));
+    timeline.onEvent(new LoggedEvent(0, "watchdog", "suspected", fields));
     return out.toString();
   }
 

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,14 +28,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What people do to a pair's processes and directories, done to real ones. */
 @Timeout(180)
 class WhoIsWhoIT {
-  private static final String A = DrillSite.nameOf(0);
-  private static final String B = DrillSite.nameOf(1);
-  private static final String WATCHDOG = DrillSite.WATCHDOG;
+  private static final String A = Site.nameOf(0);
+  private static final String B = Site.nameOf(1);
+  private static final String WATCHDOG = Site.WATCHDOG;
 
   @TempDir private Path directory;
   private final List<ChildProcess> others = new ArrayList<>();
   private ProcessPair pair;
-  private DrillSite site;
+  private Site site;
   private PairObserver observer;
 
   @BeforeEach
@@ -142,7 +146,7 @@ class WhoIsWhoIT {
     return observer.role(nodeId).equals("primary");
   }
 
-  private DrillEvent lastGrant() {
+  private LoggedEvent lastGrant() {
     return observer.events().stream()
         .filter(event -> event.is("granted"))
         .reduce((before, event) -> event)

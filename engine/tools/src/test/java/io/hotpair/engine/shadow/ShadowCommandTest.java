@@ -200,7 +200,8 @@ class ShadowCommandTest {
       for (int i = 1; i <= 100; i++) {
         maker.operation(7, i, number, Long.BYTES);
       }
-      Shadow.Plan plan = new Shadow.Plan(journal, tally, tally, 64, -1, committed::get);
+      Shadow.Plan plan =
+          new Shadow.Plan(journal, tally, tally, 64, -1, committed::get, Pacer.none());
       try (Shadow shadow = new Shadow(plan, new PrintWriter(Writer.nullWriter()))) {
         assertEquals(50, shadow.run(1_000));
         maker.journal().cut(60);

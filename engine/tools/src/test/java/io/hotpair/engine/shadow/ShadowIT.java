@@ -1,16 +1,18 @@
 package io.hotpair.engine.shadow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.cli.CommandRun;
-import io.hotpair.engine.drill.JavaCommand;
+import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -64,8 +66,18 @@ class ShadowIT {
       Thread.onSpinWait(); // each look reads files
     }
     Process shadow = start("node-1", "shadow", "--end-with-stdin");
-    first.destroyForcibly().waitFor();
-    load();
+    try (CommittedPosition ofFirst = new CommittedPosition(directory.resolve("node-0"))) {
+      long before = ofFirst.getAsLong();
+      first.destroyForcibly().waitFor();
+      load();
+      assertTrue(ofFirst.getAsLong() >= before, "what was committed stays so");
+
+      start("node-0", "node", "--set=hotpair.node.id=0");
+      while (ofFirst.getAsLong() < 2 * 4_000) {
+        assertFalse(Thread.interrupted(), "the node's next process was not found");
+        LockSupport.parkNanos(1_000_000); // it needs the cores
+      }
+    }
     shadow.getOutputStream().close();
     String out = new String(shadow.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, shadow.waitFor(), out);

@@ -29,7 +29,6 @@ public final class AnsweredPolicy {
    * Whether it is to be said now.
    *
    * @param answered client sequence up to which there are answers.
-   * @param isOffering whether an operation is sent at the same time.
    */
   public boolean isDue(long answered, boolean isOffering, long nowNs) {
     return intervalNs > 0

@@ -29,7 +29,6 @@ public final class Following {
    * @param clusterName of the pair; empty: whichever there is.
    * @param number the last output that was taken; 0 for none.
    * @param epoch of that one; 0 if it is not known.
-   * @param taker takes the outputs.
    */
   public Following(
       long followerId,

@@ -21,11 +21,7 @@ public final class PairFinder {
   private final Map<Long, String> found = new TreeMap<>();
   private long answeredAtNs;
 
-  /**
-   * A pair has answered.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** A pair has answered. */
   public void onOpened(long clusterId, String source, long nowNs) {
     if (found.isEmpty()) {
       answeredAtNs = nowNs;

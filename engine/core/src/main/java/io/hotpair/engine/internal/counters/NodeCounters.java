@@ -60,7 +60,7 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /** Shows the node's role, and its view. */
-  public void place(NodeRole as, View in) {
+  public void role(NodeRole as, View in) {
     role.setRelease(as.ordinal() + 1);
     version.setRelease(in.version());
     epoch.setRelease(in.epoch());

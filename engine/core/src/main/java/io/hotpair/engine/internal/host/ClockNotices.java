@@ -40,11 +40,7 @@ public final class ClockNotices {
     nextNs = System.nanoTime();
   }
 
-  /**
-   * Looks at the clocks now and then.
-   *
-   * @param nowNs of {@link System#nanoTime()}.
-   */
+  /** Looks at the clocks now and then. */
   public void onDuty(long nowNs) {
     if (nowNs - nextNs < 0) {
       return;

@@ -17,7 +17,7 @@ import org.agrona.ErrorHandler;
  * Starts the media driver of a process, or finds an external one, and connects to it. Where threads
  * are shared, whoever invokes it drives all of it. What starts it throws a {@link
  * io.hotpair.transport.TransportException} if the driver cannot be started or found, or has too
- * little memory.
+ * little memory. Its error handler is told what goes wrong later on, and if memory is scarce.
  */
 public final class DriverStart {
   /** As many sessions as a pair may have, and as many followers. */
@@ -37,39 +37,25 @@ public final class DriverStart {
    * For a node: Aeron's client has a thread of its own, however threads are shared. It takes down
    * what a peer or a client that is gone has left behind, and that takes longer than a watchdog
    * waits for a node's heartbeat.
-   *
-   * @param onError told what goes wrong later on, and if memory is scarce.
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
     return launch(
         serving("node-" + nodeId, onError, CLIENTS).bufferNeed(BufferNeed.ofNode(topology)));
   }
 
-  /**
-   * For a process with a replica of each of several components.
-   *
-   * @param onError told what goes wrong later on, and if memory is scarce.
-   */
+  /** For a process with a replica of each of several components. */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);
     return launch(serving("host", onError, components * CLIENTS).bufferNeed(need));
   }
 
-  /**
-   * For a process that watches several components.
-   *
-   * @param onError told what goes wrong later on.
-   */
+  /** For a process that watches several components. */
   public MediaDriverLauncher forWatchdogs(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofWatchdog(topology).forGroups(components);
     return launch(context("watchdog", onError).bufferNeed(need));
   }
 
-  /**
-   * For a watchdog.
-   *
-   * @param onError told what goes wrong later on.
-   */
+  /** For a watchdog. */
   public MediaDriverLauncher forWatchdog(ErrorHandler onError) {
     return forWatchdogs(1, onError);
   }
@@ -77,8 +63,6 @@ public final class DriverStart {
   /**
    * For a client. All clients have one name: what one that was killed left behind, the next one
    * removes.
-   *
-   * @param onError told what goes wrong later on, and if memory is scarce.
    */
   public MediaDriverLauncher forClient(ErrorHandler onError) {
     return launch(context("client", onError).bufferNeed(BufferNeed.ofClient(topology)));
@@ -97,11 +81,7 @@ public final class DriverStart {
             .bufferNeed(BufferNeed.ofClient(topology)));
   }
 
-  /**
-   * For any other process; nobody looks whether there is enough memory.
-   *
-   * @param onError told what goes wrong later on.
-   */
+  /** For any other process; nobody looks whether there is enough memory. */
   public MediaDriverLauncher forOther(String name, ErrorHandler onError) {
     return launch(context(name, onError));
   }

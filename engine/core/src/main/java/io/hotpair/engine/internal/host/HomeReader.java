@@ -31,7 +31,6 @@ public final class HomeReader {
    *
    * @param lockFile of the directory: it exists, and this process has locked it.
    * @param address of this host in the network, as the settings give it.
-   * @param volumeId that the directory keeps.
    * @param isVolumeSingle whether the platform guarantees that the directory's volume is in one
    *     place at a time.
    * @throws UncheckedIOException if the lock file cannot be found.

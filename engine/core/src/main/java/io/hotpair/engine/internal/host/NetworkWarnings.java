@@ -17,11 +17,7 @@ public final class NetworkWarnings {
     this.log = log;
   }
 
-  /**
-   * Writes one.
-   *
-   * @param warning that Aeron gave.
-   */
+  /** Writes one. */
   public void add(Throwable warning) {
     log.event("warning", "message", warning.getMessage());
     if (StorageSpaceException.isStorageSpaceError(warning)) {

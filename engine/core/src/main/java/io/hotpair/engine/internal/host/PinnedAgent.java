@@ -14,7 +14,6 @@ public final class PinnedAgent implements Agent {
   /**
    * Creates it.
    *
-   * @param agent to be run on a thread of its own.
    * @param core to stay on; negative for any.
    */
   public PinnedAgent(Agent agent, int core) {

@@ -16,7 +16,7 @@ final class ApplyStage {
   private final OperationRing ring;
   private final ReplicatedState state;
   private final Egress egress;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final DigestLog digests;
   private final WaitMeter waits;
   private final StageObserver observer;
@@ -38,7 +38,7 @@ final class ApplyStage {
       StageTools tools,
       ReplicatedState state,
       Egress egress,
-      Place place,
+      SharedRole sharedRole,
       DigestLog digests,
       WaitMeter waits,
       SnapshotDepot depot) {
@@ -47,7 +47,7 @@ final class ApplyStage {
     turn = tools.turn();
     this.state = state;
     this.egress = egress;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.digests = digests;
     this.waits = waits;
     this.depot = depot;
@@ -62,7 +62,7 @@ final class ApplyStage {
     }
     long first = position;
     long end = ring.committed().get();
-    turn.beginWork(place.isAnswering());
+    turn.beginWork(sharedRole.isAnswering());
     waits.begin();
     while (position < end && isWhole() && (position == first || !turn.isOver())) {
       onSlot(ring.slot(position + 1));

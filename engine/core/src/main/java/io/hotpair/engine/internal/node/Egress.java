@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Egress implements AnswerOutput, QueryDesk.Clients {
   private final AnswerChannel.Opener opener;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final UnsafeBuffer terms = new UnsafeBuffer(new byte[4 * Integer.BYTES]);
   private final Standstill standstill;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
@@ -35,12 +35,12 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   /** Clients are told what concerns them of the settings. */
   public Egress(
       AnswerChannel.Opener opener,
-      Place place,
+      SharedRole sharedRole,
       InProcessClients inProcess,
       PipelineSettings settings,
       NanoClock clock) {
     this.opener = opener;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.inProcess = inProcess;
     this.clock = clock;
     terms.putInt(0, settings.terms().sessionWindow());
@@ -49,9 +49,10 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
     terms.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
-    standstill = new Standstill(opener, place);
-    refused = new RefusedClients(opener, place, clock);
-    secondAnswers = new SecondAnswers(egresses, place, clock, settings.waits().secondAnswerNs());
+    standstill = new Standstill(opener, sharedRole);
+    refused = new RefusedClients(opener, sharedRole, clock);
+    secondAnswers =
+        new SecondAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
   }
 
   /**
@@ -69,14 +70,14 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   /** Opens the ways to all clients once this node is connected, before it has to answer. */
   private boolean isAnswering() {
-    boolean isConnected = place.isConnected();
+    boolean isConnected = sharedRole.isConnected();
     if (isConnected && !isActive) {
       for (Session session : sessions) {
         open(session);
       }
     }
     isActive = isConnected;
-    return isConnected && place.isAnswering();
+    return isConnected && sharedRole.isAnswering();
   }
 
   private SessionEgress open(Session session) {
@@ -160,7 +161,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   @Override
   public boolean isToAnswer(boolean isAskedAgain) {
-    return (isAskedAgain || place.isFirstToAnswer()) && place.isAnswering();
+    return (isAskedAgain || sharedRole.isFirstToAnswer()) && sharedRole.isAnswering();
   }
 
   @Override
@@ -179,7 +180,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   /** An observer opens the way to a client once that has asked it; the answer may find it shut. */
   private SessionEgress asking(long sessionId) {
-    if (place.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
+    if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
       return egresses.get(sessionId);
     }
     for (Session session : sessions) {
@@ -221,7 +222,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   public int poll() {
     boolean isHeard = isAnswering();
     if (outputs != null) {
-      outputs.poll(clock.nanoTime(), isHeard, place.lackForClients());
+      outputs.poll(clock.nanoTime(), isHeard, sharedRole.lackForClients());
     }
     standstill.poll(egresses.values());
     refused.poll();

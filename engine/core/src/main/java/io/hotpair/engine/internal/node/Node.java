@@ -53,7 +53,7 @@ public final class Node implements AutoCloseable {
   private final NodeEvents events;
   private final NanoClock nanoClock;
   private final RuleVersions applicable;
-  private final Place place = new Place();
+  private final SharedRole sharedRole = new SharedRole();
   private final ReplicaProtocol protocol;
   private final Handover handover = new Handover();
   private final TurnLimit turn;
@@ -128,16 +128,16 @@ public final class Node implements AutoCloseable {
             tools, journal, protocol, clientSequences, this.settings.durability(), clock, rules);
     replicateStage = new ReplicateStage(tools, protocol, output, nanoClock, waits.sendPatienceNs());
     commitStage = new CommitStage(tools, protocol, journal, clientSequences, rules);
-    egress = new Egress(output::openAnswers, place, inProcess, this.settings, nanoClock);
+    egress = new Egress(output::openAnswers, sharedRole, inProcess, this.settings, nanoClock);
     ReplicatedState state = new ReplicatedState(service, egress, terms.sessionWindow());
     egress.sessions(state.sessions());
     digests = new DigestLog(terms.digestInterval());
     comparison = new DigestComparison(digests, protocol, events);
     StageTools ofApplying =
         new StageTools(ring, observer, new TurnLimit(nanoClock, waits.turnNs()));
-    WaitMeter meter = new WaitMeter(place, clocks.wall(), events.waits());
-    applyStage = new ApplyStage(ofApplying, state, egress, place, digests, meter, depot);
-    timers = new TimerFeed(ring, state, place, clocks);
+    WaitMeter meter = new WaitMeter(sharedRole, clocks.wall(), events.waits());
+    applyStage = new ApplyStage(ofApplying, state, egress, sharedRole, digests, meter, depot);
+    timers = new TimerFeed(ring, state, sharedRole, clocks);
     acks =
         new AckSender(
             journal,
@@ -196,7 +196,7 @@ public final class Node implements AutoCloseable {
   /** The watchdog has let this process in: it takes part from now on. */
   public void letIn(long incarnation) {
     protocol.letIn(incarnation);
-    place.letIn(incarnation);
+    sharedRole.letIn(incarnation);
   }
 
   /**
@@ -207,7 +207,7 @@ public final class Node implements AutoCloseable {
     ingress.onTime(nowNs);
     clock.onTime(nowNs);
     int work = takeUpWhatWaited(nowNs) + replayOwnJournal();
-    turn.beginWork(place.isAnswering());
+    turn.beginWork(sharedRole.isAnswering());
     work += journalStage.poll();
     if (!isTimeKnown || nowNs - nextTickNs >= 0) {
       nextTickNs = nowNs + TICK_INTERVAL_NS;
@@ -239,7 +239,7 @@ public final class Node implements AutoCloseable {
     if (!isTimeKnown || nowNs - nextExpiryNs >= 0) {
       nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
       isTimeKnown = true;
-      if (place.isIntakeStopped()) {
+      if (sharedRole.isIntakeStopped()) {
         ingress.onStandstill();
       } else {
         ingress.expireSessions();
@@ -341,14 +341,14 @@ public final class Node implements AutoCloseable {
     }
     if (isPromotion) {
       // In one datagram, before all else that a new primary has to do: clients wait for it.
-      if (replay.isDone() && !place.isIntakeStopped()) {
+      if (replay.isDone() && !sharedRole.isIntakeStopped()) {
         ingress.onDuty();
       }
       journalStage.pollAll();
       replicateStage.pollAll();
       output.flush();
     }
-    place.view(view, nodeId);
+    sharedRole.view(view, nodeId);
     events.onView(view, protocol.role());
     shareRole();
   }
@@ -489,16 +489,16 @@ public final class Node implements AutoCloseable {
   private void shareRole() {
     long epoch = protocol.isSequencing() ? protocol.view().epoch() : 0;
     if (protocol.isOutside()) {
-      place.heldByPrimary(protocol.heldByPrimary());
+      sharedRole.heldByPrimary(protocol.heldByPrimary());
     }
     boolean isObserver = protocol.role() == NodeRole.OBSERVER;
     boolean isMember = protocol.role() == NodeRole.HOT || protocol.role() == NodeRole.PRIMARY;
     boolean isAnswering = replay.isCaughtUp() && (isObserver ? isObserving() : isMember);
     boolean isConnected = replay.isCaughtUp() && !isObserver && protocol.isNear();
     if (epoch != sequencingEpoch
-        || protocol.role() != place.role()
-        || isConnected != place.isConnected()
-        || isAnswering != place.isAnswering()) {
+        || protocol.role() != sharedRole.role()
+        || isConnected != sharedRole.isConnected()
+        || isAnswering != sharedRole.isAnswering()) {
       if (epoch != 0 && epoch != sequencingEpoch) {
         ingress.onPromoted();
         events.onSequencing(epoch, journal.epochs().lastSequence());
@@ -506,7 +506,7 @@ public final class Node implements AutoCloseable {
       sequencingEpoch = epoch;
       firstSequenced = journal.epochs().lastSequence();
       isFirstAnswered = false;
-      place.set(protocol.role(), epoch, isConnected, isAnswering);
+      sharedRole.set(protocol.role(), epoch, isConnected, isAnswering);
     }
     if (!isFirstAnswered && epoch != 0 && applied() > firstSequenced) {
       isFirstAnswered = true;
@@ -521,7 +521,7 @@ public final class Node implements AutoCloseable {
 
   /** While an observer finds its place behind another primary, it answers as before. */
   private boolean isObserving() {
-    return protocol.isNear() || (place.isAnswering() && !protocol.isPrefix());
+    return protocol.isNear() || (sharedRole.isAnswering() && !protocol.isPrefix());
   }
 
   /** A node, in an incarnation, holds in an epoch what it says. */
@@ -611,10 +611,10 @@ public final class Node implements AutoCloseable {
    * {@link #ingress} at most, and return how many there were.
    */
   public int pollIngress(IntUnaryOperator clients, int limit) {
-    boolean isStopped = place.isIntakeStopped() && protocol.isSequencing();
+    boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
     ingress.standStill(isStopped ? egress.standstill() : null);
     boolean isTaking = replay.isDone() && (isStopped || ingress.onDuty());
-    boolean isLinked = place.isConnected() && rules.areLinksCarried();
+    boolean isLinked = sharedRole.isConnected() && rules.areLinksCarried();
     return isTaking ? links.poll(isLinked, nanoClock.nanoTime()) + clients.applyAsInt(limit) : 0;
   }
 
@@ -639,7 +639,7 @@ public final class Node implements AutoCloseable {
    */
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
-    return new RingIngress(ring, place, inProcess, sessionId, answers, wake);
+    return new RingIngress(ring, sharedRole, inProcess, sessionId, answers, wake);
   }
 
   /** Where this node is on its way. */
@@ -667,7 +667,7 @@ public final class Node implements AutoCloseable {
    * admitted, and the service has set no timer.
    */
   public boolean isIdle() {
-    return place.isAnswering()
+    return sharedRole.isAnswering()
         && isHolding()
         && applied() == journal.lastSequence()
         && !protocol.isAdmitting()
@@ -696,8 +696,8 @@ public final class Node implements AutoCloseable {
   }
 
   /** This node's role, for any thread. */
-  public Place place() {
-    return place;
+  public SharedRole sharedRole() {
+    return sharedRole;
   }
 
   /** Digests of the replicated state. Any thread. */

@@ -20,7 +20,7 @@ final class RefusedClients {
   private static final String ALL_TAKEN = "the nodes have as many sessions as they can: close some";
 
   private final AnswerChannel.Opener opener;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final NanoClock clock;
   private final long[] sessionIds = new long[MOST];
   private final AnswerChannel[] channels = new AnswerChannel[MOST];
@@ -29,9 +29,9 @@ final class RefusedClients {
   private int next;
   private int count;
 
-  RefusedClients(AnswerChannel.Opener opener, Place place, NanoClock clock) {
+  RefusedClients(AnswerChannel.Opener opener, SharedRole sharedRole, NanoClock clock) {
     this.opener = opener;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.clock = clock;
   }
 
@@ -45,7 +45,7 @@ final class RefusedClients {
     sessionIds[next] = sessionId;
     untilNs[next] = clock.nanoTime() + PATIENCE_NS;
     channels[next] = opener.open(responseStreamId, responseChannel);
-    String lack = place.lackForClients();
+    String lack = sharedRole.lackForClients();
     String reason =
         lack == null ? ALL_TAKEN : "the primary has no room for another client: " + lack;
     reasons[next] = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));

@@ -12,7 +12,7 @@ final class RingIngress implements InProcessIngress {
   private static final long NOTHING = -1;
 
   private final OperationRing ring;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final InProcessClients clients;
   private final long sessionId;
   private final SlotPublisher publisher;
@@ -27,14 +27,14 @@ final class RingIngress implements InProcessIngress {
   /** The session id is a negative number that no other client has; the apply thread answers. */
   RingIngress(
       OperationRing ring,
-      Place place,
+      SharedRole sharedRole,
       InProcessClients clients,
       long sessionId,
       InProcessAnswers answers,
       Runnable wake) {
     this.wake = wake;
     this.ring = ring;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.sessionId = sessionId;
     publisher = new SlotPublisher(ring);
     this.clients = clients;
@@ -54,11 +54,11 @@ final class RingIngress implements InProcessIngress {
     if (isClosed) {
       throw new IllegalStateException("this ingress was closed");
     }
-    long epoch = place.sequencingEpoch();
+    long epoch = sharedRole.sequencingEpoch();
     if (epoch == 0) {
       return NOT_PRIMARY;
     }
-    if (place.isIntakeStopped()) {
+    if (sharedRole.isIntakeStopped()) {
       return BACK_PRESSURED;
     }
     // Opened again in each epoch: the record of an earlier opening may have been cut.
@@ -116,7 +116,7 @@ final class RingIngress implements InProcessIngress {
     }
     isClosed = true;
     clients.onDone(sessionId);
-    if (openedInEpoch != 0 && openedInEpoch == place.sequencingEpoch()) {
+    if (openedInEpoch != 0 && openedInEpoch == sharedRole.sequencingEpoch()) {
       // If there is no room now, the primary ends it as that of a silent client.
       publisher.sessionClose(sessionId, clientSequence);
     }

@@ -27,7 +27,7 @@ final class SecondAnswers {
   private static final int LENGTH = IS_OWN + Byte.BYTES;
 
   private final Long2ObjectHashMap<SessionEgress> egresses;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final NanoClock clock;
   private final long afterNs;
   private final Queue<SessionEgress> waiting = new ArrayDeque<>();
@@ -40,9 +40,12 @@ final class SecondAnswers {
                   CAPACITY + RingBufferDescriptor.TRAILER_LENGTH, Long.BYTES)));
 
   SecondAnswers(
-      Long2ObjectHashMap<SessionEgress> egresses, Place place, NanoClock clock, long afterNs) {
+      Long2ObjectHashMap<SessionEgress> egresses,
+      SharedRole sharedRole,
+      NanoClock clock,
+      long afterNs) {
     this.egresses = egresses;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.clock = clock;
     this.afterNs = afterNs;
   }
@@ -65,7 +68,7 @@ final class SecondAnswers {
 
   /** Whether another node's answer to a client will do for now. */
   boolean isLeftToAnother(SessionEgress egress) {
-    return afterNs > 0 && egress.isHearingAnother() && !place.isFirstToAnswer();
+    return afterNs > 0 && egress.isHearingAnother() && !sharedRole.isFirstToAnswer();
   }
 
   /** An answer is left to another node. */
@@ -81,7 +84,7 @@ final class SecondAnswers {
     said.read(handler);
     boolean hasBacklog = false;
     if (!waiting.isEmpty()) {
-      boolean isFirst = place.isFirstToAnswer();
+      boolean isFirst = sharedRole.isFirstToAnswer();
       long nowNs = clock.nanoTime();
       while (!waiting.isEmpty() && (isFirst || waiting.peek().isTimeUp(nowNs))) {
         SessionEgress egress = waiting.remove();

@@ -18,7 +18,7 @@ final class Standstill {
   private static final int MOST_ASKING = 64;
 
   private final AnswerChannel.Opener opener;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final ManyToOneConcurrentArrayQueue<Asking> asking =
       new ManyToOneConcurrentArrayQueue<>(MOST_ASKING);
   private final Map<Long, AnswerChannel> channels = new LinkedHashMap<>();
@@ -28,9 +28,9 @@ final class Standstill {
 
   private record Asking(long sessionId, int responseStreamId, String responseChannel) {}
 
-  Standstill(AnswerChannel.Opener opener, Place place) {
+  Standstill(AnswerChannel.Opener opener, SharedRole sharedRole) {
     this.opener = opener;
-    this.place = place;
+    this.sharedRole = sharedRole;
   }
 
   /**
@@ -52,7 +52,7 @@ final class Standstill {
     if (!isAnybodyToBeTold) {
       return;
     }
-    String why = place.whyIntakeIsStopped();
+    String why = sharedRole.whyIntakeIsStopped();
     if (why == null) {
       isAnybodyToBeTold = false;
       asking.clear();

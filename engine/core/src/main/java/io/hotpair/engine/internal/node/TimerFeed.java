@@ -11,16 +11,16 @@ final class TimerFeed {
   private static final int LIMIT = 16;
 
   private final ReplicatedState state;
-  private final Place place;
+  private final SharedRole sharedRole;
   private final NodeClocks clocks;
   private final ReplicatedClock clock;
   private final TimerTable.DueHandler due;
   private long sequencingEpoch;
   private long applied;
 
-  TimerFeed(OperationRing ring, ReplicatedState state, Place place, NodeClocks clocks) {
+  TimerFeed(OperationRing ring, ReplicatedState state, SharedRole sharedRole, NodeClocks clocks) {
     this.state = state;
-    this.place = place;
+    this.sharedRole = sharedRole;
     this.clocks = clocks;
     clock = new ReplicatedClock(clocks.wall(), clocks.monotonic().nanoTime());
     due = new SlotPublisher(ring)::timer;
@@ -28,7 +28,7 @@ final class TimerFeed {
 
   /** Given the last record that was applied, and its time. */
   int poll(long sequence, long timestampNs) {
-    long epoch = place.sequencingEpoch();
+    long epoch = sharedRole.sequencingEpoch();
     if (epoch == 0) {
       sequencingEpoch = 0;
       return 0;

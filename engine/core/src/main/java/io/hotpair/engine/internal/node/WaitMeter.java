@@ -8,13 +8,13 @@ import org.agrona.concurrent.EpochNanoClock;
  * is read once for all that are applied in a turn. Apply thread.
  */
 final class WaitMeter {
-  private final Place place;
+  private final SharedRole sharedRole;
   private final EpochNanoClock clock;
   private final LongConsumer times;
   private long nowNs;
 
-  WaitMeter(Place place, EpochNanoClock clock, LongConsumer times) {
-    this.place = place;
+  WaitMeter(SharedRole sharedRole, EpochNanoClock clock, LongConsumer times) {
+    this.sharedRole = sharedRole;
     this.clock = clock;
     this.times = times;
   }
@@ -26,7 +26,7 @@ final class WaitMeter {
 
   /** An operation that was sequenced at a time is answered. */
   void onAnswered(long sequencedNs) {
-    if (place.sequencingEpoch() != 0) {
+    if (sharedRole.sequencingEpoch() != 0) {
       nowNs = nowNs == 0 ? clock.nanoTime() : nowNs;
       times.accept(Math.max(0, nowNs - sequencedNs));
     }

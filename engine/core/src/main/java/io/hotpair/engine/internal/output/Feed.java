@@ -97,11 +97,7 @@ final class Feed {
     return stopped != null || request.ask() == 0;
   }
 
-  /**
-   * Says how things are, so that a follower that lacks something sees it.
-   *
-   * @param last number of the stream.
-   */
+  /** Says how things are, so that a follower that lacks something sees it. */
   void say(long last) {
     if (stopped == null) {
       send(AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);

@@ -64,11 +64,7 @@ public final class LinkHolds {
     return Integer.toUnsignedLong(name.hashCode());
   }
 
-  /**
-   * A follower says how far it is.
-   *
-   * @param position of the log's end.
-   */
+  /** A follower says how far it is. */
   void onFollow(long followerId, long number, long last, long position) {
     Link link = (followerId & MARK) == 0 ? null : links.get((followerId ^ MARK) >> RANDOM_BITS);
     if (link == null) {

@@ -66,7 +66,6 @@ public final class OutputMerge {
    *
    * @param number the last one; 0 for none, or {@link #NOW}.
    * @param epoch of that one; 0 if it is not known.
-   * @param taker takes what comes.
    */
   public OutputMerge(long number, long epoch, Taker taker) {
     this.number = number;
@@ -91,11 +90,7 @@ public final class OutputMerge {
     ask += ask == 0 ? 0 : 1;
   }
 
-  /**
-   * A node sends an output.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** A node sends an output. */
   public void onOutput(int nodeId, OutputRecord output, long nowNs) {
     if (isStopped || ask == 0) {
       return;
@@ -142,11 +137,7 @@ public final class OutputMerge {
     }
   }
 
-  /**
-   * A node says how far its stream is.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** A node says how far its stream is. */
   public void onUpTo(int nodeId, long last, long nowNs) {
     onHeard(nodeId, nowNs);
     earliest[nodeId] = 0;
@@ -162,11 +153,7 @@ public final class OutputMerge {
     }
   }
 
-  /**
-   * A node says that it no longer has what is wanted.
-   *
-   * @param nowNs monotonic time.
-   */
+  /** A node says that it no longer has what is wanted. */
   public void onGone(int nodeId, long first, long nowNs) {
     if (isStopped || first <= number + 1) {
       return;

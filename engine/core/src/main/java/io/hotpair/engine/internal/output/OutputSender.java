@@ -82,9 +82,6 @@ public final class OutputSender {
    *
    * @param streams of the replicated state; null if the service has no outputs.
    * @param log of the node; null if the service has no outputs.
-   * @param opener opens channels to followers.
-   * @param late takes those that are behind.
-   * @param holds notes what links have taken.
    */
   public OutputSender(
       OutputStreams streams,
@@ -128,8 +125,6 @@ public final class OutputSender {
   /**
    * Sends what there is.
    *
-   * @param nowNs monotonic time.
-   * @param isAnswering whether this node tells clients anything now.
    * @param lackForClients why there is no room for another follower; null if there is.
    */
   public void poll(long nowNs, boolean isAnswering, String lackForClients) {

@@ -39,7 +39,7 @@ final class RehearsedClient {
 
   /** Lets a node hear what it has not heard yet, as far as it takes it. */
   void speakTo(int nodeId, Node node) {
-    if (node.place().isAnswering()) {
+    if (node.sharedRole().isAnswering()) {
       node.pollIngress(limit -> speak(nodeId, node, limit), WINDOW);
     }
   }

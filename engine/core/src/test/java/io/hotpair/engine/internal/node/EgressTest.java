@@ -16,7 +16,7 @@ class EgressTest {
 
   private final List<String> sent = new ArrayList<>();
   private final List<Session> sessions = new ArrayList<>();
-  private final Place place = new Place();
+  private final SharedRole sharedRole = new SharedRole();
   private long nowNs;
   private final List<Integer> opened = new ArrayList<>();
   private final List<Integer> told = new ArrayList<>();
@@ -26,7 +26,7 @@ class EgressTest {
             opened.add(streamId);
             return new WrittenChannel();
           },
-          place,
+          sharedRole,
           new InProcessClients(),
           PipelineSettings.DEFAULT,
           () -> nowNs);
@@ -39,38 +39,38 @@ class EgressTest {
 
   @Test
   void shouldAnswerOnlyWhileTheNodeIsAMember() {
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     answer(0, 1);
-    place.set(NodeRole.CATCHING_UP, 0, false, false);
+    sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
     answer(0, 2);
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     answer(0, 3);
     assertEquals(List.of("OK 1.1", "OK 1.3"), sent);
   }
 
   @Test
   void shouldAnswerClientsThatCameWhileTheNodeCaughtUp() {
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     egress.poll();
-    place.set(NodeRole.CATCHING_UP, 0, false, false);
+    sharedRole.set(NodeRole.CATCHING_UP, 0, false, false);
     egress.poll();
     sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
     egress.onOpened(sessions.get(1));
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     answer(1, 1);
     assertEquals(List.of("OK 2.1"), sent);
   }
 
   @Test
   void shouldOpenTheWaysToClientsBeforeItAnswersAndSayNothingYet() {
-    place.set(NodeRole.CATCHING_UP, 0, true, false);
+    sharedRole.set(NodeRole.CATCHING_UP, 0, true, false);
     egress.poll();
     sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
     egress.onOpened(sessions.get(1));
     answer(0, 1);
     assertEquals(List.of(5, 6), opened);
     assertEquals(List.of(), sent);
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     answer(0, 2);
     answer(1, 1);
     assertEquals(List.of("OK 1.2", "OK 2.1"), sent);
@@ -79,7 +79,7 @@ class EgressTest {
 
   @Test
   void shouldTellAClientThePairsWindowLengthAndTimeout() {
-    place.set(NodeRole.HOT, 0, true, true);
+    sharedRole.set(NodeRole.HOT, 0, true, true);
     egress.onOpened(sessions.get(0));
     assertEquals(List.of("SESSION_OPENED 1.0"), sent);
     assertEquals(List.of(4096, 2048, 30_000, 10_000), told);

@@ -4,7 +4,7 @@ import io.hotpair.engine.drill.Evidence;
 import io.hotpair.engine.drill.Verdict;
 import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.ClientEvidence;
-import io.hotpair.engine.load.Latencies;
+import io.hotpair.engine.harness.load.Latencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

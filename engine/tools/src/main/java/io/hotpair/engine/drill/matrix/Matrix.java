@@ -6,7 +6,7 @@ import io.hotpair.engine.drill.DrillPlan;
 import io.hotpair.engine.drill.Fault;
 import io.hotpair.engine.drill.KillTarget;
 import io.hotpair.engine.drill.Verdict;
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.io.PrintWriter;

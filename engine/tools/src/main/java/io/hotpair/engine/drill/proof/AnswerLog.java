@@ -1,6 +1,6 @@
 package io.hotpair.engine.drill.proof;
 
-import io.hotpair.engine.load.LoadObserver;
+import io.hotpair.engine.harness.load.LoadObserver;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;

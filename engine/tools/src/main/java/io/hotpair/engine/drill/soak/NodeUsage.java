@@ -1,6 +1,6 @@
 package io.hotpair.engine.drill.soak;
 
-import io.hotpair.engine.drill.DrillEvent;
+import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.report.Json;
 import io.hotpair.engine.tools.DiskUsage;
@@ -23,7 +23,7 @@ record NodeUsage(
   private static final String SEGMENTS = "segments";
   private static final long BYTES_PER_KIB = 1024;
 
-  static NodeUsage of(String name, Path directory, long pid, Collection<DrillEvent> events)
+  static NodeUsage of(String name, Path directory, long pid, Collection<LoggedEvent> events)
       throws IOException {
     return new NodeUsage(
         DiskUsage.realBytes(directory.resolve(SEGMENTS)),
@@ -34,7 +34,7 @@ record NodeUsage(
         count(name, "pruned", events));
   }
 
-  private static long count(String name, String event, Collection<DrillEvent> events) {
+  private static long count(String name, String event, Collection<LoggedEvent> events) {
     return events.stream().filter(e -> e.is(event) && e.source().equals(name)).count();
   }
 

@@ -1,6 +1,6 @@
 package io.hotpair.engine.drill.soak;
 
-import io.hotpair.engine.load.Latencies;
+import io.hotpair.engine.harness.load.Latencies;
 import io.hotpair.engine.report.Json;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;

@@ -2,22 +2,22 @@ package io.hotpair.engine.drill.soak;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.DrillEvent;
-import io.hotpair.engine.drill.DrillSite;
 import io.hotpair.engine.drill.DrilledSystem;
-import io.hotpair.engine.drill.PairObserver;
-import io.hotpair.engine.drill.PairSite;
-import io.hotpair.engine.drill.Placement;
-import io.hotpair.engine.drill.Polling;
 import io.hotpair.engine.drill.Screen;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
+import io.hotpair.engine.harness.LoggedEvent;
+import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.PairSite;
+import io.hotpair.engine.harness.Polling;
+import io.hotpair.engine.harness.Site;
+import io.hotpair.engine.harness.Testbed;
+import io.hotpair.engine.harness.load.Latencies;
+import io.hotpair.engine.harness.load.LoadObserver;
+import io.hotpair.engine.harness.load.LoadPlan;
+import io.hotpair.engine.harness.load.LoadResult;
+import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
-import io.hotpair.engine.load.Latencies;
-import io.hotpair.engine.load.LoadObserver;
-import io.hotpair.engine.load.LoadPlan;
-import io.hotpair.engine.load.LoadResult;
-import io.hotpair.engine.load.LoadRunner;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.SnapshotRequest;
 import io.hotpair.engine.report.Json;
@@ -68,7 +68,7 @@ public final class Soak implements LoadObserver {
   public static boolean run(SoakPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
     Screen screen = new Screen(out, isTerminal);
-    DrillSite site = DrillSite.ofPair(plan.directory(), plan.settings(), Placement.HERE);
+    Site site = Site.ofPair(plan.directory(), plan.settings(), Testbed.LOOPBACK);
     try (DrilledSystem pair = new DrilledSystem(site, screen)) {
       boolean isOk = new Soak(plan, screen, pair).carryOut();
       if (isOk && !plan.isKept() && plan.directory().isEmpty()) {
@@ -94,7 +94,7 @@ public final class Soak implements LoadObserver {
     if (!until(() -> observer.isWhole() && pair.levelling().isLevel(), PATIENCE_S)) {
       problems.add("the pair was not whole and level at the end");
     }
-    for (DrillEvent event : observer.events()) {
+    for (LoggedEvent event : observer.events()) {
       if (event.is("snapshotFailed") || event.is("divergence") || event.is("snapshotSkipped")) {
         problems.add(event.source() + ": " + event.name() + ": " + event.text("message"));
       }
@@ -214,7 +214,7 @@ public final class Soak implements LoadObserver {
   private Map<String, NodeUsage> usage() throws IOException {
     Map<String, NodeUsage> usage = new LinkedHashMap<>();
     for (int nodeId : site.nodeIds()) {
-      String name = DrillSite.nameOf(nodeId);
+      String name = Site.nameOf(nodeId);
       long pid = pair.fleet().process(name).pid();
       usage.put(
           site.letterOf(nodeId),

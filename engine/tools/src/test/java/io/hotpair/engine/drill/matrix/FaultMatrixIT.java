@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.lab.NetworkLab;
+import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,0 +1,206 @@
+package io.hotpair.engine.harness;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.host.WatchdogHosts;
+import io.hotpair.engine.process.FreePorts;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Where a pair or a system lives while it is tried or measured: a directory with settings, journals
+ * and logs, and how each of its processes is started there.
+ */
+public final class Site {
+  /** The watchdog's process; of several that of the first. */
+  public static final String WATCHDOG = "watchdog";
+
+  private final Path directory;
+  private final Testbed testbed;
+  private final Map<String, List<String>> arguments = new LinkedHashMap<>();
+  private final List<PairSite> components = new ArrayList<>();
+  private final List<SystemSettings.Link> links = new ArrayList<>();
+  private Settings clientSettings;
+
+  private Site(Optional<Path> chosen, Testbed testbed) throws IOException {
+    directory = RunDirectory.create(chosen);
+    this.testbed = testbed;
+  }
+
+  /** Of a pair, with ports that nobody has if the settings name none. */
+  public static Site ofPair(Optional<Path> chosen, Settings settings, Testbed testbed)
+      throws IOException {
+    Site site = new Site(chosen, testbed);
+    Settings own =
+        settings.isGiven(Setting.PORT_BASE)
+            ? settings
+            : settings.with(Setting.PORT_BASE, FreePorts.findBase());
+    PairSite pair = PairSite.alone(own, site.directory);
+    for (String name : pair.names()) {
+      int nodeId = PairObserver.nodeOf(name);
+      Settings its = own.with(Setting.DIR, pair.directoryOf(name));
+      its =
+          nodeId < 0
+              ? its.with(Setting.WATCHDOG_ID, watchdogsOf(own).indexOf(name))
+              : its.with(Setting.NODE_ID, nodeId);
+      String file = site.store(name, testbed.adapt(name, its));
+      site.arguments.put(name, List.of(nodeId < 0 ? WATCHDOG : "node", "--config", file));
+    }
+    site.components.add(pair);
+    return site.servingClients(testbed.adapt(Testbed.CLIENT, own));
+  }
+
+  /** Of a system, each of whose hosts is a process of this machine. */
+  public static Site ofSystem(
+      SystemLayout layout, Optional<Path> chosen, Settings settings, Testbed testbed)
+      throws IOException {
+    Site site = new Site(chosen, testbed);
+    Settings common =
+        settings
+            .with(Setting.NODES, Setting.NODES.defaultValue())
+            .with(Setting.WATCHDOGS, testbed.watchdogs(settings))
+            .with(Setting.DIR, site.directory);
+    if (!layout.isPortGiven()) {
+      common = common.with(Setting.PORT_BASE, FreePorts.findBase(layout.componentCount()));
+    }
+    layout
+        .plan()
+        .setProperty(
+            "system.hosts",
+            layout.hosts().stream()
+                .map(name -> name + "=" + testbed.address(name))
+                .collect(Collectors.joining(", ")));
+    String file = site.store("system", common);
+    try (Writer writer = Files.newBufferedWriter(Path.of(file), StandardOpenOption.APPEND)) {
+      layout.plan().store(writer, null);
+    }
+    SystemSettings system = SystemSettings.load(Path.of(file));
+    for (String name : watchdogsOf(common)) {
+      int id = watchdogsOf(common).indexOf(name);
+      site.arguments.put(
+          name,
+          List.of(
+              WATCHDOG,
+              "--system",
+              file,
+              set(Setting.INTERFACE, testbed.address(name)),
+              set(Setting.WATCHDOG_ID, id),
+              set(Setting.DIR, directoryOf(name, common))));
+    }
+    for (String name : layout.hosts()) {
+      String where = set(Setting.INTERFACE, testbed.address(name));
+      site.arguments.put(name, List.of("node", "--system", file, where, "--host", name));
+    }
+    for (String component : system.components()) {
+      site.components.add(PairSite.of(system, component));
+      site.links.addAll(system.linksTo(component));
+    }
+    Settings entry = site.components.get(0).settings();
+    return site.servingClients(entry.with(Setting.INTERFACE, testbed.address(Testbed.CLIENT)));
+  }
+
+  private static String set(Setting setting, Object value) {
+    return "--set=" + setting.key() + "=" + value;
+  }
+
+  private Site servingClients(Settings settings) throws IOException {
+    clientSettings = settings;
+    store(Testbed.CLIENT, settings);
+    return this;
+  }
+
+  private String store(String name, Settings settings) throws IOException {
+    Path file = directory.resolve(name + ".properties");
+    settings.store(file);
+    return file.toString();
+  }
+
+  /** The name of a node, and of its process in a pair. */
+  public static String nameOf(int nodeId) {
+    return "node-" + nodeId;
+  }
+
+  /** The watchdogs' processes, in the order in which they take over. */
+  public static List<String> watchdogsOf(Settings settings) {
+    return IntStream.range(0, WatchdogHosts.of(settings).size())
+        .mapToObj(id -> id == 0 ? WATCHDOG : WATCHDOG + "-" + id)
+        .toList();
+  }
+
+  /** Where a system's watchdog has its own: each makes a directory for each component in it. */
+  static Path directoryOf(String watchdog, Settings common) {
+    Path all = Path.of(common.get(Setting.DIR));
+    return watchdog.equals(WATCHDOG) ? all : all.resolve(watchdog);
+  }
+
+  /** The watchdogs among {@link #processes}. */
+  public List<String> watchdogs() {
+    return watchdogsOf(clientSettings);
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** The watchdogs, then those that carry nodes. */
+  public List<String> processes() {
+    return List.copyOf(arguments.keySet());
+  }
+
+  /** What the processes carry; clients talk to the first. */
+  public List<PairSite> components() {
+    return components;
+  }
+
+  public List<SystemSettings.Link> links() {
+    return links;
+  }
+
+  /** The component of a pair, or the one that clients talk to. */
+  public PairSite pair() {
+    return components.get(0);
+  }
+
+  /** Settings of a client in this process, once it has entered its host. */
+  public Settings clientSettings() {
+    return clientSettings;
+  }
+
+  public Testbed testbed() {
+    return testbed;
+  }
+
+  /** Its processes, of which none runs yet; they print into its directory. */
+  public ProcessFleet newFleet() {
+    return new ProcessFleet(directory, this::command);
+  }
+
+  /** Command line of a process; only the first start of all makes what lasts. */
+  public List<String> command(String name, boolean isFirst) {
+    List<String> all = new ArrayList<>(arguments.get(name));
+    all.add("--end-with-stdin");
+    if (isFirst && name.equals(WATCHDOG)) {
+      all.add("--create");
+    }
+    return testbed.command(name, all);
+  }
+
+  /** Command line of a client's process. */
+  public List<String> clientCommand(String subcommand, String... options) {
+    String file = directory.resolve(Testbed.CLIENT + ".properties").toString();
+    List<String> all = new ArrayList<>(List.of(subcommand, "--config", file));
+    all.addAll(List.of(options));
+    return testbed.command(Testbed.CLIENT, all);
+  }
+}

@@ -1,0 +1,45 @@
+package io.hotpair.engine.harness;
+
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.text.SavedText;
+import io.hotpair.engine.process.ServiceKind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+
+/**
+ * A system as it is set up on this machine, where each host is a process. Clients talk to the first
+ * component, whose service is the entry. The plan is the lines of the system's file, without hosts
+ * and common settings; free ports are looked for unless they are given.
+ */
+public record SystemLayout(
+    String name,
+    List<String> hosts,
+    ServiceKind entry,
+    Settings common,
+    boolean isPortGiven,
+    Properties plan) {
+  public static final String COMPONENTS = "system.components";
+
+  /** A user's own system, on this machine and with free ports. */
+  public static SystemLayout of(Path file, SystemSettings system) throws IOException {
+    Properties plan = new Properties();
+    try (InputStream text = SavedText.utf8(Files.newInputStream(file))) {
+      plan.load(new InputStreamReader(text, StandardCharsets.UTF_8));
+    }
+    plan.keySet().removeIf(key -> key.toString().strip().startsWith("hotpair."));
+    plan.setProperty("system.name", "drill");
+    ServiceKind entry = ServiceKind.of(system.component(system.components().get(0)));
+    return new SystemLayout(file.toString(), system.hosts(), entry, system.common(), false, plan);
+  }
+
+  int componentCount() {
+    return plan.getProperty(COMPONENTS).split(",").length;
+  }
+}

@@ -1,0 +1,56 @@
+package io.hotpair.engine.harness.runqueue;
+
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
+
+/** Waits for a core, and what an operation that comes at any moment meets of them. One thread. */
+final class WaitTimes {
+  private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(10);
+  private static final int DIGITS = 3;
+  private static final double NS_PER_US = 1_000.0;
+  private static final double ONE_OF_A_HUNDRED = 0.01;
+
+  private final Histogram waits = new Histogram(LONGEST_NS, DIGITS);
+
+  /**
+   * Adds what a thread waited between two looks, in so many turns. The system tells the sum only,
+   * but what exceeds the time between the looks is one wait that began before.
+   */
+  void add(long waitedNs, long turns, long betweenNs) {
+    if (waitedNs <= 0) {
+      return;
+    }
+    long count = Math.max(1, turns);
+    long longestNs = Math.max(waitedNs / count, waitedNs - betweenNs);
+    waits.recordValue(Math.min(longestNs, LONGEST_NS));
+    if (count > 1) {
+      waits.recordValueWithCount((waitedNs - longestNs) / (count - 1), count - 1);
+    }
+  }
+
+  /** What was found in the measured time. */
+  RunQueueLatency over(long measuredNs) {
+    long low = 0;
+    long high = waits.getMaxValue();
+    while (low < high) {
+      long middle = (low + high) / 2;
+      if (beyond(middle) > ONE_OF_A_HUNDRED * measuredNs) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return new RunQueueLatency(low / NS_PER_US, waits.getMaxValue() / NS_PER_US);
+  }
+
+  /** Time of all moments at which the rest of a wait was longer than that. */
+  private double beyond(long restNs) {
+    double sum = 0;
+    for (HistogramIterationValue wait : waits.recordedValues()) {
+      long longerNs = wait.getValueIteratedTo() - restNs;
+      sum += Math.max(0, longerNs) * (double) wait.getCountAddedInThisIterationStep();
+    }
+    return sum;
+  }
+}

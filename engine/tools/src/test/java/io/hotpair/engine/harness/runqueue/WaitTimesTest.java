@@ -1,0 +1,42 @@
+package io.hotpair.engine.harness.runqueue;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class WaitTimesTest {
+  private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final WaitTimes waits = new WaitTimes();
+
+  @Test
+  void shouldTellWhatOneOfAHundredMomentsMeets() {
+    // In 20 of 1,000 ms somebody waits: in 10 of them for another 5 ms or more.
+    waits.add(10 * MS, 1, 11 * MS);
+    waits.add(10 * MS, 1, 11 * MS);
+    RunQueueLatency latency = waits.over(SECOND);
+    assertEquals(5_000, latency.p99Micros(), 20);
+    assertEquals(10_000, latency.maxMicros(), 20);
+  }
+
+  @Test
+  void shouldTellNothingOfWaitsThatAreTooRareForThePercentile() {
+    waits.add(9 * MS, 1, 10 * MS);
+    assertEquals(0, waits.over(SECOND).p99Micros());
+  }
+
+  @Test
+  void shouldFindTheLongWaitAmongManyShortOnes() {
+    // 5 ms within 1 ms: at least 4 of them are one wait.
+    waits.add(5 * MS, 100, MS);
+    assertEquals(4_000, waits.over(SECOND).maxMicros(), 10);
+  }
+
+  @Test
+  void shouldSpreadShortWaitsEvenly() {
+    waits.add(MS / 2, 10, MS);
+    assertEquals(50, waits.over(SECOND).maxMicros(), 1);
+  }
+}
