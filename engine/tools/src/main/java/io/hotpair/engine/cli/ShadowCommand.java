@@ -39,7 +39,7 @@ final class ShadowCommand implements Callable<Integer> {
   private static final long IDLE_MS = 100;
 
   /** Beside a node it works in short slices, so that whoever shares its core has it back soon. */
-  private static final int CORE_PERCENT = Integer.getInteger("x.pct", 50);
+  private static final int CORE_PERCENT = 50;
 
   private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
 
