@@ -7,6 +7,12 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +82,21 @@ class CrowdedSocketTest {
     sender.invoke(); // a datagram for each
     receiver.invoke();
     assertEquals(CLIENTS, subscription.poll((buffer, offset, length, header) -> {}, 2 * CLIENTS));
+  }
+
+  @Test
+  void shouldHearAllClientsBehindAnIntroduction() throws IOException {
+    ByteBuffer introduction = ByteBuffer.allocateDirect(SetupFlyweight.HEADER_LENGTH);
+    new SetupFlyweight(introduction)
+        .streamId(STREAM_ID + 1)
+        .headerType(HeaderFlyweight.HDR_TYPE_SETUP)
+        .frameLength(introduction.capacity());
+    int port = Integer.parseInt(subscription.resolvedEndpoint().replaceFirst(".*:", ""));
+    try (DatagramChannel newcomer = DatagramChannel.open()) {
+      newcomer.send(introduction, new InetSocketAddress("127.0.0.1", port));
+    }
+
+    shouldHearAllClientsInOneTurn();
   }
 
   @Test

@@ -162,7 +162,7 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage("io.hotpair.engine..", "io.hotpair.journal..")
           .and()
-          .resideOutsideOfPackages("io.hotpair.engine.drill..", "io.hotpair.engine.harness..")
+          .resideOutsideOfPackages("io.hotpair.engine.drill..", "io.hotpair.engine.harness")
           .and()
           .doNotHaveSimpleName("DurableFiles")
           .should()

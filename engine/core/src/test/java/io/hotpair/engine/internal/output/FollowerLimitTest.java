@@ -122,6 +122,7 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
     sender.poll(0, true, null);
     late.work();
     sender.poll(0, true, null);
+    state.at(1, 1, 0);
     state.onSessionOpen(1, 1, "", 0);
     BytesOperation operation = new BytesOperation();
     for (int i = 0; i < burst; i++) {
