@@ -83,7 +83,8 @@ public final class Observers {
           + claim.home().label()
           + ": give observers ids that no node has";
     }
-    if (register.ledger().terms() == null) {
+    // A register that was migrated or taken over may have terms, and no version of the wire yet.
+    if (register.ledger().terms() == null || register.ledger().wireVersion() == 0) {
       return "observer " + claim.nodeId() + " has nobody to follow: start the nodes";
     }
     Watched observer = find(claim.nodeId());
