@@ -99,7 +99,8 @@ public final class DriverSettings {
    * 500 ms without a packet until a receiver gives a sender's image up. A dead sender holds nothing
    * up in the meantime, so it need not be shorter; shorter, a stalled thread would take a living
    * sender for dead. Longer, a receiver that fell behind too far to be repaired would be deaf
-   * longer: it rejoins after twice this time (Aeron: 10 s).
+   * longer: it rejoins after twice this time (Aeron: 10 s). Answers have longer: {@code
+   * IdleSignals}.
    */
   public static final long IMAGE_LIVENESS_TIMEOUT_NS = 500_000_000;
 
@@ -117,7 +118,8 @@ public final class DriverSettings {
 
   /**
    * 500 ms without a report until a sender says that it is not connected (Aeron: 5 s). A sender
-   * whose only receiver died is back-pressured until then once it is a window ahead.
+   * whose only receiver died is back-pressured until then once it is a window ahead. The streams of
+   * clients have longer: {@code IdleSignals}.
    */
   public static final long PUBLICATION_CONNECTION_TIMEOUT_NS = 500_000_000;
 

@@ -51,6 +51,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   /** The driver's buffer, into which it has this socket read; null while it reads others. */
   private ByteBuffer datagram;
 
+  /** Then little is passed over at a time, or a flood would keep a turn from ending. */
+  private boolean isReadingOn;
+
   private long toldNs = System.nanoTime() - TELL_INTERVAL_NS;
 
   ReceiveEndpoint(
@@ -74,7 +77,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     datagram = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
-      if (i >= mostInTurn()) {
+      if (i >= (isReadingOn ? MOST_IN_TURN : mostInTurn())) {
         buffer.position(0); // the driver drops what has no length
         return source;
       }
@@ -154,7 +157,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private int readOn(UnsafeBuffer buffer, int transportIndex) {
     int bytes = 0;
     for (int i = 1; i < mostInTurn() && datagram != null; i++) {
+      isReadingOn = true;
       InetSocketAddress next = receive(datagram);
+      isReadingOn = false;
       if (next == null) {
         break;
       }

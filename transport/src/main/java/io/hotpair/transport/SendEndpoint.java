@@ -46,6 +46,9 @@ class SendEndpoint extends SendChannelEndpoint {
    */
   private DriverConductorProxy conductor;
 
+  /** Then little is passed over at a time, or a flood would keep a turn from ending. */
+  private boolean isReadingOn;
+
   SendEndpoint(UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
     super(channel, status, context);
     this.gate = gate;
@@ -85,7 +88,7 @@ class SendEndpoint extends SendChannelEndpoint {
     report = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
-      if (i >= mostInTurn()) {
+      if (i >= (isReadingOn ? MOST_IN_TURN : mostInTurn())) {
         buffer.position(0); // the driver drops what has no length
         return source;
       }
@@ -119,7 +122,9 @@ class SendEndpoint extends SendChannelEndpoint {
 
   private void readOn(UnsafeBuffer buffer) {
     for (int i = 1; i < mostInTurn(); i++) {
+      isReadingOn = true;
       InetSocketAddress next = receive(report);
+      isReadingOn = false;
       if (next == null) {
         break;
       }
