@@ -8,9 +8,11 @@ import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.samples.SharedDriverSample;
 import io.hotpair.samples.TallyService;
 import java.io.File;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +46,17 @@ class ClientDriverTest {
         load.awaitAnswers(last);
       }
       assertEquals(0, drivers());
+    }
+  }
+
+  @Test
+  void shouldServeTheManualsClient() {
+    TallyLoad load = new TallyLoad();
+    try (PairHarness pair =
+            new PairHarness(directory, "multicast", 1, TallyService::new).startAll();
+        HotpairClient client = SharedDriverSample.connect(pair.settings(0), load)) {
+      load.offer(client, 10);
+      load.awaitAnswers(client);
     }
   }
 
