@@ -54,10 +54,7 @@ class SharedDriverTest {
         node.send(report(sessionId), clients);
       }
 
-      // Aeron's sender listens in each fourth turn while it has something to send.
-      for (int i = 0; i < 4 && reports(driver) == 1; i++) {
-        driver.invoke();
-      }
+      driver.invoke();
 
       assertEquals(1 + CLIENTS, reports(driver));
     }
