@@ -147,10 +147,10 @@ final class SimRegister implements Register {
     if (view.version() > 0) {
       onWritten.accept(view);
     }
+    onLedger.on(ledger, nextLedger, view);
     entry = new Entry(view, former);
     lastEntry = entry;
     forgotten = entry;
-    onLedger.on(ledger, nextLedger, view);
     ledger = nextLedger;
     id = nextId;
     isMoved = false;

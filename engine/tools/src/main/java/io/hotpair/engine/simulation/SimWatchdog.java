@@ -67,6 +67,10 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   private void onLedger(Ledger before, Ledger next, View takenOver) {
     if (takenOver != null) {
+      if (takenOver.version() == 0) {
+        // A force that has to let its node in first leaves no view; who served is still so.
+        newest = register().copy();
+      }
       world.builds().onTakeover(takenOver, next.wireVersion());
     } else if (next.wireVersion() != before.wireVersion()) {
       world.builds().onWire(register.nodeIds(), before.wireVersion(), next.wireVersion());

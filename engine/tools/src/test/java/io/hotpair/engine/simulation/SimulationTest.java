@@ -53,6 +53,12 @@ class SimulationTest {
     run(new SimulationOptions(316291437255000007L, 1, 3, faults, 1, false, Guest.NONE));
   }
 
+  /** A register has no view between the two steps of a force, and one node has two processes. */
+  @Test
+  void shouldKeepTheProcessThatServedWhileAForceIsUnderWay() {
+    run(new SimulationOptions(444714940410000491L, 1, 3, Fault.all(), 1, false, Guest.NONE));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());
