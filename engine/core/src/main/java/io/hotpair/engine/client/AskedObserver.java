@@ -19,23 +19,14 @@ final class AskedObserver {
   private boolean isTried;
   private long triedNs;
 
-  /**
-   * Creates it.
-   *
-   * @param patienceNs after which a question is asked again.
-   */
+  /** The patience is that after which a question is asked again. */
   AskedObserver(int observerId, IngressPublisher way, long patienceNs) {
     this.observerId = observerId;
     this.way = way;
     this.patienceNs = patienceNs;
   }
 
-  /**
-   * Asks it, if it is to be asked.
-   *
-   * @param isAgain whether nobody has answered in time.
-   * @return false if the nodes are to be asked.
-   */
+  /** Asks it, if it is to be asked; false if the nodes are. Again: nobody has answered in time. */
   boolean ask(
       long sessionId,
       long number,

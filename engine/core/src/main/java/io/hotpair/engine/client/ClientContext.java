@@ -211,7 +211,7 @@ public final class ClientContext {
     ListenerTaker taker = new ListenerTaker(outputListener);
     Following following =
         new Following(sessionId, owner, "", clusterName(), lastNumber, lastEpoch, taker, transport);
-    taker.existing(following::existing);
+    taker.existing(following.merge()::existing);
     return following;
   }
 }

@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
@@ -41,6 +42,7 @@ public final class StreamFollower implements AutoCloseable {
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
   private final Following following;
+  private final OutputMerge merge;
   private final PositionFile positionFile;
   private boolean isFound;
   private boolean isAmbiguous;
@@ -83,7 +85,8 @@ public final class StreamFollower implements AutoCloseable {
             isKept ? positionFile.epoch() : context.lastEpoch(),
             taker,
             transport);
-    taker.existing(following::existing);
+    merge = following.merge();
+    taker.existing(merge::existing);
   }
 
   /**
@@ -129,7 +132,7 @@ public final class StreamFollower implements AutoCloseable {
       following.onTime(nowNs);
     }
     if (positionFile != null) {
-      positionFile.write(following.number(), following.epoch());
+      positionFile.write(merge.number(), merge.epoch());
     }
     return work;
   }
@@ -174,7 +177,7 @@ public final class StreamFollower implements AutoCloseable {
    * @return its number; 0 for none.
    */
   public long number() {
-    return following.number();
+    return merge.number();
   }
 
   /**
@@ -183,7 +186,7 @@ public final class StreamFollower implements AutoCloseable {
    * @return 0 if it is not known.
    */
   public long epoch() {
-    return following.epoch();
+    return merge.epoch();
   }
 
   /**
@@ -192,7 +195,7 @@ public final class StreamFollower implements AutoCloseable {
    * @return false until then.
    */
   public boolean isConnected() {
-    return following.isHeard();
+    return merge.ask() > 0;
   }
 
   /**
@@ -211,7 +214,7 @@ public final class StreamFollower implements AutoCloseable {
    * @return true once the listener was told why.
    */
   public boolean isStopped() {
-    return isAmbiguous || following.isStopped();
+    return isAmbiguous || merge.isStopped();
   }
 
   @Override

@@ -15,32 +15,18 @@ public final class AnsweredPolicy {
   private long said;
   private long saidAtNs;
 
-  /**
-   * Creates one for a session.
-   *
-   * @param secondAnswerNs after which the other nodes answer, too; 0: they answer at once, and
-   *     nothing is to be said.
-   */
+  /** The other nodes answer after so long, too; with 0 at once, and nothing is to be said. */
   public AnsweredPolicy(long secondAnswerNs) {
     intervalNs = secondAnswerNs / SHARE;
   }
 
-  /**
-   * Whether it is to be said now.
-   *
-   * @param answered client sequence up to which there are answers.
-   */
+  /** Whether it is to be said now that there are answers up to a client sequence. */
   public boolean isDue(long answered, boolean isOffering, long nowNs) {
     return intervalNs > 0
         && answered >= said + (isOffering ? 1 : MANY)
         && nowNs - saidAtNs >= (isOffering ? intervalNs : 2 * intervalNs);
   }
 
-  /**
-   * It was said.
-   *
-   * @param answered client sequence up to which there are answers.
-   */
   public void onSaid(long answered, long nowNs) {
     said = answered;
     saidAtNs = nowNs;

@@ -22,13 +22,9 @@ public final class Following {
   private long nextSayNs;
 
   /**
-   * Creates it; nothing is said before the first {@link #onTime}.
-   *
-   * @param owner whose stream it is, if there is no name.
-   * @param stream name of the public stream; empty for an owner's.
-   * @param clusterName of the pair; empty: whichever there is.
-   * @param number the last output that was taken; 0 for none.
-   * @param epoch of that one; 0 if it is not known.
+   * Follows a public stream, or with an empty name the owner's, behind the last output that was
+   * taken. An empty cluster name means whichever pair there is. Nothing is said before the first
+   * {@link #onTime}.
    */
   public Following(
       long followerId,
@@ -101,51 +97,14 @@ public final class Following {
     nextSayNs = nowNs + merge.followIntervalNs();
   }
 
-  /**
-   * Goes on behind another output.
-   *
-   * @param number of that one; 0 for none.
-   * @param epoch of that one; 0 if it is not known.
-   */
+  /** Goes on behind another output. */
   public void restart(long number, long epoch) {
     merge.restart(number, epoch);
     isSayDue = true;
   }
 
-  /** The last output that there was when the first node was heard. */
-  public long existing() {
-    return merge.existing();
-  }
-
-  /**
-   * The last output that was taken.
-   *
-   * @return its number; 0 for none.
-   */
-  public long number() {
-    return merge.number();
-  }
-
-  /**
-   * Epoch of that one.
-   *
-   * @return 0 if it is not known.
-   */
-  public long epoch() {
-    return merge.epoch();
-  }
-
-  /** Whether some node was heard. */
-  public boolean isHeard() {
-    return merge.ask() > 0;
-  }
-
-  /**
-   * Whether nothing more comes.
-   *
-   * @return true once the taker was told why.
-   */
-  public boolean isStopped() {
-    return merge.isStopped();
+  /** How far it is, to be looked at. */
+  public OutputMerge merge() {
+    return merge;
   }
 }

@@ -9,7 +9,8 @@ package io.hotpair.engine.internal.client;
  * nodes more to do. And once one is missing, whatever comes behind it is dropped: all of it must be
  * sent again, and nothing new before that is done, or the new ones are dropped in their turn.
  *
- * <p>One thread. Times are in ns, of a monotonic clock.
+ * <p>One thread. Times are in ns, of a monotonic clock. {@code oldest} is the client sequence of
+ * the oldest operation without an answer, or of the next one if there is none.
  */
 public final class SendAgainPolicy {
   private final long afterNs;
@@ -17,11 +18,7 @@ public final class SendAgainPolicy {
   private long from;
   private long end;
 
-  /**
-   * Creates one for a session.
-   *
-   * @param afterNs silence after which operations are sent again; positive.
-   */
+  /** Operations are sent again after so long a silence. */
   public SendAgainPolicy(long afterNs) {
     this.afterNs = afterNs;
   }
@@ -31,12 +28,7 @@ public final class SendAgainPolicy {
     quietSinceNs = nowNs;
   }
 
-  /**
-   * Begins to send again, if that is due.
-   *
-   * @param oldest client sequence of the oldest operation without an answer; {@code next} if none.
-   * @param next client sequence that the next operation gets.
-   */
+  /** Begins to send again, if that is due. */
   public void onTime(long oldest, long next, long nowNs) {
     if (oldest < next && nowNs - quietSinceNs > afterNs) {
       quietSinceNs = nowNs;
@@ -45,31 +37,17 @@ public final class SendAgainPolicy {
     }
   }
 
-  /**
-   * Whether some are still to be sent again. Nothing new may be sent meanwhile.
-   *
-   * @param oldest client sequence of the oldest operation without an answer.
-   * @return true if those from {@link #from} to before {@link #end} are.
-   */
+  /** Whether some are still to be sent again. Nothing new may be sent meanwhile. */
   public boolean isUnderWay(long oldest) {
     return from(oldest) < end;
   }
 
-  /**
-   * The first operation that is to be sent again.
-   *
-   * @param oldest client sequence of the oldest operation without an answer.
-   * @return its client sequence; {@link #end} or more if there is none.
-   */
+  /** The first operation that is to be sent again; {@link #end} or more if there is none. */
   public long from(long oldest) {
     return Math.max(from, oldest);
   }
 
-  /**
-   * Where those end that are to be sent again.
-   *
-   * @return client sequence behind the last one.
-   */
+  /** Client sequence behind the last one that is to be sent again. */
   public long end() {
     return end;
   }

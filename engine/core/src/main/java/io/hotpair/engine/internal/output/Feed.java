@@ -63,11 +63,7 @@ final class Feed {
     position = value;
   }
 
-  /**
-   * Sends an output, if it is the next one.
-   *
-   * @return false if there is no room now, and the same one is to be given again.
-   */
+  /** Sends an output, if it is the next one; false if there is no room, and it is to come again. */
   boolean send(OutputRecord output, DirectBuffer record, int offset, int length) {
     if (output.stream() != streamId || output.number() < next) {
       return true;

@@ -42,10 +42,9 @@ final class LateFeed {
   }
 
   /**
-   * Sends some.
+   * Sends some; returns whether this is over: it is nearly level, or stopped.
    *
-   * @return whether this is over: it is nearly level, or stopped.
-   * @throws io.hotpair.journal.JournalException if the log cannot be read there, or no longer.
+   * @throws JournalException if the log cannot be read there, or no longer.
    */
   boolean advance() {
     if (feed.isGivenUp()) {

@@ -19,12 +19,7 @@ public final class LateFeeds {
   private final Runnable wake;
   private final Consumer<String> onTrouble;
 
-  /**
-   * Creates it.
-   *
-   * @param wake has the network's thread send what was given to it.
-   * @param onTrouble told why a part of the log cannot be read.
-   */
+  /** Waking has the network's thread send; trouble is why a part of the log cannot be read. */
   public LateFeeds(Runnable wake, Consumer<String> onTrouble) {
     this.wake = wake;
     this.onTrouble = onTrouble;
@@ -40,11 +35,7 @@ public final class LateFeeds {
     return leaving.poll();
   }
 
-  /**
-   * Sends some to each.
-   *
-   * @return how many outputs, roughly; 0 if the thread may sleep.
-   */
+  /** Sends some to each; returns how many outputs, roughly: 0 if the thread may sleep. */
   public int work() {
     for (LateFeed late = arriving.poll(); late != null; late = arriving.poll()) {
       feeds.add(late);

@@ -35,21 +35,13 @@ public final class LinkHolds {
     private long takenTo;
   }
 
-  /**
-   * Creates it.
-   *
-   * @param names of the links from this component's streams, by {@link #nameOf}.
-   */
+  /** With the links from this component's streams, by {@link #nameOf}. */
   public LinkHolds(List<String> names) {
     names.forEach(name -> links.put(keyOf(name), new Link()));
     heldFrom = links.isEmpty() ? Long.MAX_VALUE : 1;
   }
 
-  /**
-   * By what both ends know a link.
-   *
-   * @param cluster name of the pair that takes operations from it.
-   */
+  /** By what both ends know the link to a pair that takes operations from a stream. */
   public static String nameOf(String stream, String cluster) {
     return stream + " -> " + cluster;
   }
@@ -84,11 +76,7 @@ public final class LinkHolds {
     heldFrom = least;
   }
 
-  /**
-   * From where on the log is needed. Any thread.
-   *
-   * @return position; {@link Long#MAX_VALUE} if nothing is held.
-   */
+  /** From which position on the log is needed; {@link Long#MAX_VALUE} for none. Any thread. */
   public long heldFrom() {
     return heldFrom;
   }

@@ -24,11 +24,7 @@ public final class OutputLog {
   /** Whether what the process found here was compared with another node's log, or made again. */
   private volatile boolean isCompared;
 
-  /**
-   * Creates it.
-   *
-   * @param journal for outputs only; closed by whoever opened it.
-   */
+  /** The journal is for outputs only, and is closed by whoever opened it. */
   public OutputLog(Journal journal) {
     this.journal = journal;
   }

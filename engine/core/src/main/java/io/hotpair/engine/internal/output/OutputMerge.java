@@ -7,22 +7,16 @@ import java.util.concurrent.TimeUnit;
  * Makes one stream of what all nodes send a follower: the first of each number, in order (O3).
  * Decides when to ask for what is missing (O5), and takes a number only behind the one that it
  * continues (O6). It knows no network and no clock. One thread.
+ *
+ * <p>An output is named by its number, 0 for none, and its epoch, 0 if that is not known.
  */
 public final class OutputMerge {
   /** Takes what comes of it. */
   public interface Taker {
-    /**
-     * The next output.
-     *
-     * @param output valid only during the call.
-     */
+    /** The next output, valid only during the call. */
     void onOutput(OutputRecord output);
 
-    /**
-     * No node has these any more.
-     *
-     * @return whether to go on behind them.
-     */
+    /** No node has these any more; returns whether to go on behind them. */
     boolean onGone(long from, long to);
 
     /** Nothing more comes. */
@@ -61,12 +55,7 @@ public final class OutputMerge {
   private long goneSinceNs;
   private boolean isStopped;
 
-  /**
-   * Creates one that has taken everything up to a number.
-   *
-   * @param number the last one; 0 for none, or {@link #NOW}.
-   * @param epoch of that one; 0 if it is not known.
-   */
+  /** Begins behind an output that was taken, or {@link #NOW}. */
   public OutputMerge(long number, long epoch, Taker taker) {
     this.number = number;
     this.epoch = epoch;
@@ -74,12 +63,7 @@ public final class OutputMerge {
     firstTaken = number + 1;
   }
 
-  /**
-   * Goes on behind another output than the last one.
-   *
-   * @param behind number of that one; 0 for none.
-   * @param behindEpoch of that one; 0 if it is not known.
-   */
+  /** Goes on behind another output than the last one. */
   public void restart(long behind, long behindEpoch) {
     number = behind;
     epoch = behindEpoch;
@@ -221,11 +205,7 @@ public final class OutputMerge {
     }
   }
 
-  /**
-   * Asks again for what is missing, if it is time.
-   *
-   * @return whether something new is to be said to the nodes.
-   */
+  /** Asks again for what is missing, if it is time; returns whether the nodes are to be told. */
   public boolean onTime(long nowNs) {
     if (isStopped || ask == 0 || known <= number || nowNs - progressNs < patienceNs) {
       return false;
@@ -236,38 +216,21 @@ public final class OutputMerge {
     return true;
   }
 
-  /**
-   * When the follower is to say again where it is, though nothing has changed.
-   *
-   * @return nanoseconds since the last time.
-   */
+  /** After how long the follower is to say again where it is, though nothing has changed. */
   public long followIntervalNs() {
     return ask == 0 ? SEEK_INTERVAL_NS : FOLLOW_INTERVAL_NS;
   }
 
-  /**
-   * The last output that was taken.
-   *
-   * @return its number; 0 for none.
-   */
+  /** The last output that was taken. */
   public long number() {
     return Math.max(0, number);
   }
 
-  /**
-   * Epoch of that one.
-   *
-   * @return 0 if it is not known.
-   */
   public long epoch() {
     return epoch;
   }
 
-  /**
-   * How often everything behind that one was asked for.
-   *
-   * @return 0 until a node was heard.
-   */
+  /** How often everything behind that one was asked for; 0 until a node was heard. */
   public int ask() {
     return ask;
   }
@@ -277,11 +240,7 @@ public final class OutputMerge {
     return existing;
   }
 
-  /**
-   * Whether nothing more comes.
-   *
-   * @return true once the taker was told why.
-   */
+  /** Whether nothing more comes: the taker was told why. */
   public boolean isStopped() {
     return isStopped;
   }

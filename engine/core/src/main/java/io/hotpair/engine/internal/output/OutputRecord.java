@@ -33,11 +33,7 @@ public final class OutputRecord {
         && record.payloadLength() >= OutputDecoder.BLOCK_LENGTH;
   }
 
-  /**
-   * Which stream it is on.
-   *
-   * @return -n for public stream n, else the owner.
-   */
+  /** Which stream it is on: -n for public stream n, else the owner. */
   public long stream() {
     return record.sessionId();
   }
@@ -57,11 +53,7 @@ public final class OutputRecord {
     return record.epoch();
   }
 
-  /**
-   * Replicated time of the record that made it.
-   *
-   * @return nanoseconds since 1970-01-01T00:00Z.
-   */
+  /** Replicated time of the record that made it. */
   public long timestampNs() {
     return record.timestampNs();
   }
@@ -71,11 +63,7 @@ public final class OutputRecord {
     return output.madeBy();
   }
 
-  /**
-   * Epoch of the number before it.
-   *
-   * @return 0 if it is the first.
-   */
+  /** Epoch of the number before it; 0 if it is the first. */
   public long previousEpoch() {
     return output.previousEpoch();
   }
@@ -100,21 +88,15 @@ public final class OutputRecord {
     return record.checksum();
   }
 
-  /** Buffer that holds what was said. */
+  /** Holds what was said, at {@link #offset} with {@link #length}. */
   public DirectBuffer buffer() {
     return record.buffer();
   }
 
-  /**
-   * Where that begins.
-   *
-   * @return index in {@link #buffer()}.
-   */
   public int offset() {
     return record.payloadOffset() + OutputDecoder.BLOCK_LENGTH;
   }
 
-  /** How long it is. */
   public int length() {
     return record.payloadLength() - OutputDecoder.BLOCK_LENGTH;
   }

@@ -77,12 +77,7 @@ public final class OutputSender {
   private int nextInTurn;
   private String lack;
 
-  /**
-   * Creates it.
-   *
-   * @param streams of the replicated state; null if the service has no outputs.
-   * @param log of the node; null if the service has no outputs.
-   */
+  /** Streams and log are null if the service has no outputs. */
   public OutputSender(
       OutputStreams streams,
       OutputLog log,
@@ -123,9 +118,7 @@ public final class OutputSender {
   }
 
   /**
-   * Sends what there is.
-   *
-   * @param lackForClients why there is no room for another follower; null if there is.
+   * Sends what there is. The lack is why there is no room for another follower; null if there is.
    */
   public void poll(long nowNs, boolean isAnswering, String lackForClients) {
     lack = lackForClients;
