@@ -14,17 +14,16 @@ public final class ClientContext {
   static final long NO_OWNER = -1;
   private static final int NO_OBSERVER = -1;
 
-  private Settings settings = Settings.defaults();
-  private ClientDriver driver;
-  private AnswerListener listener;
-  private long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
+  Settings settings = Settings.defaults();
+  ClientDriver driver;
+  AnswerListener listener;
+  long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
   private long owner = NO_OWNER;
   private OutputListener outputListener;
   private int observerId = NO_OBSERVER;
   private long lastNumber;
   private long lastEpoch;
-  private ErrorHandler errorHandler =
-      error -> System.err.println("hotpair client: " + error.getMessage());
+  ErrorHandler errorHandler = error -> System.err.println("hotpair client: " + error.getMessage());
 
   /**
    * Creates one with the default settings, overridden by system properties.
@@ -170,28 +169,8 @@ public final class ClientContext {
     return this;
   }
 
-  ClientDriver driver() {
-    return driver;
-  }
-
-  Settings settings() {
-    return settings;
-  }
-
-  AnswerListener listener() {
-    return listener;
-  }
-
-  long sendAgainAfterNs() {
-    return sendAgainAfterNs;
-  }
-
-  ErrorHandler errorHandler() {
-    return errorHandler;
-  }
-
-  /** That it looks for; empty: whichever there is. */
-  String clusterName() {
+  /** The pair that a client or follower looks for; empty: whichever there is. */
+  static String clusterName(Settings settings) {
     return settings.isGiven(Setting.CLUSTER) ? settings.get(Setting.CLUSTER) : "";
   }
 
@@ -208,9 +187,10 @@ public final class ClientContext {
     if (outputListener == null) {
       return null;
     }
+    String pair = clusterName(settings);
     ListenerTaker taker = new ListenerTaker(outputListener);
     Following following =
-        new Following(sessionId, owner, "", clusterName(), lastNumber, lastEpoch, taker, transport);
+        new Following(sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport);
     taker.existing(following.merge()::existing);
     return following;
   }

@@ -9,15 +9,15 @@ import org.agrona.ErrorHandler;
 
 /** What a {@link StreamFollower} follows, and from where on. Filled by one thread. */
 public final class FollowerContext {
-  private Settings settings = Settings.defaults();
-  private ClientDriver driver;
-  private String stream = "";
-  private long owner = ClientContext.NO_OWNER;
-  private OutputListener listener;
-  private long lastNumber;
-  private long lastEpoch;
-  private Path positionFile;
-  private ErrorHandler errorHandler =
+  Settings settings = Settings.defaults();
+  ClientDriver driver;
+  String stream = "";
+  long owner = ClientContext.NO_OWNER;
+  OutputListener listener;
+  long lastNumber;
+  long lastEpoch;
+  Path positionFile;
+  ErrorHandler errorHandler =
       error -> System.err.println("hotpair follower: " + error.getMessage());
 
   /**
@@ -165,46 +165,5 @@ public final class FollowerContext {
       throw new IllegalArgumentException("owner, number and epoch are 0 or more");
     }
     return this;
-  }
-
-  ClientDriver driver() {
-    return driver;
-  }
-
-  Settings settings() {
-    return settings;
-  }
-
-  /** That it looks for; empty: whichever there is. */
-  String clusterName() {
-    return settings.isGiven(Setting.CLUSTER) ? settings.get(Setting.CLUSTER) : "";
-  }
-
-  String streamName() {
-    return stream;
-  }
-
-  long owner() {
-    return owner;
-  }
-
-  OutputListener listener() {
-    return listener;
-  }
-
-  long lastNumber() {
-    return lastNumber;
-  }
-
-  long lastEpoch() {
-    return lastEpoch;
-  }
-
-  Path positionFile() {
-    return positionFile;
-  }
-
-  ErrorHandler errorHandler() {
-    return errorHandler;
   }
 }

@@ -10,6 +10,7 @@ import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.IngressPublisher;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.SendResult;
 import io.hotpair.transport.TransportException;
@@ -62,6 +63,18 @@ public final class HotpairClient implements AutoCloseable {
     OVER
   }
 
+  private record Sender(IngressPublisher ingress, long sessionId) implements Outbox.Sender {
+    @Override
+    public boolean send(long clientSequence, DirectBuffer buffer, int offset, int length) {
+      return ingress.offer(sessionId, clientSequence, buffer, offset, length) == SendResult.SENT;
+    }
+
+    @Override
+    public long position() {
+      return ingress.position();
+    }
+  }
+
   private final ClientContext context;
   private final AnswerListener listener;
   private final long sendAgainAfterNs;
@@ -103,24 +116,24 @@ public final class HotpairClient implements AutoCloseable {
 
   private HotpairClient(ClientContext context) {
     this.context = context;
-    listener = context.listener();
-    sendAgainAfterNs = context.sendAgainAfterNs();
+    listener = context.listener;
+    sendAgainAfterNs = context.sendAgainAfterNs;
     timeoutNs =
         TimeUnit.MILLISECONDS.toNanos(
-            context.settings().getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE));
-    clusterName = context.clusterName();
-    isOneAnswerEnough = context.settings().getLong(Setting.SECOND_ANSWER_US, 0, 100_000) > 0;
+            context.settings.getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE));
+    clusterName = ClientContext.clusterName(context.settings);
+    isOneAnswerEnough = context.settings.getLong(Setting.SECOND_ANSWER_US, 0, 100_000) > 0;
     queries = new Queries(sendAgainAfterNs, this::ask);
-    Host host = Host.of(context.settings());
+    Host host = Host.of(context.settings);
     idle = host.threads().idle().newStrategy();
-    usedDriver = ClientDriver.of(this, context.driver(), host, context.errorHandler());
+    usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     driver = usedDriver.launcher();
     try {
       transport =
           ClientTransport.launch(
               driver.aeron(),
               host.topology(),
-              context.settings().get(Setting.INTERFACE),
+              context.settings.get(Setting.INTERFACE),
               this::onAnswer,
               new FrameRejections(),
               cluster);
@@ -365,7 +378,7 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   private Outbox newOutbox(int window) {
-    OperationSender sender = new OperationSender(transport.ingress(), sessionId);
+    Sender sender = new Sender(transport.ingress(), sessionId);
     return new Outbox(window, transport.ingress().reach(), sendAgainAfterNs, sender, listener);
   }
 

@@ -2,58 +2,91 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.internal.client.SendAgainPolicy;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * What a client has sent and has no answer to. Sends operations in their order, and in their order
  * again when {@link SendAgainPolicy} says so; hands the first answer to each over, in their order.
- * It knows no network and no clock. One thread.
+ * Bounded by the session's window: the nodes keep as many answers, so the oldest operation here
+ * always finds its answer there. It knows no network and no clock. One thread; allocates only while
+ * its entries grow.
  */
 final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
 
-  private final UnansweredOperations unanswered;
+  private final Entry[] entries;
   private final SendAgainPolicy policy;
   private final long reach;
   private final Sender sender;
   private final AnswerListener listener;
   private long sentAgain;
 
+  /** Client sequence of the oldest operation without an answer; the next one if there is none. */
+  private long oldest = 1;
+
+  private long next = 1;
+
+  /** An operation, and its answer where that came before an older one's. Used again and again. */
+  private static final class Entry {
+    private final ExpandableArrayBuffer operation = new ExpandableArrayBuffer(0);
+    private int length;
+    private long position;
+    private boolean isAnswered;
+    private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer(0);
+    private int answerLength;
+    private long sequence;
+    private int nodeId;
+    private boolean isRefused;
+  }
+
   /** What is sent may be ahead of the oldest operation without an answer by {@code reach} bytes. */
   Outbox(int window, long reach, long sendAgainAfterNs, Sender sender, AnswerListener listener) {
-    unanswered = new UnansweredOperations(window);
+    entries = new Entry[window];
     policy = new SendAgainPolicy(sendAgainAfterNs);
     this.reach = reach;
     this.sender = sender;
     this.listener = listener;
   }
 
+  /**
+   * Made when first needed: all at once are 0.7 MB, also for each of a crowd that offers little.
+   */
+  private Entry entry(long clientSequence) {
+    int index = (int) clientSequence & (entries.length - 1);
+    if (entries[index] == null) {
+      entries[index] = new Entry();
+    }
+    return entries[index];
+  }
+
   /** Sends the next operation: its client sequence, or {@link HotpairClient#BACK_PRESSURED}. */
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
     long position = sender.position();
-    if (unanswered.isFull()
-        || position - unanswered.oldestPosition(position) > reach
-        || policy.isUnderWay(unanswered.oldest())) {
+    long ahead = isEmpty() ? 0 : position - entry(oldest).position;
+    boolean hasRoom = size() < entries.length && ahead <= reach && !policy.isUnderWay(oldest);
+    if (!hasRoom || !sender.send(next, buffer, offset, length)) {
       return HotpairClient.BACK_PRESSURED;
     }
-    long clientSequence = unanswered.next();
-    if (!sender.send(clientSequence, buffer, offset, length)) {
-      return HotpairClient.BACK_PRESSURED;
-    }
-    if (unanswered.isEmpty()) {
+    if (isEmpty()) {
       policy.onProgress(nowNs);
     }
-    unanswered.add(buffer, offset, length, position);
-    return clientSequence;
+    Entry entry = entry(next);
+    entry.operation.putBytes(0, buffer, offset, length);
+    entry.length = length;
+    entry.position = position;
+    entry.isAnswered = false;
+    return next++;
   }
 
   /** Sends again what is due, as much as there is room for. */
   void onTime(long nowNs) {
-    policy.onTime(unanswered.oldest(), unanswered.next(), nowNs);
-    long from = policy.from(unanswered.oldest());
+    policy.onTime(oldest, next, nowNs);
+    long from = policy.from(oldest);
     long end = Math.min(policy.end(), from + SEND_AGAIN_LIMIT);
     for (long at = from; at < end; at++) {
-      if (!unanswered.isAnswered(at)) {
-        if (!sender.send(at, unanswered.buffer(at), 0, unanswered.length(at))) {
+      Entry entry = entry(at);
+      if (!entry.isAnswered) {
+        if (!sender.send(at, entry.operation, 0, entry.length)) {
           return;
         }
         sentAgain++;
@@ -63,10 +96,8 @@ final class Outbox {
   }
 
   /**
-   * Takes an answer, or the reason why there is none. One that is early is kept until those before
-   * it are there.
-   *
-   * @return false if the operation was answered before.
+   * Takes an answer, or the reason, in UTF-8, why there is none. One that is early is kept until
+   * those before it are there. Returns false if the operation was answered before.
    */
   boolean onAnswer(
       int nodeId,
@@ -77,35 +108,52 @@ final class Outbox {
       int length,
       boolean isRefused,
       long nowNs) {
-    if (!unanswered.isOpen(clientSequence)) {
+    if (clientSequence < oldest || clientSequence >= next || entry(clientSequence).isAnswered) {
       return false;
     }
-    if (clientSequence != unanswered.oldest()) {
-      unanswered.keep(clientSequence, sequence, nodeId, payload, offset, length, isRefused);
+    if (clientSequence != oldest) {
+      Entry early = entry(clientSequence);
+      early.answer.putBytes(0, payload, offset, length);
+      early.answerLength = length;
+      early.sequence = sequence;
+      early.nodeId = nodeId;
+      early.isRefused = isRefused;
+      early.isAnswered = true;
       return true;
     }
-    unanswered.onOldestAnswered();
     policy.onProgress(nowNs);
-    UnansweredOperations.handOver(
-        listener, clientSequence, sequence, nodeId, payload, offset, length, isRefused);
-    while (unanswered.handOverKept(listener)) {
-      // each in its turn
+    handOver(sequence, nodeId, payload, offset, length, isRefused);
+    while (!isEmpty() && entry(oldest).isAnswered) {
+      Entry kept = entry(oldest);
+      handOver(kept.sequence, kept.nodeId, kept.answer, 0, kept.answerLength, kept.isRefused);
     }
     return true;
   }
 
+  /** The oldest operation leaves before the listener hears of it, which may offer the next one. */
+  private void handOver(
+      long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {
+    long clientSequence = oldest++;
+    if (isRefused) {
+      String reason = buffer.getStringWithoutLengthUtf8(offset, length);
+      listener.onNoAnswer(clientSequence, sequence, nodeId, reason);
+    } else {
+      listener.onAnswer(clientSequence, sequence, nodeId, buffer, offset, length);
+    }
+  }
+
   boolean isEmpty() {
-    return unanswered.isEmpty();
+    return oldest == next;
   }
 
   /** Operations from the oldest without an answer on. */
   long size() {
-    return unanswered.next() - unanswered.oldest();
+    return next - oldest;
   }
 
   /** Client sequence up to which everything is answered. */
   long answered() {
-    return unanswered.oldest() - 1;
+    return oldest - 1;
   }
 
   /** How many were sent again. */

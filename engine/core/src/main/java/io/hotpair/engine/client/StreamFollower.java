@@ -49,15 +49,14 @@ public final class StreamFollower implements AutoCloseable {
   private String standstill;
 
   private StreamFollower(FollowerContext context) {
-    listener = context.listener();
-    String what =
-        context.streamName().isEmpty() ? "owner-" + context.owner() : context.streamName();
+    listener = context.listener;
+    String what = context.stream.isEmpty() ? "owner-" + context.owner : context.stream;
     positionFile =
-        context.positionFile() == null ? null : new PositionFile(context.positionFile(), what);
+        context.positionFile == null ? null : new PositionFile(context.positionFile, what);
     boolean isKept =
-        positionFile != null && positionFile.number() > Math.max(0, context.lastNumber());
-    Host host = Host.of(context.settings());
-    usedDriver = ClientDriver.of(this, context.driver(), host, context.errorHandler());
+        positionFile != null && positionFile.number() > Math.max(0, context.lastNumber);
+    Host host = Host.of(context.settings);
+    usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     driver = usedDriver.launcher();
     followerId = driver.newClientId();
     try {
@@ -65,7 +64,7 @@ public final class StreamFollower implements AutoCloseable {
           ClientTransport.launchFollower(
               driver.aeron(),
               host.topology(),
-              context.settings().get(Setting.INTERFACE),
+              context.settings.get(Setting.INTERFACE),
               this::onFrame,
               new FrameRejections(),
               cluster);
@@ -78,11 +77,11 @@ public final class StreamFollower implements AutoCloseable {
     following =
         new Following(
             followerId,
-            context.owner(),
-            context.streamName(),
-            context.clusterName(),
-            isKept ? positionFile.number() : context.lastNumber(),
-            isKept ? positionFile.epoch() : context.lastEpoch(),
+            context.owner,
+            context.stream,
+            ClientContext.clusterName(context.settings),
+            isKept ? positionFile.number() : context.lastNumber,
+            isKept ? positionFile.epoch() : context.lastEpoch,
             taker,
             transport);
     merge = following.merge();
