@@ -1,33 +1,41 @@
 package io.hotpair.engine.internal.catchup;
 
-import io.hotpair.engine.internal.output.OutputSender;
+import io.hotpair.engine.internal.output.OutputLog;
 import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
+import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.RecordFlyweight;
 import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
  * Both ends of a catch-up: what a primary sends to followers that ask, and how a follower gets a
- * snapshot with the outputs that belong to it. Sequencing thread.
+ * snapshot, and what the records in it had the service say (O4). Sequencing thread.
  */
 public final class CatchUp {
+  private static final long OUTPUTS_WINDOW = 4096;
+  private static final long OUTPUTS_PATIENCE_NS = 20_000_000;
+
   private final Journal journal;
   private final AdoptedView protocol;
   private final CatchUpOutput output;
   private final BooleanSupplier isTurnOver;
+  private final NanoClock clock;
   private final CatchUpServer records;
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
 
-  /** Null where nobody keeps outputs. */
-  private OutputTransfer outputs;
+  /** Null, as is its server, where no outputs are kept. */
+  private OutputLog outputLog;
 
+  private CatchUpServer outputs;
+  private long outputsAskedTo;
+  private long outputsMovedTo;
+  private long outputsMovedAtNs;
   private volatile long heldFrom = Long.MAX_VALUE;
 
   /** {@link #poll} sends records until the turn is over. */
@@ -36,21 +44,22 @@ public final class CatchUp {
       SnapshotDepot depot,
       AdoptedView protocol,
       CatchUpOutput output,
-      BooleanSupplier isTurnOver) {
+      BooleanSupplier isTurnOver,
+      NanoClock clock) {
     this.journal = journal;
     this.protocol = protocol;
     this.output = output;
     this.isTurnOver = isTurnOver;
+    this.clock = clock;
     records = new CatchUpServer(journal, protocol, output, isTurnOver);
     snapshots = new SnapshotServer(journal, protocol, depot, output);
     receiver = new SnapshotReceiver(depot, output);
   }
 
-  /** Has the output log go with snapshots (O4); it is null if the service says nothing. */
-  public void withOutputs(Journal log, OutputSender sender, NanoClock clock) {
-    CatchUpServer server =
-        log == null ? null : new CatchUpServer(log, protocol, output, isTurnOver);
-    outputs = new OutputTransfer(protocol, output, clock, sender, server);
+  /** Has the output log, which is kept in that journal, go with snapshots. */
+  public void withOutputs(OutputLog log, Journal ofLog) {
+    outputLog = log;
+    outputs = new CatchUpServer(ofLog, protocol, output, isTurnOver);
   }
 
   /** Sends what followers have asked for, as far as there is room. */
@@ -80,9 +89,11 @@ public final class CatchUp {
     } else if (message instanceof PeerMessage.SnapshotRequest request) {
       snapshots.onRequest(request);
     } else if (outputs != null && message instanceof PeerMessage.OutputsReply reply) {
-      outputs.onReply(reply);
+      if (reply.epoch() == protocol.view().epoch()) {
+        outputLog.firstToTakeOver(reply.firstPosition());
+      }
     } else if (outputs != null && message instanceof PeerMessage.OutputsRequest request) {
-      outputs.onRequest(request);
+      onRequest(request);
     }
   }
 
@@ -96,6 +107,18 @@ public final class CatchUp {
     } else {
       records.onRequest(request);
     }
+  }
+
+  private void onRequest(PeerMessage.OutputsRequest request) {
+    long first = outputLog.first();
+    if (first > request.fromPosition()) {
+      int nodeId = protocol.self().nodeId();
+      output.send(new PeerMessage.OutputsReply(nodeId, request.from(), request.epoch(), first));
+    }
+    long from = Math.max(request.fromPosition(), first);
+    long to = Math.max(from, request.toPosition());
+    outputs.onRequest(
+        new PeerMessage.CatchUpRequest(request.from(), request.toId(), request.epoch(), from, to));
   }
 
   /** This node's journal cannot be caught up from the primary's; only who is no member asks. */
@@ -112,25 +135,39 @@ public final class CatchUp {
     }
   }
 
-  /** Whether a record that the primary sends is one of its output log, for {@link #onOutput}. */
-  public boolean isOutput(DirectBuffer buffer, int offset, int length) {
-    return outputs != null && RecordFlyweight.isOutput(buffer, offset, length);
-  }
-
-  /** Takes such a record; false if there is no room now. */
+  /** A record of the primary's output log; false if there is no room now. */
   public boolean onOutput(DirectBuffer buffer, int offset, int length) {
-    return outputs.onRecord(buffer, offset, length);
+    return outputs == null || !protocol.isOutside() || outputLog.offerCopy(buffer, offset, length);
   }
 
   /** Whether all is here that a snapshot's state has said; if not, more of it is asked for. */
   public boolean hasOutputsOf(StateSnapshot snapshot) {
-    return outputs == null || outputs.isLevel(snapshot.outputs());
+    long position = snapshot.outputs();
+    long held = outputs == null ? position : outputLog.copied(position);
+    if (held >= position) {
+      return true;
+    }
+    long nowNs = clock.nanoTime();
+    boolean isStuck = held == outputsMovedTo && nowNs - outputsMovedAtNs > OUTPUTS_PATIENCE_NS;
+    if (held != outputsMovedTo) {
+      outputsMovedTo = held;
+      outputsMovedAtNs = nowNs;
+    }
+    if (held >= outputsAskedTo || isStuck) {
+      outputsMovedAtNs = nowNs;
+      outputsAskedTo = Math.min(position, held + OUTPUTS_WINDOW);
+      View view = protocol.view();
+      output.send(
+          new PeerMessage.OutputsRequest(
+              protocol.self(), view.primaryId(), view.epoch(), held + 1, outputsAskedTo));
+    }
+    return false;
   }
 
   /** The snapshot is about to count: its outputs are forced first. */
   public void forceOutputs() {
     if (outputs != null) {
-      outputs.end();
+      outputLog.endCopies();
     }
   }
 

@@ -105,11 +105,6 @@ final class CatchUpServer {
     return true;
   }
 
-  /** The first record that there is to send. */
-  long firstSequence() {
-    return journal.firstSequence();
-  }
-
   /** The first record that a follower still reads; {@link Long#MAX_VALUE} if none does. */
   long heldFrom() {
     long least = Long.MAX_VALUE;

@@ -3,6 +3,8 @@ package io.hotpair.engine.internal.link;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.service.Outputs;
 import java.nio.ByteOrder;
 import java.util.function.BiConsumer;
@@ -12,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * What another component says on a stream, on its way to being operations of this one (O9). Every
  * hot node follows the stream: the primary has it sequenced, the others remember it as they do what
  * clients offer. What is lost on the way is followed again from the replicated state's position.
- * Sequencing thread.
+ * Sequencing thread, but for {@link #tellPosition}.
  */
 final class LinkFeed implements OutputMerge.Taker {
   private static final int LIMIT = 512;
@@ -23,7 +25,6 @@ final class LinkFeed implements OutputMerge.Taker {
   private final LinkIngress ingress;
   private final BiConsumer<String, String> stopped;
   private final int longest;
-  private final LinkPosition position;
   private final UnsafeBuffer held =
       new UnsafeBuffer(new byte[Outputs.MAX_LENGTH + LinkSession.EPOCH_LENGTH]);
   private long heldNumber;
@@ -34,6 +35,13 @@ final class LinkFeed implements OutputMerge.Taker {
 
   /** Where the stream begins, if outputs before were gone when this link began. */
   private long goneTo;
+
+  /** While it is set, the apply thread is to write how far the state has come with this link. */
+  private volatile boolean isPositionAsked;
+
+  private boolean isPositionAwaited;
+  private long appliedNumber;
+  private long appliedEpoch;
 
   /** Longest is that of an operation, in bytes. */
   LinkFeed(
@@ -48,18 +56,23 @@ final class LinkFeed implements OutputMerge.Taker {
     this.stopped = stopped;
     this.longest = longest;
     sessionId = LinkSession.idOf(source);
-    position = new LinkPosition(sessionId);
   }
 
-  LinkPosition position() {
-    return position;
+  /** Says how far the state is, if that was asked. Apply thread. */
+  void tellPosition(ReplicatedState state) {
+    if (isPositionAsked) {
+      Session session = state.session(sessionId);
+      appliedNumber = session == null ? 0 : session.lastClientSequence();
+      appliedEpoch = session == null ? 0 : session.linkEpoch();
+      isPositionAsked = false;
+    }
   }
 
   /** This node does not take part now; once it does it begins anew. */
   void pause() {
     isFollowing = false;
     heldNumber = 0;
-    position.forget();
+    isPositionAwaited = false;
   }
 
   /** Takes what has come; returns how much. */
@@ -71,12 +84,16 @@ final class LinkFeed implements OutputMerge.Taker {
       pause();
     }
     if (!isFollowing) {
-      if (!position.isKnown()) {
+      if (!isPositionAwaited) {
+        isPositionAwaited = true;
+        isPositionAsked = true;
+      }
+      if (isPositionAsked) {
         return 0;
       }
       isFollowing = true;
-      taken = position.number();
-      stream.follow(taken, position.epoch(), this);
+      taken = appliedNumber;
+      stream.follow(taken, appliedEpoch, this);
     }
     int work = 0;
     while (work < LIMIT && offerHeld() && stream.poll(nowNs)) {

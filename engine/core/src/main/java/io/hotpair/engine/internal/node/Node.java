@@ -24,6 +24,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
+import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.IntUnaryOperator;
 import org.agrona.DirectBuffer;
@@ -146,7 +147,7 @@ public final class Node implements AutoCloseable {
             observer,
             records::inProcessSequence,
             waits.ackHoldNs());
-    catchUp = new CatchUp(journal, depot, protocol, output, turn::isOver);
+    catchUp = new CatchUp(journal, depot, protocol, output, turn::isOver, nanoClock);
   }
 
   /**
@@ -159,7 +160,9 @@ public final class Node implements AutoCloseable {
     outputs =
         new OutputSender(replicated().outputStreams(), kept, output::openAnswers, late, holds);
     egress.outputs(outputs);
-    catchUp.withOutputs(log, outputs, nanoClock);
+    if (kept != null) {
+      catchUp.withOutputs(kept, log);
+    }
   }
 
   /** Takes operations from another component, too; the source is such as {@code risk.orders}. */
@@ -600,7 +603,7 @@ public final class Node implements AutoCloseable {
 
   /** A record out of the primary's journal, or of its output log; false as above. */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
-    if (catchUp.isOutput(buffer, offset, length)) {
+    if (RecordFlyweight.isOutput(buffer, offset, length)) {
       return catchUp.onOutput(buffer, offset, length);
     }
     return !replay.isDone() || (isTaking() && records.onCatchUp(epoch, buffer, offset, length));

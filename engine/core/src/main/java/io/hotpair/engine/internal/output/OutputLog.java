@@ -4,8 +4,13 @@ import io.hotpair.engine.internal.session.OutputStreams;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
  * All that a node's service said, in a journal of its own, so that who missed something can ask for
@@ -13,7 +18,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * as after a loss of power, the log is cut. Apply thread, but for what says otherwise.
  */
 public final class OutputLog {
+  private static final int COPIES_CAPACITY = 1 << 20;
+  private static final int COPY = 1;
+
   private final Journal journal;
+  private final OutputRecord copy = new OutputRecord();
+  private final MessageHandler copyHandler = this::onCopy;
   private final UnsafeBuffer known = new UnsafeBuffer(0, 0);
   private final UnsafeBuffer made = new UnsafeBuffer(0, 0);
   private JournalCursor former;
@@ -23,6 +33,9 @@ public final class OutputLog {
 
   /** Whether what the process found here was compared with another node's log, or made again. */
   private volatile boolean isCompared;
+
+  /** What has come of another node's log: only the thread that applies appends. Null for none. */
+  private volatile OneToOneRingBuffer copies;
 
   /** The journal is for outputs only, and is closed by whoever opened it. */
   public OutputLog(Journal journal) {
@@ -52,6 +65,40 @@ public final class OutputLog {
   void append(DirectBuffer record, int length, long position) {
     keep(record, 0, length, position);
     end = position;
+  }
+
+  /**
+   * A record of another node's log, for a node that takes a snapshot in place of the records that
+   * made it; false if there is no room now. Sequencing thread.
+   */
+  public boolean offerCopy(DirectBuffer buffer, int offset, int length) {
+    OneToOneRingBuffer queue = copies;
+    if (queue == null) {
+      int bytes = COPIES_CAPACITY + RingBufferDescriptor.TRAILER_LENGTH;
+      queue = new OneToOneRingBuffer(new UnsafeBuffer(ByteBuffer.allocateDirect(bytes)));
+      copies = queue;
+    }
+    return queue.write(COPY, buffer, offset, length);
+  }
+
+  /** Nothing more is copied: the memory is let go, and what was is forced. Sequencing thread. */
+  public void endCopies() {
+    copies = null;
+    force();
+  }
+
+  /** Takes over what was offered. */
+  void pollCopies() {
+    OneToOneRingBuffer queue = copies;
+    if (queue != null) {
+      queue.read(copyHandler);
+    }
+  }
+
+  private void onCopy(int type, MutableDirectBuffer buffer, int index, int length) {
+    if (copy.wrap(buffer, index, length).isWhole()) {
+      takeOver(copy, buffer, index, length);
+    }
   }
 
   /**
@@ -122,7 +169,7 @@ public final class OutputLog {
   }
 
   /** Where the other node's log begins: what is missing before that, nobody has. Any thread. */
-  void firstToTakeOver(long position) {
+  public void firstToTakeOver(long position) {
     firstToTakeOver = position;
   }
 
@@ -130,13 +177,13 @@ public final class OutputLog {
    * Up to where this log is known to be as good as another node's. Of what the process found here,
    * and has not compared yet, the last that matters is to come first. Any thread.
    */
-  long copied(long position) {
+  public long copied(long position) {
     long found = Math.min(journal.lastSequence(), position);
     return isCompared || found <= end ? Math.max(end, copied) : Math.max(end, found - 1);
   }
 
   /** The first one that is kept. Any thread. */
-  long first() {
+  public long first() {
     return journal.firstSequence();
   }
 

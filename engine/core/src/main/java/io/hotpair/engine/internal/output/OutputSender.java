@@ -68,7 +68,6 @@ public final class OutputSender {
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
   private final List<Follower> followers = new ArrayList<>();
   private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
-  private final OutputCopy copy;
   private final RecentOutputs recent = new RecentOutputs();
   private final OutputRecord output = new OutputRecord();
   private final AtomicLong said = new AtomicLong();
@@ -89,7 +88,6 @@ public final class OutputSender {
     this.log = log;
     this.opener = opener;
     this.late = late;
-    copy = new OutputCopy(log);
   }
 
   /** The state begins, or goes on, elsewhere. */
@@ -122,7 +120,9 @@ public final class OutputSender {
    */
   public void poll(long nowNs, boolean isAnswering, String lackForClients) {
     lack = lackForClients;
-    copy.poll();
+    if (log != null) {
+      log.pollCopies();
+    }
     for (FollowRequest request = requests.poll(); request != null; request = requests.poll()) {
       if (isAnswering) {
         onRequest(request, nowNs);
@@ -344,35 +344,6 @@ public final class OutputSender {
     if (!follower.isLate) {
       follower.feed.close();
     }
-  }
-
-  /**
-   * A record of another node's log, for this one's. Sequencing thread.
-   *
-   * @return false if there is no room now.
-   */
-  public boolean onCopy(DirectBuffer buffer, int offset, int length) {
-    return copy.offer(buffer, offset, length);
-  }
-
-  /** Another node's log begins here, and nobody has more. Sequencing thread. */
-  public void onFirstToCopy(long position) {
-    log.firstToTakeOver(position);
-  }
-
-  /**
-   * Up to where this node's log is known to be as good as another one's. Any thread.
-   *
-   * @return position; the greatest there is if the service has no outputs.
-   */
-  public long copied(long position) {
-    return log == null ? Long.MAX_VALUE : log.copied(position);
-  }
-
-  /** Nothing more is copied; what was is forced. Sequencing thread. */
-  public void endCopy() {
-    copy.end();
-    force();
   }
 
   /**
