@@ -3,7 +3,6 @@ package io.hotpair.engine.internal.node;
 import com.lmax.disruptor.Sequence;
 import io.hotpair.engine.internal.query.QueryDesk;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
@@ -76,15 +75,7 @@ final class ApplyStage {
 
   private void onSlot(RingSlot slot) {
     switch (slot.state()) {
-      case JOURNALED -> {
-        apply(slot);
-        long sequence = slot.sequence();
-        if (digests.isDue(sequence)) {
-          digests.put(sequence, state.digest());
-        }
-        timestampNs = slot.timestampNs();
-        appliedRecord.set(sequence);
-      }
+      case JOURNALED -> apply(slot);
       case SNAPSHOT -> {
         StateSnapshot next = installing;
         restoring = next;
@@ -97,9 +88,7 @@ final class ApplyStage {
       }
       case LOCAL -> {
         if (slot.kind() == RecordKind.SESSION_OPEN) {
-          wrapSessionOpened(slot);
-          int streamId = sessionOpened.responseStreamId();
-          egress.onRefused(slot.sessionId(), streamId, sessionOpened.responseChannel());
+          refuse(slot);
         } else if (slot.kind() == RecordKind.QUERY) {
           queries.onQuery(slot, applied());
         } else {
@@ -150,36 +139,29 @@ final class ApplyStage {
   }
 
   private void apply(RingSlot slot) {
-    state.at(slot.epoch(), slot.sequence(), slot.timestampNs());
-    switch (slot.kind()) {
-      case OPERATION -> {
-        state.onOperation(slot);
-        waits.onAnswered(slot.timestampNs());
-        observer.on(
-            StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), slot.sequence());
-      }
-      case SESSION_OPEN -> {
-        wrapSessionOpened(slot);
-        int streamId = sessionOpened.responseStreamId();
-        String channel = sessionOpened.responseChannel();
-        state.onSessionOpen(slot.sessionId(), streamId, channel, slot.timestampNs());
-      }
-      case SESSION_CLOSE -> state.onSessionClose(slot.sessionId(), slot.timestampNs());
-      case TIMER -> state.onTimer(slot.clientSequence(), slot.timestampNs());
-      case QUERY -> queries.onQuery(slot, slot.sequence());
-      case RULES -> state.onRules(RulesRecord.next(slot.record(), slot.payloadOffset()));
-      case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, NULL_VAL -> {
-        // of no concern to the service
-      }
+    long sequence = slot.sequence();
+    state.apply(slot.kind(), slot.epoch(), slot);
+    if (slot.kind() == RecordKind.OPERATION) {
+      waits.onAnswered(slot.timestampNs());
+      observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
+    } else if (slot.kind() == RecordKind.QUERY) {
+      queries.onQuery(slot, sequence);
     }
+    if (digests.isDue(sequence)) {
+      digests.put(sequence, state.digest());
+    }
+    timestampNs = slot.timestampNs();
+    appliedRecord.set(sequence);
   }
 
-  private void wrapSessionOpened(RingSlot slot) {
+  private void refuse(RingSlot slot) {
     sessionOpened.wrap(
-        slot.record(),
-        slot.payloadOffset(),
+        slot.buffer(),
+        slot.offset(),
         SessionOpenedDecoder.BLOCK_LENGTH,
         SessionOpenedDecoder.SCHEMA_VERSION);
+    int streamId = sessionOpened.responseStreamId();
+    egress.onRefused(slot.sessionId(), streamId, sessionOpened.responseChannel());
   }
 
   /** Time of the last record that was applied. Apply thread only. */

@@ -7,6 +7,8 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.SessionOpenedDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -39,11 +41,12 @@ public final class ReplicatedState implements ServiceContext {
   private final AnswerOutput output;
   private final int window;
   private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
-  private final TimerTable timers;
+  private final TimerTable timers = new TimerTable();
   private final OutputDigest digest = new OutputDigest();
   private final ClosedSessions closed = new ClosedSessions();
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_ANSWER_CAPACITY);
+  private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
   private OutputStreams outputs;
   private RuleVersions rules = RuleVersions.FIRST;
   private long ignored;
@@ -57,8 +60,31 @@ public final class ReplicatedState implements ServiceContext {
     this.service = service;
     this.output = output;
     this.window = window;
-    timers = new TimerTable();
     service.onStart(this);
+  }
+
+  /** Applies the next record, whose payload and place are those of the operation. */
+  public void apply(RecordKind kind, long epoch, Operation record) {
+    at(epoch, record.sequence(), record.timestampNs());
+    switch (kind) {
+      case OPERATION -> onOperation(record);
+      case SESSION_OPEN -> {
+        sessionOpened.wrap(
+            record.buffer(),
+            record.offset(),
+            SessionOpenedDecoder.BLOCK_LENGTH,
+            SessionOpenedDecoder.SCHEMA_VERSION);
+        int streamId = sessionOpened.responseStreamId();
+        String channel = sessionOpened.responseChannel();
+        onSessionOpen(record.sessionId(), streamId, channel, record.timestampNs());
+      }
+      case SESSION_CLOSE -> onSessionClose(record.sessionId(), record.timestampNs());
+      case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
+      case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
+      case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
+        // changes nothing of the service
+      }
+    }
   }
 
   /** The next record is applied; to be called before whatever it is applied by. */
@@ -233,8 +259,7 @@ public final class ReplicatedState implements ServiceContext {
     }
     StateSnapshotReader reader =
         new StateSnapshotReader(window, sessions, timers, digest, closed, outputs);
-    reader.read(input);
-    onRules(reader.rules());
+    onRules(reader.read(input));
     service.readSnapshot(input);
   }
 

@@ -33,7 +33,6 @@ final class StateSnapshotReader {
   private Session session;
   private int repliesLeft;
   private RuleVersions rules;
-  private boolean isAtEnd;
 
   StateSnapshotReader(
       int window,
@@ -50,14 +49,18 @@ final class StateSnapshotReader {
     this.streams = streams;
   }
 
-  /** Fills the empty tables; leaves the input at the service's first frame. */
-  void read(SnapshotInput input) {
+  /**
+   * Fills the empty tables; leaves the input at the service's first frame. Returns the rules that
+   * were in force.
+   */
+  RuleVersions read(SnapshotInput input) {
     SnapshotOutput handler = this::onFrame;
-    while (!isAtEnd) {
+    while (rules == null) {
       if (!input.poll(handler)) {
         throw new IllegalArgumentException("it ends before the sessions and timers do");
       }
     }
+    return rules;
   }
 
   private void onFrame(DirectBuffer buffer, int offset, int length) {
@@ -139,11 +142,6 @@ final class StateSnapshotReader {
     }
   }
 
-  /** The rules that were in force; once all was read. */
-  RuleVersions rules() {
-    return rules;
-  }
-
   private void onEnd(DirectBuffer buffer, int body) {
     stateEnd.wrap(buffer, body, header.blockLength(), header.version());
     if (stateEnd.sessions() != sessions.size() || stateEnd.timers() != timers.size()) {
@@ -160,6 +158,5 @@ final class StateSnapshotReader {
     }
     outputs.restore(stateEnd.outputDigest());
     rules = SnapshotRules.of(stateEnd);
-    isAtEnd = true;
   }
 }

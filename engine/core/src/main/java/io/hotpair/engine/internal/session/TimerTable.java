@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.session.TimerHeap.Timer;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongLongConsumer;
 
 /**
  * The pending timers, replicated: they are scheduled by the service while it applies a record, and
@@ -102,17 +103,11 @@ public final class TimerTable {
     return pending.size();
   }
 
-  /** Takes a timer and its deadline. */
-  @FunctionalInterface
-  interface TimerVisitor {
-    void onTimer(long correlationId, long deadlineNs);
-  }
-
-  /** Visits the pending timers, in ascending order of their correlation ids. */
-  void forEachSorted(TimerVisitor visitor) {
+  /** Visits correlation id and deadline of the pending timers, in ascending order of the ids. */
+  void forEachSorted(LongLongConsumer visitor) {
     pending.values().stream()
         .sorted(Comparator.comparingLong(timer -> timer.correlationId))
-        .forEach(timer -> visitor.onTimer(timer.correlationId, timer.deadlineNs));
+        .forEach(timer -> visitor.accept(timer.correlationId, timer.deadlineNs));
   }
 
   void clear() {
