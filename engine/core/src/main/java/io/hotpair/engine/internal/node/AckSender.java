@@ -13,16 +13,9 @@ import java.util.function.LongSupplier;
  * the others' commits do, and a client in the primary's process, which has its answer from there.
  */
 final class AckSender {
-  /** Takes acks to the other nodes. */
-  @FunctionalInterface
-  interface Output {
-    /** As {@link PeerOutput#ack}. */
-    boolean ack(long epoch, long held, long committed);
-  }
-
   private final Journal journal;
   private final ReplicaProtocol protocol;
-  private final Output output;
+  private final PeerOutput output;
   private final StageObserver observer;
   private final LongSupplier awaited;
   private final long holdNs;
@@ -34,7 +27,7 @@ final class AckSender {
   AckSender(
       Journal journal,
       ReplicaProtocol protocol,
-      Output output,
+      PeerOutput output,
       StageObserver observer,
       LongSupplier awaited,
       long holdNs) {

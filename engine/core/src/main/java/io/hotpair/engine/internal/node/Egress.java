@@ -174,7 +174,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
       int length) {
     SessionEgress egress = isAnswering() ? egresses.get(sessionId) : asking(sessionId);
     if (egress != null) {
-      egress.sendQueryAnswer(status, number, applied, buffer, length);
+      egress.send(status, number, applied, buffer, length);
     }
   }
 

@@ -56,32 +56,38 @@ final class FollowerAlignment {
     startCatchUp();
   }
 
-  /** Another journal, out of a snapshot, is in place of the one that was aligned. */
-  void onReset() {
-    startCatchUp();
-  }
-
   /** Whether this journal is known to be a prefix of the primary's. */
   boolean isPrefix() {
     return isPrefix;
   }
 
-  /** A record was taken in because it follows the tail in the history of the primary. */
-  void onNext() {
-    isPrefix = true;
-  }
-
-  /** A live record showed that records are missing. */
-  void onGap() {
-    if (!isBehind) {
+  /** Whether a record of the live stream follows the tail, and so is to be taken in. */
+  boolean onLive(long epoch, long sequence, long previousEpoch) {
+    LogTail.Verdict verdict = judge(epoch, sequence, previousEpoch);
+    if (verdict == LogTail.Verdict.NEXT) {
+      isPrefix = true;
+      isBehind = false;
+      catchUp.onLive();
+    } else if (verdict == LogTail.Verdict.GAP && !isBehind) {
       startCatchUp();
     }
+    return verdict == LogTail.Verdict.NEXT;
   }
 
-  /** The live record that follows the tail was taken in. */
-  void onLive() {
-    isBehind = false;
-    catchUp.onLive();
+  /** The same of a record out of the primary's journal. */
+  boolean onCatchUp(long epoch, long sequence, long previousEpoch) {
+    catchUp.onHeard();
+    return isPrefix && judge(epoch, sequence, previousEpoch) == LogTail.Verdict.NEXT;
+  }
+
+  /** A record that continues another history than this journal's has it aligned again. */
+  private LogTail.Verdict judge(long epoch, long sequence, long previousEpoch) {
+    LogTail.Verdict verdict = tail.judge(epoch, sequence, previousEpoch);
+    if (verdict == LogTail.Verdict.UNALIGNED && isPrefix) {
+      isPrefix = false;
+      isAlignRequestDue = true;
+    }
+    return verdict;
   }
 
   /**
@@ -112,22 +118,10 @@ final class FollowerAlignment {
     return isNear;
   }
 
-  private void startCatchUp() {
+  /** Records are missing, and what was asked for does not count any more. */
+  void startCatchUp() {
     isBehind = true;
     catchUp.startAnew();
-  }
-
-  /** A record out of the primary's journal arrived. */
-  void onCatchUpHeard() {
-    catchUp.onHeard();
-  }
-
-  /** A live record continues another history than this journal's. */
-  void onUnaligned() {
-    if (isPrefix) {
-      isPrefix = false;
-      isAlignRequestDue = true;
-    }
   }
 
   /**

@@ -80,7 +80,7 @@ public final class IngressFeed implements LinkIngress {
     observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
     if (clientSequence <= last) {
       if (clientSequences.onSeen(sessionId, clientSequence)) {
-        requestRepeat(sessionId, clientSequence);
+        publisher.repeatRequest(sessionId, clientSequence);
       }
       return true;
     }
@@ -122,14 +122,8 @@ public final class IngressFeed implements LinkIngress {
       pending.add(sessionId, number, buffer, 0, length);
       return true;
     }
-    if (before != last) {
-      return true; // what is missing between them was forgotten: it is followed again
-    }
-    if (!publisher.operation(sessionId, number, buffer, 0, length)) {
-      return false;
-    }
-    clientSequences.onTaken(RecordKind.OPERATION, sessionId, number);
-    return true;
+    // If it is not the next one, what is missing between them was forgotten: it is followed again.
+    return before != last || publish(sessionId, number, buffer, 0, length);
   }
 
   @Override
@@ -140,21 +134,17 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * If there is no room the request is forgotten: what is behind it must not wait, and it returns.
-   */
-  private void requestRepeat(long sessionId, long clientSequence) {
-    publisher.repeatRequest(sessionId, clientSequence);
-  }
-
-  /**
    * Sequences an operation if it is the next of its session; one out of turn its client will
    * repeat.
    */
   private boolean sequence(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    if (clientSequence != clientSequences.last(sessionId) + 1) {
-      return true;
-    }
+    return clientSequence != clientSequences.last(sessionId) + 1
+        || publish(sessionId, clientSequence, buffer, offset, length);
+  }
+
+  private boolean publish(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     if (!publisher.operation(sessionId, clientSequence, buffer, offset, length)) {
       return false;
     }
@@ -164,9 +154,8 @@ public final class IngressFeed implements LinkIngress {
 
   /** A client opens a session, whose id it has chosen above 0, or repeats that. */
   public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    if (clientSequences.last(sessionId) != ClientSequences.UNKNOWN) {
-      heardAtNs.put(sessionId, nowNs);
-      requestRepeat(sessionId, 0);
+    if (onKeepAlive(sessionId)) {
+      publisher.repeatRequest(sessionId, 0);
       return true;
     }
     if (!protocol.isSequencing()) {
@@ -207,7 +196,7 @@ public final class IngressFeed implements LinkIngress {
       int offset,
       int length) {
     if (hearQuery(sessionId, length)) {
-      publisher.query(sessionId, number, atLeast, isAgain, buffer, offset, length);
+      publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isAgain, buffer, offset, length);
     }
   }
 
@@ -221,23 +210,22 @@ public final class IngressFeed implements LinkIngress {
     return !hearQuery(sessionId, length)
         || !protocol.isSequencing()
         || standstill != null
-        || publisher.sequencedQuery(sessionId, number, isAgain, buffer, offset, length);
+        || publisher.query(
+            SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length);
   }
 
   /** Whether there is a session for it, and room in a record. */
   private boolean hearQuery(long sessionId, int queryLength) {
-    if (clientSequences.last(sessionId) == ClientSequences.UNKNOWN) {
-      return false;
-    }
-    heardAtNs.put(sessionId, nowNs);
-    return queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
+    return onKeepAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
   }
 
-  /** A client says that it is alive. */
-  public void onKeepAlive(long sessionId) {
-    if (clientSequences.last(sessionId) != ClientSequences.UNKNOWN) {
+  /** A client is alive; returns whether it has a session. */
+  public boolean onKeepAlive(long sessionId) {
+    boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
+    if (isKnown) {
       heardAtNs.put(sessionId, nowNs);
     }
+    return isKnown;
   }
 
   /** A client closes its session. */

@@ -124,7 +124,7 @@ final class JournalStage {
     long timestampNs = Math.max(clock.time(), slot.timestampNs());
     slot.sequenced(protocol.view().epoch(), sequence, timestampNs);
     writer
-        .wrap(slot.record(), 0, slot.recordLength())
+        .wrap(slot.buffer(), 0, slot.recordLength())
         .stamp(protocol.view().epoch(), sequence, timestampNs)
         .seal();
     observer.on(StageObserver.Stage.SEQUENCED, slot.sessionId(), slot.clientSequence(), sequence);
@@ -133,7 +133,7 @@ final class JournalStage {
   }
 
   private void append(RingSlot slot) {
-    journal.append(slot.record(), 0, slot.recordLength());
+    journal.append(slot.buffer(), 0, slot.recordLength());
     slot.state(SlotState.JOURNALED);
     slot.possibleRepeat(slot.epoch() != protocol.view().epoch());
     observer.on(
@@ -158,9 +158,6 @@ final class JournalStage {
 
   private void wrapAdmit(RingSlot slot) {
     admit.wrap(
-        slot.record(),
-        slot.payloadOffset(),
-        AdmitDecoder.BLOCK_LENGTH,
-        AdmitDecoder.SCHEMA_VERSION);
+        slot.buffer(), slot.offset(), AdmitDecoder.BLOCK_LENGTH, AdmitDecoder.SCHEMA_VERSION);
   }
 }

@@ -66,12 +66,8 @@ final class NewcomerAdmission {
     register = kept;
   }
 
-  /** A view was adopted: whatever was under way is answered by it. */
-  void onView() {
-    startAnew();
-  }
-
-  private void startAnew() {
+  /** Nothing is under way any more: an adopted view answers whatever was. */
+  void startAnew() {
     state = State.IDLE;
     newcomerId = NOBODY;
   }

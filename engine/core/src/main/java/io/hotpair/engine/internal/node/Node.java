@@ -141,12 +141,7 @@ public final class Node implements AutoCloseable {
     timers = new TimerFeed(ring, state, sharedRole, clocks);
     acks =
         new AckSender(
-            journal,
-            protocol,
-            output::ack,
-            observer,
-            records::inProcessSequence,
-            waits.ackHoldNs());
+            journal, protocol, output, observer, records::inProcessSequence, waits.ackHoldNs());
     catchUp = new CatchUp(journal, depot, protocol, output, turn::isOver, nanoClock);
   }
 
@@ -179,7 +174,7 @@ public final class Node implements AutoCloseable {
   public void keep(KeptRegister kept) {
     register = kept;
     relay = new ViewRelay(kept, output::passOn);
-    protocol.noteIn(kept);
+    protocol.newcomers().noteIn(kept);
   }
 
   /** What it keeps for another watchdog; null in a rehearsal. */
@@ -364,8 +359,8 @@ public final class Node implements AutoCloseable {
             protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
       protocol.onEpochStarted();
       if (journal.lastSequence() == journal.epochs().size()) {
-        rules.begin(
-            protocol.view()); // nothing but the beginnings of epochs is there: it is a new pair
+        // Nothing but the beginnings of epochs is there: it is a new pair.
+        rules.begin(protocol.view());
       }
     }
   }
@@ -492,7 +487,7 @@ public final class Node implements AutoCloseable {
   private void shareRole() {
     long epoch = protocol.isSequencing() ? protocol.view().epoch() : 0;
     if (protocol.isOutside()) {
-      sharedRole.heldByPrimary(protocol.heldByPrimary());
+      sharedRole.heldByPrimary(protocol.alignment().heldByPrimary());
     }
     boolean isObserver = protocol.role() == NodeRole.OBSERVER;
     boolean isMember = protocol.role() == NodeRole.HOT || protocol.role() == NodeRole.PRIMARY;

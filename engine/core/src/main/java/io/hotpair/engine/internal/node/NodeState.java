@@ -15,34 +15,23 @@ import io.hotpair.engine.internal.protocol.NodeRole;
  */
 public enum NodeState {
   /** Not told its role in this incarnation yet. */
-  RECOVERING(false),
+  RECOVERING,
   /** What its own journal holds goes through the ring. */
-  REPLAYING(false),
+  REPLAYING,
   /** Asks the primary where its journal ends in the primary's (P6). */
-  ALIGNING(false),
+  ALIGNING,
   /** Gets what it misses of the primary's journal (P8 a). */
-  CATCHING_UP(false),
+  CATCHING_UP,
   /** Keeps level with the primary, and may be admitted (P8 b). */
-  JOINING(true),
+  JOINING,
   /** A member that is level: it applies and answers. */
-  HOT(true),
+  HOT,
   /** Primary, and its EpochStart record is not journaled yet. */
-  PROMOTED(false),
+  PROMOTED,
   /** Primary: gives out sequences. */
-  SEQUENCING(true),
+  SEQUENCING,
   /** Follows the pair without ever being a member (P12). */
-  OBSERVING(false);
-
-  private final boolean isHolding;
-
-  NodeState(boolean isHolding) {
-    this.isHolding = isHolding;
-  }
-
-  /** Whether what the journal holds counts as held in the view's epoch (P6). */
-  public boolean isHolding() {
-    return isHolding;
-  }
+  OBSERVING;
 
   static NodeState of(ReplicaProtocol protocol, boolean isReplayed) {
     NodeRole role = protocol.role();

@@ -121,9 +121,9 @@ public final class OperationRing {
   /** A claimed slot with room for a record; it keeps what the longest one needed. */
   RingSlot slot(long position, int recordLength) {
     RingSlot slot = ring.get(position);
-    if (slot.record().capacity() < recordLength) {
+    if (slot.buffer().capacity() < recordLength) {
       int length = align(BitUtil.findNextPositivePowerOfTwo(recordLength));
-      slot.record().wrap(allocate(Math.min(length, maxRecordLength)));
+      slot.buffer().wrap(allocate(Math.min(length, maxRecordLength)));
     }
     return slot;
   }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.ControlledMessageHandler.Action;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
@@ -62,14 +63,11 @@ public final class PendingOperations {
     return queue.controlledRead(trimmer, limit);
   }
 
-  private ControlledMessageHandler.Action onTrim(
-      int type, MutableDirectBuffer buffer, int index, int length) {
+  private Action onTrim(int type, MutableDirectBuffer buffer, int index, int length) {
     long last = clientSequences.last(buffer.getLong(index + SESSION_OFFSET));
     boolean isCarried =
         last == ClientSequences.UNKNOWN || buffer.getLong(index + CLIENT_SEQUENCE_OFFSET) <= last;
-    return isCarried
-        ? ControlledMessageHandler.Action.CONTINUE
-        : ControlledMessageHandler.Action.ABORT;
+    return isCarried ? Action.CONTINUE : Action.ABORT;
   }
 
   /**
@@ -86,8 +84,7 @@ public final class PendingOperations {
     return queue.size() == 0;
   }
 
-  private ControlledMessageHandler.Action onDrain(
-      int type, MutableDirectBuffer buffer, int index, int length) {
+  private Action onDrain(int type, MutableDirectBuffer buffer, int index, int length) {
     boolean isTaken =
         taker.onPending(
             buffer.getLong(index + SESSION_OFFSET),
@@ -96,9 +93,7 @@ public final class PendingOperations {
             index + BYTES_OFFSET,
             length - BYTES_OFFSET);
     isRefused = !isTaken;
-    return isTaken
-        ? ControlledMessageHandler.Action.CONTINUE
-        : ControlledMessageHandler.Action.ABORT;
+    return isTaken ? Action.CONTINUE : Action.ABORT;
   }
 
   public boolean isEmpty() {

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.session.AnswerChannel.Result;
+import io.hotpair.engine.internal.session.AnswerChannel.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
@@ -22,12 +24,17 @@ final class RefusedClients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final NanoClock clock;
-  private final long[] sessionIds = new long[MOST];
-  private final AnswerChannel[] channels = new AnswerChannel[MOST];
-  private final UnsafeBuffer[] reasons = new UnsafeBuffer[MOST];
-  private final long[] untilNs = new long[MOST];
+  private final Refusal[] refusals = new Refusal[MOST];
   private int next;
   private int count;
+
+  private record Refusal(long sessionId, long untilNs, AnswerChannel channel, UnsafeBuffer why) {
+    /** Returns whether there is nothing more to try. */
+    boolean tell() {
+      Result result = channel.send(Status.SESSION_REFUSED, sessionId, 0, 0, why, 0, why.capacity());
+      return result == Result.SENT || result == Result.CLOSED;
+    }
+  }
 
   RefusedClients(AnswerChannel.Opener opener, SharedRole sharedRole, NanoClock clock) {
     this.opener = opener;
@@ -36,19 +43,19 @@ final class RefusedClients {
   }
 
   void refuse(long sessionId, int responseStreamId, String responseChannel) {
-    for (int i = 0; i < MOST; i++) {
-      if (channels[i] != null && sessionIds[i] == sessionId) {
+    for (Refusal refusal : refusals) {
+      if (refusal != null && refusal.sessionId() == sessionId) {
         return;
       }
     }
     done(next);
-    sessionIds[next] = sessionId;
-    untilNs[next] = clock.nanoTime() + PATIENCE_NS;
-    channels[next] = opener.open(responseStreamId, responseChannel);
+    long untilNs = clock.nanoTime() + PATIENCE_NS;
+    AnswerChannel channel = opener.open(responseStreamId, responseChannel);
     String lack = sharedRole.lackForClients();
     String reason =
         lack == null ? ALL_TAKEN : "the primary has no room for another client: " + lack;
-    reasons[next] = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
+    UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
+    refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;
     next = (next + 1) % MOST;
   }
@@ -56,30 +63,17 @@ final class RefusedClients {
   /** Tells those whose channels are connected by now. */
   void poll() {
     for (int i = 0; i < MOST && count > 0; i++) {
-      if (channels[i] != null) {
-        UnsafeBuffer reason = reasons[i];
-        AnswerChannel.Result result =
-            channels[i].send(
-                AnswerChannel.Status.SESSION_REFUSED,
-                sessionIds[i],
-                0,
-                0,
-                reason,
-                0,
-                reason.capacity());
-        if (result == AnswerChannel.Result.SENT
-            || result == AnswerChannel.Result.CLOSED
-            || clock.nanoTime() - untilNs[i] > 0) {
-          done(i);
-        }
+      Refusal refusal = refusals[i];
+      if (refusal != null && (refusal.tell() || clock.nanoTime() - refusal.untilNs() > 0)) {
+        done(i);
       }
     }
   }
 
   private void done(int index) {
-    if (channels[index] != null) {
-      channels[index].close();
-      channels[index] = null;
+    if (refusals[index] != null) {
+      refusals[index].channel().close();
+      refusals[index] = null;
       count--;
     }
   }

@@ -88,7 +88,7 @@ public final class ReplicaProtocol implements AdoptedView {
     role = roleIn(next);
     isStartedAnew = role == NodeRole.PRIMARY && !wasMember;
     peers.onView(next);
-    newcomers.onView();
+    newcomers.startAnew();
     admission.onView(next);
     if (isOtherHistory) {
       announced = 0;
@@ -174,7 +174,7 @@ public final class ReplicaProtocol implements AdoptedView {
       throw new IllegalStateException("invariant: a snapshot in place of a member's journal");
     }
     tail.moveTo(epochs.lastEpoch(), sequence);
-    alignment.onReset();
+    alignment.startCatchUp();
     committed = Math.max(committed, sequence);
   }
 
@@ -183,38 +183,15 @@ public final class ReplicaProtocol implements AdoptedView {
    * An EpochStart names the epoch before it; in its place others have -1.
    */
   boolean judge(long epoch, long sequence, long previousEpoch) {
-    if (!isFollowing() || epoch != view.epoch()) {
-      return false;
-    }
-    switch (tail.judge(epoch, sequence, previousEpoch)) {
-      case NEXT -> {
-        alignment.onNext();
-        alignment.onLive();
-        return true;
-      }
-      case GAP -> alignment.onGap();
-      case UNALIGNED -> alignment.onUnaligned();
-      case KNOWN -> {
-        // sent again by catch-up or repair
-      }
-    }
-    return false;
+    return isFollowing()
+        && epoch == view.epoch()
+        && alignment.onLive(epoch, sequence, previousEpoch);
   }
 
   /** The same for a record that the primary sent out of its journal, in a view of an epoch. */
   boolean judgeCatchUp(long viewEpoch, long epoch, long sequence, long previousEpoch) {
     boolean isOfNow = isFollowing() && viewEpoch == view.epoch() && epoch <= viewEpoch;
-    if (isOfNow) {
-      alignment.onCatchUpHeard();
-    }
-    if (!isOfNow || !alignment.isPrefix()) {
-      return false;
-    }
-    LogTail.Verdict verdict = tail.judge(epoch, sequence, previousEpoch);
-    if (verdict == LogTail.Verdict.UNALIGNED) {
-      alignment.onUnaligned();
-    }
-    return verdict == LogTail.Verdict.NEXT;
+    return isOfNow && alignment.onCatchUp(epoch, sequence, previousEpoch);
   }
 
   /** A record was taken into the ring; the next one must follow it. */
@@ -248,11 +225,6 @@ public final class ReplicaProtocol implements AdoptedView {
   /** On the primary: what is to be done now for a newcomer. */
   NewcomerAdmission.Step nextForNewcomer(long nowNs) {
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
-  }
-
-  /** Has kept what another watchdog needs to take over. */
-  void noteIn(KeptRegister kept) {
-    newcomers.noteIn(kept);
   }
 
   NewcomerAdmission newcomers() {
@@ -363,11 +335,6 @@ public final class ReplicaProtocol implements AdoptedView {
   /** Whether this node is a member, or will soon be: time to open what only members need. */
   boolean isNear() {
     return isMember() || (isFollowing() && alignment.isNear());
-  }
-
-  /** The last record that the primary was heard to have; 0 if it was not in this epoch. */
-  long heldByPrimary() {
-    return alignment.heldByPrimary();
   }
 
   /**

@@ -63,7 +63,7 @@ final class ReplicateStage {
               && slot.state() == SlotState.JOURNALED
               && slot.epoch() == protocol.view().epoch();
       if (isToBeSent) {
-        if (output.record(slot.record(), 0, slot.recordLength())) {
+        if (output.record(slot.buffer(), 0, slot.recordLength())) {
           observer.on(
               StageObserver.Stage.SENT, slot.sessionId(), slot.clientSequence(), slot.sequence());
         } else if (!isSkipDue()) {

@@ -3,20 +3,18 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.journal.RecordLayout;
-import io.hotpair.journal.RecordWriter;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.MutableDirectBuffer;
 
 /** Puts what the engine that embeds a replica offers into the ring. */
 final class RingIngress implements InProcessIngress {
-  private static final long NOTHING = -1;
+  private static final long NOTHING = OperationRing.FULL;
 
   private final OperationRing ring;
   private final SharedRole sharedRole;
   private final InProcessClients clients;
   private final long sessionId;
   private final SlotPublisher publisher;
-  private final RecordWriter writer = new RecordWriter();
   private long openedInEpoch;
   private final Runnable wake;
   private long position = NOTHING;
@@ -69,8 +67,7 @@ final class RingIngress implements InProcessIngress {
       openedInEpoch = epoch;
     }
     position = ring.tryClaimForClient();
-    if (position == OperationRing.FULL) {
-      position = NOTHING;
+    if (position == NOTHING) {
       return BACK_PRESSURED;
     }
     claimedLength = length;
@@ -80,29 +77,25 @@ final class RingIngress implements InProcessIngress {
 
   @Override
   public MutableDirectBuffer buffer() {
-    return ring.slot(position).record();
+    return ring.slot(position).buffer();
   }
 
   @Override
   public int offset() {
-    return ring.slot(position).payloadOffset();
+    return ring.slot(position).offset();
   }
 
   @Override
   public long commit() {
     clientSequence++;
-    RingSlot slot = ring.slot(position);
-    RecordKind kind = RecordKind.OPERATION;
-    int length = writer.encode(slot.record(), 0, kind, sessionId, clientSequence, claimedLength);
-    slot.unsequenced(kind, sessionId, clientSequence, length);
+    publisher.claimed(position, RecordKind.OPERATION, sessionId, clientSequence, claimedLength);
     publish();
     return clientSequence;
   }
 
   @Override
   public void abort() {
-    ring.slot(position).state(SlotState.DROPPED);
-    ring.slot(position).voidKind();
+    ring.slot(position).drop();
     publish();
   }
 

@@ -5,7 +5,6 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -29,9 +28,7 @@ public final class RingSlot implements Operation {
     this.buffer = buffer;
   }
 
-  /**
-   * Something that the primary is to sequence; its payload is to be put at {@link #payloadOffset}.
-   */
+  /** Something that the primary is to sequence; its payload is to be put at {@link #offset}. */
   void unsequenced(RecordKind recordKind, long session, long clientNumber, int recordLength) {
     state = SlotState.UNSEQUENCED;
     kind = recordKind;
@@ -84,7 +81,8 @@ public final class RingSlot implements Operation {
   }
 
   /** Nothing is in it. */
-  void voidKind() {
+  void drop() {
+    state = SlotState.DROPPED;
     kind = RecordKind.NULL_VAL;
   }
 
@@ -108,16 +106,8 @@ public final class RingSlot implements Operation {
     return epoch;
   }
 
-  UnsafeBuffer record() {
-    return buffer;
-  }
-
   int recordLength() {
     return length;
-  }
-
-  int payloadOffset() {
-    return RecordLayout.PAYLOAD_OFFSET;
   }
 
   @Override
@@ -145,8 +135,9 @@ public final class RingSlot implements Operation {
     return isPossibleRepeat;
   }
 
+  /** Holds the whole record, from index 0 on. */
   @Override
-  public DirectBuffer buffer() {
+  public UnsafeBuffer buffer() {
     return buffer;
   }
 

@@ -108,12 +108,12 @@ final class RulesInForce {
 
   /** A RULES record is in the journal. */
   void onJournaled(RingSlot slot) {
-    set(RulesRecord.next(slot.record(), slot.payloadOffset()));
+    set(RulesRecord.next(slot.buffer(), slot.offset()));
   }
 
   /** A RULES record was cut. */
   void onUndone(RingSlot slot) {
-    set(RulesRecord.former(slot.record(), slot.payloadOffset()));
+    set(RulesRecord.former(slot.buffer(), slot.offset()));
   }
 
   /** A snapshot is in place of the records before. */

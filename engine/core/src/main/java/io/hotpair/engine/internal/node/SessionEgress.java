@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.session.AnswerChannel.Result;
+import io.hotpair.engine.internal.session.AnswerChannel.Status;
 import io.hotpair.engine.internal.session.ReplyCache;
 import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.service.ReplicatedService;
@@ -97,20 +99,20 @@ final class SessionEgress {
       lastDue = clientSequence;
     } else {
       boolean isTooLong = length > ReplicatedService.MAX_ANSWER_LENGTH;
-      AnswerChannel.Result result =
+      Result result =
           isTooLong
-              ? sendKept(AnswerChannel.Status.OK, clientSequence)
-              : send(AnswerChannel.Status.OK, clientSequence, sequence, buffer, length);
+              ? sendKept(Status.OK, clientSequence)
+              : send(Status.OK, clientSequence, sequence, buffer, length);
       firstUnsent = isLeft(result) ? clientSequence : 0;
       lastDue = clientSequence;
     }
   }
 
   /** Sends what is kept in the place of an answer: that, or the reason why there is none. */
-  private AnswerChannel.Result sendKept(AnswerChannel.Status status, long clientSequence) {
+  private Result sendKept(Status status, long clientSequence) {
     ReplyCache replies = session.replies();
     return send(
-        replies.isRefusal(clientSequence) ? AnswerChannel.Status.NO_ANSWER : status,
+        replies.isRefusal(clientSequence) ? Status.NO_ANSWER : status,
         clientSequence,
         replies.sequence(clientSequence),
         replies.buffer(clientSequence),
@@ -122,32 +124,21 @@ final class SessionEgress {
       return;
     }
     if (session.replies().contains(clientSequence)) {
-      sendKept(AnswerChannel.Status.REPEAT, clientSequence);
+      sendKept(Status.REPEAT, clientSequence);
     } else {
-      AnswerChannel.Status status = AnswerChannel.Status.NO_ANSWER;
-      send(status, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
+      send(Status.NO_ANSWER, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
     }
   }
 
   void sendClosed() {
-    send(AnswerChannel.Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
-  }
-
-  /** Says why nothing is taken; it is said again, so it may find no room. */
-  void sendStandstill(DirectBuffer why) {
-    send(AnswerChannel.Status.TAKES_NOTHING, 0, 0, why, why.capacity());
-  }
-
-  void sendQueryAnswer(
-      AnswerChannel.Status status, long number, long applied, DirectBuffer buffer, int length) {
-    send(status, number, applied, buffer, length);
+    send(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
   }
 
   /** Sends what is left, as far as there is room. */
   int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
-      if (isLeft(send(AnswerChannel.Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
+      if (isLeft(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
         return count;
       }
       isOpenedDue = false;
@@ -155,7 +146,7 @@ final class SessionEgress {
     }
     ReplyCache replies = session.replies();
     while (firstUnsent != 0 && firstUnsent <= lastDue) {
-      if (replies.contains(firstUnsent) && isLeft(sendKept(AnswerChannel.Status.OK, firstUnsent))) {
+      if (replies.contains(firstUnsent) && isLeft(sendKept(Status.OK, firstUnsent))) {
         return count;
       }
       firstUnsent = firstUnsent == session.lastClientSequence() ? 0 : firstUnsent + 1;
@@ -164,22 +155,17 @@ final class SessionEgress {
     return count;
   }
 
-  private AnswerChannel.Result send(
-      AnswerChannel.Status status,
-      long clientSequence,
-      long sequence,
-      DirectBuffer buffer,
-      int length) {
+  /** By itself only for what may find no room, as it is asked or said again. */
+  Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
   }
 
   /** Whether an answer is to be sent later; a client that was connected and went away misses it. */
-  private boolean isLeft(AnswerChannel.Result result) {
-    if (result == AnswerChannel.Result.SENT) {
+  private boolean isLeft(Result result) {
+    if (result == Result.SENT) {
       isEverConnected = true;
     }
-    return result == AnswerChannel.Result.BACK_PRESSURED
-        || (result == AnswerChannel.Result.NOT_CONNECTED && !isEverConnected);
+    return result == Result.BACK_PRESSURED || (result == Result.NOT_CONNECTED && !isEverConnected);
   }
 
   void close() {

@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
  * Puts things into the ring. Each method returns false, and has done nothing, if the ring is full.
  * One thread for each instance.
  */
-public final class SlotPublisher {
+final class SlotPublisher {
   private final OperationRing ring;
   private final RecordWriter writer = new RecordWriter();
   private final EpochStartEncoder epochStart = new EpochStartEncoder();
@@ -27,7 +27,7 @@ public final class SlotPublisher {
   private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
   private final QueryEncoder query = new QueryEncoder();
 
-  public SlotPublisher(OperationRing ring) {
+  SlotPublisher(OperationRing ring) {
     this.ring = ring;
   }
 
@@ -39,43 +39,44 @@ public final class SlotPublisher {
       return false;
     }
     RingSlot slot = claimed(position, RecordKind.OPERATION, sessionId, clientSequence, length);
-    slot.record().putBytes(RecordLayout.PAYLOAD_OFFSET, buffer, offset, length);
+    slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET, buffer, offset, length);
     ring.publish(position);
     return true;
   }
 
   /** Puts the beginning of a session in, to be sequenced. */
   boolean sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    long position = ring.tryClaimForClient();
-    if (position == OperationRing.FULL) {
-      return false;
-    }
-    sessionOpened(position, sessionId, responseStreamId, responseChannel);
-    ring.publish(position);
-    return true;
+    return session(SlotState.UNSEQUENCED, sessionId, responseStreamId, responseChannel);
   }
 
   /** Has this node tell a client that it gets no session; if there is no room it asks again. */
   void refusal(long sessionId, int responseStreamId, String responseChannel) {
-    long position = ring.tryClaimForRequest();
-    if (position != OperationRing.FULL) {
-      sessionOpened(position, sessionId, responseStreamId, responseChannel);
-      ring.slot(position).state(SlotState.LOCAL);
-      ring.publish(position);
-    }
+    session(SlotState.LOCAL, sessionId, responseStreamId, responseChannel);
   }
 
-  private void sessionOpened(
-      long position, long sessionId, int responseStreamId, String responseChannel) {
+  private boolean session(
+      SlotState state, long sessionId, int responseStreamId, String responseChannel) {
+    long position = claimFor(state);
+    if (position == OperationRing.FULL) {
+      return false;
+    }
     int length =
         SessionOpenedEncoder.BLOCK_LENGTH
             + SessionOpenedEncoder.responseChannelHeaderLength()
             + responseChannel.length();
     RingSlot slot = claimed(position, RecordKind.SESSION_OPEN, sessionId, 0, length);
     sessionOpened
-        .wrap(slot.record(), RecordLayout.PAYLOAD_OFFSET)
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .responseStreamId(responseStreamId)
         .responseChannel(responseChannel);
+    slot.state(state);
+    ring.publish(position);
+    return true;
+  }
+
+  /** For what a client wants sequenced, or wants of this node only. */
+  private long claimFor(SlotState state) {
+    return state == SlotState.LOCAL ? ring.tryClaimForRequest() : ring.tryClaimForClient();
   }
 
   /** Puts the end of a session in, to be sequenced. */
@@ -108,7 +109,7 @@ public final class SlotPublisher {
         claimed(
             position, RecordKind.EPOCH_START, 0, view.version(), EpochStartEncoder.BLOCK_LENGTH);
     epochStart
-        .wrap(slot.record(), RecordLayout.PAYLOAD_OFFSET)
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .version(view.version())
         .previousEpoch(previousEpoch)
         .primaryIncarnation(incarnation)
@@ -126,7 +127,7 @@ public final class SlotPublisher {
     }
     RingSlot slot = claimed(position, kind, 0, 0, AdmitEncoder.BLOCK_LENGTH);
     admit
-        .wrap(slot.record(), RecordLayout.PAYLOAD_OFFSET)
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .version(version)
         .incarnation(newcomer.incarnation())
         .nodeId(newcomer.nodeId());
@@ -142,7 +143,7 @@ public final class SlotPublisher {
     }
     RingSlot slot = claimed(position, RecordKind.RULES, 0, 0, RulesEncoder.BLOCK_LENGTH);
     rules
-        .wrap(slot.record(), RecordLayout.PAYLOAD_OFFSET)
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .hotpair(next.hotpair())
         .service(next.service())
         .formerHotpair(former.hotpair())
@@ -183,48 +184,22 @@ public final class SlotPublisher {
 
   /**
    * Has the answer to an operation, or to the opening of a session (0), given again by this node.
+   * If there is no room the request is forgotten: what is behind it must not wait, and it returns.
    */
-  boolean repeatRequest(long sessionId, long clientSequence) {
-    long position = ring.tryClaimForRequest();
-    if (position == OperationRing.FULL) {
-      return false;
-    }
-    ring.slot(position).repeatRequest(sessionId, clientSequence);
-    ring.publish(position);
-    return true;
-  }
-
-  /** Has a client's question answered by this node, from the state as it is there. */
-  void query(
-      long sessionId,
-      long number,
-      long atLeast,
-      boolean isAgain,
-      DirectBuffer buffer,
-      int offset,
-      int length) {
+  void repeatRequest(long sessionId, long clientSequence) {
     long position = ring.tryClaimForRequest();
     if (position != OperationRing.FULL) {
-      query(position, sessionId, number, atLeast, isAgain, buffer, offset, length);
-      ring.slot(position).state(SlotState.LOCAL);
+      ring.slot(position).repeatRequest(sessionId, clientSequence);
       ring.publish(position);
     }
   }
 
-  /** Puts a client's question in, to be sequenced: it is answered from the state at its place. */
-  boolean sequencedQuery(
-      long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
-    long position = ring.tryClaimForClient();
-    if (position == OperationRing.FULL) {
-      return false;
-    }
-    query(position, sessionId, number, 0, isAgain, buffer, offset, length);
-    ring.publish(position);
-    return true;
-  }
-
-  private void query(
-      long position,
+  /**
+   * Puts a client's question in: a local one is answered from this node's state as it is, one that
+   * is to be sequenced from the state at its place.
+   */
+  boolean query(
+      SlotState state,
       long sessionId,
       long number,
       long atLeast,
@@ -232,20 +207,28 @@ public final class SlotPublisher {
       DirectBuffer buffer,
       int offset,
       int length) {
+    long position = claimFor(state);
+    if (position == OperationRing.FULL) {
+      return false;
+    }
     int payloadLength = QueryEncoder.BLOCK_LENGTH + length;
     RingSlot slot = claimed(position, RecordKind.QUERY, sessionId, number, payloadLength);
     query
-        .wrap(slot.record(), RecordLayout.PAYLOAD_OFFSET)
+        .wrap(slot.buffer(), RecordLayout.PAYLOAD_OFFSET)
         .atLeast(atLeast)
         .isAgain((short) (isAgain ? 1 : 0));
     int at = RecordLayout.PAYLOAD_OFFSET + QueryEncoder.BLOCK_LENGTH;
-    slot.record().putBytes(at, buffer, offset, length);
+    slot.buffer().putBytes(at, buffer, offset, length);
+    slot.state(state);
+    ring.publish(position);
+    return true;
   }
 
-  private RingSlot claimed(
+  /** Makes a claimed slot a record that is to be sequenced, whatever its payload is or will be. */
+  RingSlot claimed(
       long position, RecordKind kind, long sessionId, long clientSequence, int payloadLength) {
     RingSlot slot = ring.slot(position, RecordLayout.recordLength(payloadLength));
-    int length = writer.encode(slot.record(), 0, kind, sessionId, clientSequence, payloadLength);
+    int length = writer.encode(slot.buffer(), 0, kind, sessionId, clientSequence, payloadLength);
     slot.unsequenced(kind, sessionId, clientSequence, length);
     return slot;
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.session.AnswerChannel.Status;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ final class Standstill {
     text.wrap(why.getBytes(StandardCharsets.UTF_8));
     if (isReminderDue) {
       isReminderDue = false;
-      sessions.forEach(session -> session.sendStandstill(text));
+      sessions.forEach(session -> session.send(Status.TAKES_NOTHING, 0, 0, text, text.capacity()));
     }
     for (Asking client; (client = asking.poll()) != null; ) {
       tell(client);
@@ -78,8 +79,7 @@ final class Standstill {
       channel = opener.open(client.responseStreamId(), client.responseChannel());
       channels.put(client.sessionId(), channel);
     }
-    channel.send(
-        AnswerChannel.Status.TAKES_NOTHING, client.sessionId(), 0, 0, text, 0, text.capacity());
+    channel.send(Status.TAKES_NOTHING, client.sessionId(), 0, 0, text, 0, text.capacity());
   }
 
   private void closeOldest() {

@@ -40,7 +40,8 @@ class AckSenderTest {
             new ChronicleJournal.Context().directory(directory).clusterName("c").nodeId(1));
     protocol = new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT);
     protocol.letIn(1);
-    acks = new AckSender(journal, protocol, this::take, StageObserver.NONE, () -> awaited, HOLD_NS);
+    PeerOutput output = Silent.except(PeerOutput.class, (message, parts) -> take((long) parts[1]));
+    acks = new AckSender(journal, protocol, output, StageObserver.NONE, () -> awaited, HOLD_NS);
   }
 
   @AfterEach
@@ -106,7 +107,7 @@ class AckSenderTest {
     protocol.adopt(new View(epoch, epoch, PRIMARY.nodeId(), List.of(members)));
   }
 
-  private boolean take(long epoch, long held, long committed) {
+  private boolean take(long held) {
     if (isBackPressured) {
       return false;
     }
