@@ -3,8 +3,6 @@ package io.hotpair.engine.internal.link;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.session.LinkSession;
-import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.service.Outputs;
 import java.nio.ByteOrder;
 import java.util.function.BiConsumer;
@@ -14,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * What another component says on a stream, on its way to being operations of this one (O9). Every
  * hot node follows the stream: the primary has it sequenced, the others remember it as they do what
  * clients offer. What is lost on the way is followed again from the replicated state's position.
- * Sequencing thread, but for {@link #tellPosition}.
+ * Sequencing thread.
  */
 final class LinkFeed implements OutputMerge.Taker {
   private static final int LIMIT = 512;
@@ -25,6 +23,7 @@ final class LinkFeed implements OutputMerge.Taker {
   private final LinkIngress ingress;
   private final BiConsumer<String, String> stopped;
   private final int longest;
+  private final LinkPosition position;
   private final UnsafeBuffer held =
       new UnsafeBuffer(new byte[Outputs.MAX_LENGTH + LinkSession.EPOCH_LENGTH]);
   private long heldNumber;
@@ -35,13 +34,6 @@ final class LinkFeed implements OutputMerge.Taker {
 
   /** Where the stream begins, if outputs before were gone when this link began. */
   private long goneTo;
-
-  /** While it is set, the apply thread is to write how far the state has come with this link. */
-  private volatile boolean isPositionAsked;
-
-  private boolean isPositionAwaited;
-  private long appliedNumber;
-  private long appliedEpoch;
 
   /** Longest is that of an operation, in bytes. */
   LinkFeed(
@@ -56,23 +48,18 @@ final class LinkFeed implements OutputMerge.Taker {
     this.stopped = stopped;
     this.longest = longest;
     sessionId = LinkSession.idOf(source);
+    position = new LinkPosition(sessionId);
   }
 
-  /** Says how far the state is, if that was asked. Apply thread. */
-  void tellPosition(ReplicatedState state) {
-    if (isPositionAsked) {
-      Session session = state.session(sessionId);
-      appliedNumber = session == null ? 0 : session.lastClientSequence();
-      appliedEpoch = session == null ? 0 : session.linkEpoch();
-      isPositionAsked = false;
-    }
+  LinkPosition position() {
+    return position;
   }
 
   /** This node does not take part now; once it does it begins anew. */
   void pause() {
     isFollowing = false;
     heldNumber = 0;
-    isPositionAwaited = false;
+    position.forget();
   }
 
   /** Takes what has come; returns how much. */
@@ -84,16 +71,12 @@ final class LinkFeed implements OutputMerge.Taker {
       pause();
     }
     if (!isFollowing) {
-      if (!isPositionAwaited) {
-        isPositionAwaited = true;
-        isPositionAsked = true;
-      }
-      if (isPositionAsked) {
+      if (!position.isKnown()) {
         return 0;
       }
       isFollowing = true;
-      taken = appliedNumber;
-      stream.follow(taken, appliedEpoch, this);
+      taken = position.number();
+      stream.follow(taken, position.epoch(), this);
     }
     int work = 0;
     while (work < LIMIT && offerHeld() && stream.poll(nowNs)) {

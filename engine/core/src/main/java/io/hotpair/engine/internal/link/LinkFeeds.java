@@ -42,7 +42,7 @@ public final class LinkFeeds {
   /** Says how far the state is, to those that ask. Apply thread. */
   public void tellPositions(ReplicatedState state) {
     for (LinkFeed feed : feeds) {
-      feed.tellPosition(state);
+      feed.position().tell(state);
     }
   }
 }

@@ -4,7 +4,7 @@
  * <pre>
  *   LinkStream ──▶ LinkFeed ──▶ LinkIngress ──▶ ring ──▶ ReplicatedState
  *                     ▲                                        │
- *                     └─────────────── position ◀──────────────┘
+ *                     └───────────── LinkPosition ◀────────────┘
  * </pre>
  */
 package io.hotpair.engine.internal.link;
