@@ -89,7 +89,7 @@ public final class SnapshotKeeper {
     }
     if (isRetentionDue) {
       isRetentionDue = letGo();
-      count++;
+      count += isRetentionDue ? 0 : 1; // to wait for a follower is no work
     }
     return count;
   }

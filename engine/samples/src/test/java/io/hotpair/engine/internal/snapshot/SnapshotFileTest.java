@@ -341,4 +341,33 @@ class SnapshotFileTest {
       assertTrue(Files.notExists(request));
     }
   }
+
+  @Test
+  void shouldRestWhileAFollowerHoldsTheJournalBack() {
+    try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
+      node.append(3000);
+      node.snapshotter().take(2500);
+      long[] held = {500};
+      SnapshotKeeper keeper =
+          new SnapshotKeeper(
+              node.store,
+              node.snapshotter(),
+              node,
+              new Retention(
+                  node.store, node.journal(), 1, () -> held[0], Pacer.none(), SnapshotEvents.NONE),
+              new SnapshotSchedule(0, 0, 0, 0),
+              100,
+              () -> 0,
+              () -> 1,
+              SnapshotEvents.NONE,
+              () -> 0);
+
+      assertEquals(0, keeper.work(), "its thread would call again at once, and keep a core");
+      assertEquals(1, node.firstSequence());
+
+      held[0] = Long.MAX_VALUE;
+      keeper.work();
+      assertEquals(2001, node.firstSequence());
+    }
+  }
 }
