@@ -51,11 +51,7 @@ public final class Settings {
     PropertiesText.read("settings file", file)
         .forEach(
             (key, text) -> {
-              Setting setting = Setting.of(key);
-              if (setting == null) {
-                throw new SettingsException(
-                    file + ": there is no setting '" + key + "'" + nearest(key));
-              }
+              Setting setting = named(key, file + ": ");
               values.put(setting, WrittenValue.read(setting, text, file.toString()));
             });
     return new Settings(values, file.toString()).withSystemProperties();
@@ -69,12 +65,9 @@ public final class Settings {
   private Settings withSystemProperties() {
     Map<Setting, String> merged = copy();
     for (String key : System.getProperties().stringPropertyNames()) {
-      Setting setting = Setting.of(key);
-      if (setting != null) {
+      if (key.startsWith(PREFIX) && !isOfScripts(key)) {
+        Setting setting = named(key, "system property: ");
         merged.put(setting, WrittenValue.read(setting, System.getProperty(key), "system property"));
-      } else if (key.startsWith(PREFIX) && !isOfScripts(key)) {
-        throw new SettingsException(
-            "system property: there is no setting '" + key + "'" + nearest(key));
       }
     }
     return new Settings(merged, origin);
@@ -86,7 +79,16 @@ public final class Settings {
         || key.startsWith("hotpair.test.");
   }
 
-  static String nearest(String key) {
+  /** The setting of a key; the error where there is none begins with {@code where}. */
+  static Setting named(String key, String where) {
+    Setting setting = Setting.of(key);
+    if (setting == null) {
+      throw new SettingsException(where + "there is no setting '" + key + "'" + nearest(key));
+    }
+    return setting;
+  }
+
+  private static String nearest(String key) {
     String part = key.substring(key.lastIndexOf('.') + 1);
     for (Setting setting : Setting.values()) {
       if (setting.key().endsWith(part)) {
@@ -118,11 +120,7 @@ public final class Settings {
    * @throws SettingsException if there is no such setting.
    */
   public Settings with(String key, String value) {
-    Setting setting = Setting.of(key);
-    if (setting == null) {
-      throw new SettingsException("there is no setting '" + key + "'" + nearest(key));
-    }
-    return with(setting, value.strip());
+    return with(named(key, ""), value.strip());
   }
 
   /**
@@ -134,10 +132,8 @@ public final class Settings {
    * @throws SettingsException if there is no such setting, or the text is none for it.
    */
   public Settings withWritten(String key, String text) {
-    Setting setting = Setting.of(key);
-    return setting == null
-        ? with(key, text)
-        : with(setting, WrittenValue.read(setting, text, "command line"));
+    Setting setting = named(key, "");
+    return with(setting, WrittenValue.read(setting, text, "command line"));
   }
 
   /**

@@ -41,12 +41,19 @@ final class SystemFile {
           Setting.DIR);
 
   private final String origin;
-  private final Settings common;
-  private final String name;
-  private final Map<String, String> hosts;
-  private final long returnAfterSeconds;
-  private final Map<String, Component> components = new LinkedHashMap<>();
-  private final List<SystemSettings.Link> links = new ArrayList<>();
+
+  /** Settings of all components. */
+  final Settings common;
+
+  final String name;
+
+  /** After how long a primary goes back to its preferred host; 0: never. */
+  final long returnAfterSeconds;
+
+  // Addresses and components by their names, in the order of the file.
+  final Map<String, String> hosts;
+  final Map<String, Component> components = new LinkedHashMap<>();
+  final List<SystemSettings.Link> links = new ArrayList<>();
 
   /**
    * One service with its replicas.
@@ -105,11 +112,7 @@ final class SystemFile {
   }
 
   private Setting setting(String key) {
-    Setting setting = Setting.of(key);
-    if (setting == null) {
-      throw new SettingsException(
-          origin + ": there is no setting '" + key + "'" + Settings.nearest(key));
-    }
+    Setting setting = Settings.named(key, origin + ": ");
     boolean isDerived =
         setting == Setting.CLUSTER || setting == Setting.NODES || setting == Setting.NODE_ID;
     require(!isDerived, key, "", "follows from system.name, system.hosts and component.NAME.*");
@@ -215,34 +218,5 @@ final class SystemFile {
         .map(WrittenValue::strip)
         .filter(part -> !part.isEmpty())
         .toList();
-  }
-
-  /** Settings of all components. */
-  Settings common() {
-    return common;
-  }
-
-  /** Name of the system. */
-  String name() {
-    return name;
-  }
-
-  /** Addresses by the names of hosts, in the order of the file. */
-  Map<String, String> hosts() {
-    return hosts;
-  }
-
-  /** Components by their names, in the order of the file. */
-  Map<String, Component> components() {
-    return components;
-  }
-
-  List<SystemSettings.Link> links() {
-    return links;
-  }
-
-  /** After how long a primary goes back to its preferred host; 0: never. */
-  long returnAfterSeconds() {
-    return returnAfterSeconds;
   }
 }

@@ -64,7 +64,7 @@ public final class SystemSettings {
    */
   public static SystemSettings load(Path file) {
     SystemFile read = new SystemFile(file.toString(), PropertiesText.read("system file", file));
-    return new SystemSettings(read, read.common());
+    return new SystemSettings(read, read.common);
   }
 
   /**
@@ -96,7 +96,7 @@ public final class SystemSettings {
    * @return in the order of the file.
    */
   public List<String> components() {
-    return List.copyOf(file.components().keySet());
+    return List.copyOf(file.components.keySet());
   }
 
   /**
@@ -105,7 +105,7 @@ public final class SystemSettings {
    * @return in the order of the file.
    */
   public List<String> hosts() {
-    return List.copyOf(file.hosts().keySet());
+    return List.copyOf(file.hosts.keySet());
   }
 
   /**
@@ -117,7 +117,7 @@ public final class SystemSettings {
    */
   public List<String> componentsOn(String host) {
     requireHost(host);
-    return file.components().values().stream()
+    return file.components.values().stream()
         .filter(component -> component.hosts().contains(host))
         .map(SystemFile.Component::name)
         .toList();
@@ -153,7 +153,7 @@ public final class SystemSettings {
   private SystemFile.Component find(String component) {
     boolean isKnown = components().contains(component);
     file.require(isKnown, "component", component, "is none of " + components());
-    return file.components().get(component);
+    return file.components.get(component);
   }
 
   /**
@@ -162,7 +162,7 @@ public final class SystemSettings {
    * @return seconds; 0: it never does by itself.
    */
   public long returnAfterSeconds() {
-    return file.returnAfterSeconds();
+    return file.returnAfterSeconds;
   }
 
   /**
@@ -172,7 +172,7 @@ public final class SystemSettings {
    * @return links to it.
    */
   public List<Link> linksTo(String component) {
-    return file.links().stream().filter(link -> link.to().equals(component)).toList();
+    return file.links.stream().filter(link -> link.to().equals(component)).toList();
   }
 
   /**
@@ -182,7 +182,7 @@ public final class SystemSettings {
    * @return links from it.
    */
   public List<Link> linksFrom(String component) {
-    return file.links().stream().filter(link -> link.from().equals(component)).toList();
+    return file.links.stream().filter(link -> link.from().equals(component)).toList();
   }
 
   /**
@@ -208,13 +208,13 @@ public final class SystemSettings {
     for (String host : hosts()) {
       if (found.hosts().contains(host)) {
         nodes.append(nodes.length() == 0 ? "" : ",").append(nodeId(host)).append('=');
-        nodes.append(file.hosts().get(host));
+        nodes.append(file.hosts.get(host));
       }
     }
     int portBase = common.getInt(Setting.PORT_BASE, 1024, 65_000) + PORTS * place;
     Settings settings =
         common
-            .with(Setting.CLUSTER, file.name() + "." + component)
+            .with(Setting.CLUSTER, file.name + "." + component)
             .with(Setting.NODES, nodes)
             .with(Setting.PORT_BASE, portBase);
     for (Map.Entry<Setting, String> own : found.own().entrySet()) {
