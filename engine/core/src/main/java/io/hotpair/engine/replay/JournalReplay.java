@@ -1,13 +1,19 @@
 package io.hotpair.engine.replay;
 
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.RecordPlayer;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -18,22 +24,23 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class JournalReplay implements AutoCloseable {
   private final Context context;
   private final JournalScan scan;
-  private final RecordApplier applier;
+  private final ReplicatedState state;
+  private final RecordFlyweight record = new RecordFlyweight();
+  private final RecordPlayer player = new RecordPlayer(record);
   private final ReplayPacer pacer;
   private boolean isPending;
   private long sequence;
   private long epoch;
   private long timestampNs;
+  private long operations;
 
   private JournalReplay(Context context, JournalScan scan) {
     this.context = context;
     this.scan = scan;
-    applier =
-        new RecordApplier(
-            context.service, context.sessionWindow, context.listener, context.fromSequence);
+    state = new ReplicatedState(context.service, new Answers(), context.sessionWindow);
     pacer = new ReplayPacer(context.speed, SystemNanoClock.INSTANCE, LockSupport::parkNanos);
     if (context.snapshot != null) {
-      context.snapshot.restore(scan, applier.state());
+      context.snapshot.restore(scan, state);
       sequence = context.snapshot.sequence();
       epoch = context.snapshot.epoch();
       timestampNs = context.snapshot.timestampNs();
@@ -79,19 +86,36 @@ public final class JournalReplay implements AutoCloseable {
     if (!isPending && (sequence >= context.toSequence || !scan.next())) {
       return false;
     }
-    RecordFlyweight record = scan.record();
-    long recordedNs = record.timestampNs();
+    RecordFlyweight next = scan.record();
+    long recordedNs = next.timestampNs();
     if (recordedNs > context.untilNs) {
       isPending = true;
       return false;
     }
     isPending = false;
     pacer.await(recordedNs);
-    applier.apply(record);
+    apply(next);
     sequence = record.sequence();
     epoch = record.epoch();
     timestampNs = recordedNs;
     return true;
+  }
+
+  private void apply(RecordFlyweight next) {
+    record.wrap(next.buffer(), next.offset(), next.length());
+    long ignored = state.ignored();
+    player.apply(state);
+    if (record.kind() == RecordKind.OPERATION) {
+      operations++;
+      if (state.ignored() != ignored) {
+        listener().onIgnored(player.operation());
+      }
+    }
+  }
+
+  /** Who is told of the record that is being applied. */
+  private ReplayListener listener() {
+    return record.sequence() >= context.fromSequence ? context.listener : ReplayListener.NONE;
   }
 
   /**
@@ -113,7 +137,7 @@ public final class JournalReplay implements AutoCloseable {
    * @return the state; its service is the one of the context.
    */
   public State state() {
-    return applier.state()::digest;
+    return state::digest;
   }
 
   /**
@@ -158,7 +182,7 @@ public final class JournalReplay implements AutoCloseable {
    * @return count.
    */
   public long operations() {
-    return applier.operations();
+    return operations;
   }
 
   /**
@@ -173,6 +197,19 @@ public final class JournalReplay implements AutoCloseable {
   @Override
   public void close() {
     scan.close();
+  }
+
+  private final class Answers implements AnswerOutput {
+    @Override
+    public void onAnswer(
+        Session session, long clientSequence, long at, DirectBuffer buffer, int length) {
+      listener().onAnswer(player.operation(), buffer, length);
+    }
+
+    @Override
+    public void onRepeat(Session session, long clientSequence) {
+      listener().onRepeat(player.operation());
+    }
   }
 
   /** The service's state with its sessions, answers and timers. */
