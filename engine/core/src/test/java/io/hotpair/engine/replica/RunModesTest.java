@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.host.IdleMode;
-import io.hotpair.engine.internal.host.ThreadMode;
+import io.hotpair.engine.internal.host.ThreadSettings;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class RunModesTest {
 
   /** Every mode, over multicast and unicast in turn. */
   static Stream<Arguments> modes() {
-    return Stream.of(ThreadMode.values())
+    return Stream.of(ThreadSettings.Mode.values())
         .flatMap(
             threads ->
                 Stream.of(IdleMode.values())

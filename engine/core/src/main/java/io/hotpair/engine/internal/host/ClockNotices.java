@@ -26,11 +26,6 @@ public final class ClockNotices {
   private long nextNs;
   private boolean isTold;
 
-  /**
-   * Creates it.
-   *
-   * @param topology tells the hosts' names.
-   */
   public ClockNotices(Notices notices, HostClocks clocks, Topology topology) {
     this.notices = notices;
     this.clocks = clocks;

@@ -19,19 +19,9 @@ import org.agrona.ErrorHandler;
  * io.hotpair.transport.TransportException} if the driver cannot be started or found, or has too
  * little memory. Its error handler is told what goes wrong later on, and if memory is scarce.
  */
-public final class DriverStart {
+public record DriverStart(Settings settings, ThreadSettings threads, Topology topology) {
   /** As many sessions as a pair may have, and as many followers. */
   private static final int CLIENTS = 2 * 1024;
-
-  private final Settings settings;
-  private final ThreadSettings threads;
-  private final Topology topology;
-
-  DriverStart(Settings settings, ThreadSettings threads, Topology topology) {
-    this.settings = settings;
-    this.threads = threads;
-    this.topology = topology;
-  }
 
   /**
    * For a node: Aeron's client has a thread of its own, however threads are shared. It takes down

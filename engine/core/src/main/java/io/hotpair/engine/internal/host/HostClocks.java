@@ -43,20 +43,13 @@ public final class HostClocks implements EpochNanoClock {
   private volatile long offsetNs;
 
   /**
-   * Creates one that knows this host's clock only.
-   *
-   * @param ownId id of this node, or {@link Topology#WATCHDOG_ID}.
+   * Knows this host's clock only, at first. The id is a node's, or {@link Topology#WATCHDOG_ID}.
    */
   public HostClocks(int ownId) {
     this(ownId, new SystemClock(), SystemNanoClock.INSTANCE);
   }
 
-  /**
-   * Creates one that knows this host's clock only.
-   *
-   * @param ownId id of this node, or {@link Topology#WATCHDOG_ID}.
-   * @param hostClock that may be wrong, and may be set at any time.
-   */
+  /** The same with a host's clock that may be wrong, and may be set at any time. */
   public HostClocks(int ownId, EpochNanoClock hostClock, NanoClock nanoClock) {
     this.ownId = ownId;
     this.hostClock = hostClock;
@@ -84,12 +77,7 @@ public final class HostClocks implements EpochNanoClock {
     return nowNs + offsetsNs[ownId];
   }
 
-  /**
-   * Another host says what its clock shows.
-   *
-   * @param id of the node there, or {@link Topology#WATCHDOG_ID}.
-   * @param hostTimeNs nanoseconds since 1970.
-   */
+  /** Another host says what its clock shows, in nanoseconds since 1970. */
   public void onHeard(int id, long hostTimeNs) {
     if (id == ownId) {
       return; // another process with this one's id

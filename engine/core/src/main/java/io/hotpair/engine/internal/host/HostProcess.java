@@ -16,8 +16,6 @@ import org.agrona.concurrent.Agent;
  * shared, the thread that does all duties. Any thread may call it.
  */
 public final class HostProcess implements AutoCloseable {
-  private static final int MAX_CORE = 1023;
-
   private final List<ErrorHandler> listeners = new CopyOnWriteArrayList<>();
   private final MediaDriverLauncher driver;
 
@@ -44,7 +42,7 @@ public final class HostProcess implements AutoCloseable {
     return new HostProcess(
         onError -> host.driver().forComponents(components, onError),
         host.threads().isShared() ? host.threads().idle() : null,
-        settings.getInt(Setting.CPU_SEQUENCER, PinnedAgent.ANY_CORE, MAX_CORE));
+        PinnedAgent.coreOf(settings, Setting.CPU_SEQUENCER));
   }
 
   /**
@@ -70,20 +68,12 @@ public final class HostProcess implements AutoCloseable {
     listeners.forEach(listener -> listener.onError(error));
   }
 
-  /**
-   * The media driver of this process.
-   *
-   * @return the driver, open until this is closed.
-   */
+  /** Open until this is closed. */
   public MediaDriverLauncher driver() {
     return driver;
   }
 
-  /**
-   * Tells of the media driver's troubles from now on.
-   *
-   * @param listener called by any thread.
-   */
+  /** Tells of the media driver's troubles from now on, on any thread. */
   public AutoCloseable listen(ErrorHandler listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);
@@ -97,11 +87,7 @@ public final class HostProcess implements AutoCloseable {
     return duties == null ? inPlace(work) : duties.call(work);
   }
 
-  /**
-   * Does it in the calling thread.
-   *
-   * @param work to be done; throws nothing that is checked.
-   */
+  /** Does work that throws nothing checked, in the calling thread. */
   public static <T> T inPlace(Callable<T> work) {
     try {
       return work.call();

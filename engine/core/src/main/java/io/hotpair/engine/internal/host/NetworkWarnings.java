@@ -12,7 +12,6 @@ public final class NetworkWarnings {
   private final EventLog log;
   private volatile boolean isMemoryNoted;
 
-  /** Creates it. */
   public NetworkWarnings(EventLog log) {
     this.log = log;
   }
@@ -24,31 +23,19 @@ public final class NetworkWarnings {
       noteMemory(warning.getMessage());
     }
     if (warning instanceof ClientRoomEvent event) {
-      if (event.isLacking()) {
-        log.notices().raise("clients", event.getMessage());
-      } else {
-        log.notices().clear("clients");
-      }
-    }
-    if (warning instanceof KeyEvent event) {
-      noteKey(event);
-    }
-    if (warning instanceof HostNameEvent event) {
-      String key = "host." + event.host();
-      if (event.isKnown()) {
-        log.notices().clear(key);
-      } else {
-        log.notices().raise(key, event.getMessage());
-      }
+      note("clients", event.isLacking(), event);
+    } else if (warning instanceof KeyEvent event) {
+      note("key." + event.subject(), !event.isOver(), event);
+    } else if (warning instanceof HostNameEvent event) {
+      note("host." + event.host(), !event.isKnown(), event);
     }
   }
 
-  private void noteKey(KeyEvent event) {
-    String key = "key." + event.subject();
-    if (event.isOver()) {
-      log.notices().clear(key);
-    } else {
+  private void note(String key, boolean holds, Throwable event) {
+    if (holds) {
       log.notices().raise(key, event.getMessage());
+    } else {
+      log.notices().clear(key);
     }
   }
 

@@ -7,14 +7,7 @@ import io.hotpair.transport.ClusterListener;
 /**
  * Says once that another pair is on the same groups and ports: it is not heard, and hears nobody.
  */
-public final class OtherClusters implements ClusterListener {
-  private final EventLog log;
-
-  /** Creates it. */
-  public OtherClusters(EventLog log) {
-    this.log = log;
-  }
-
+public record OtherClusters(EventLog log) implements ClusterListener {
   @Override
   public void onOtherCluster(long clusterId, String source) {
     String id = ClusterId.text(clusterId);

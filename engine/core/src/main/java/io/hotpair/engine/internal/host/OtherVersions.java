@@ -5,14 +5,7 @@ import io.hotpair.transport.FrameRejections;
 import java.util.function.IntConsumer;
 
 /** Says once that a build is heard whose version of the wire is too far from this one's. */
-public final class OtherVersions implements IntConsumer {
-  private final Notices notices;
-
-  /** Creates it. */
-  public OtherVersions(Notices notices) {
-    this.notices = notices;
-  }
-
+public record OtherVersions(Notices notices) implements IntConsumer {
   @Override
   public void accept(int version) {
     notices.raise(

@@ -1,31 +1,22 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
 
-/** An agent whose thread stays on a core. */
-public final class PinnedAgent implements Agent {
-  /** Any core. */
+/** An agent whose thread stays on a core, unless that is {@link #ANY_CORE}. */
+public record PinnedAgent(Agent agent, int core) implements Agent {
   public static final int ANY_CORE = -1;
 
-  private final Agent agent;
-  private final int core;
+  private static final int MAX_CORE = 1023;
 
-  /**
-   * Creates it.
-   *
-   * @param core to stay on; negative for any.
-   */
-  public PinnedAgent(Agent agent, int core) {
-    this.agent = agent;
-    this.core = core;
+  /** The core that a setting names. */
+  public static int coreOf(Settings settings, Setting setting) {
+    return settings.getInt(setting, ANY_CORE, MAX_CORE);
   }
 
-  /**
-   * Keeps the calling thread, and those that it starts, on a core.
-   *
-   * @param core its number; negative for any.
-   */
+  /** Keeps the calling thread, and those that it starts, on a core; negative for any. */
   public static void pin(int core) {
     if (core >= 0) {
       Affinity.setAffinity(core);

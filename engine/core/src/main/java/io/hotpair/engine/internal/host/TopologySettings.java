@@ -73,22 +73,12 @@ public final class TopologySettings {
     return hosts.stream().allMatch(host -> host.matches("127\\.[0-9./]+"));
   }
 
-  /**
-   * The nodes and their hosts.
-   *
-   * @return host by node id, ascending.
-   * @throws io.hotpair.engine.config.SettingsException if the setting cannot be read.
-   */
+  /** The hosts of the nodes by their ids, ascending. */
   public static Map<Integer, String> nodesOf(Settings settings) {
     return hostsOf(settings, Setting.NODES);
   }
 
-  /**
-   * The observers and their hosts.
-   *
-   * @return host by node id, ascending; empty where there are none.
-   * @throws io.hotpair.engine.config.SettingsException if the setting cannot be read.
-   */
+  /** The same of the observers; empty where there are none. */
   public static Map<Integer, String> observersOf(Settings settings) {
     return settings.get(Setting.OBSERVERS).isBlank()
         ? Map.of()
