@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.aeron.Aeron;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
@@ -16,7 +17,7 @@ import org.agrona.DirectBuffer;
 
 /** Follows a stream of another component over the network, with the node's own media driver. */
 final class FollowedLink implements LinkStream, AutoCloseable {
-  private final LinkSource source;
+  private final Source source;
   private final long followerId;
   private final PairFinder finder = new PairFinder();
   private final ClusterId cluster = new ClusterId((other, address) -> {});
@@ -26,8 +27,11 @@ final class FollowedLink implements LinkStream, AutoCloseable {
   private boolean isFound;
   private long timeNs;
 
+  /** A component as this one calls it, its stream, and its settings as for a client. */
+  record Source(String component, String stream, Settings settings) {}
+
   /** To be created where the media driver's client may be used. */
-  FollowedLink(LinkSource source, String taker, Aeron aeron) {
+  FollowedLink(Source source, String taker, Aeron aeron) {
     this.source = source;
     followerId = LinkHolds.newFollowerId(LinkHolds.nameOf(source.stream(), taker));
     transport =

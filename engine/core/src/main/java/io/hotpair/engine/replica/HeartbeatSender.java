@@ -1,16 +1,16 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.PeerTable;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.Membership;
 import io.hotpair.transport.ControlPublisher;
+import io.hotpair.transport.Topology;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.EnumMap;
@@ -39,44 +39,35 @@ final class HeartbeatSender {
   private final Node node;
   private final Journal journal;
   private final long intervalNs;
-  private final FollowedRegister register;
-  private final Membership membership;
-  private final MembershipAgent keeper;
+  private final MembershipKeeper keeper;
   private final HostClocks clocks;
   private final ClockNotices clockNotices;
-  private long nextNs;
-  private boolean isStarted;
+  private long nextNs = System.nanoTime();
   private long beats;
 
   HeartbeatSender(
-      int nodeId,
-      int[] peerIds,
+      ReplicaSettings settings,
       Node node,
       Journal journal,
-      long intervalNs,
-      FollowedRegister register,
-      Membership membership,
-      MembershipAgent keeper,
+      MembershipKeeper keeper,
       HostClocks clocks,
-      ClockNotices clockNotices) {
-    this.nodeId = nodeId;
-    this.peerIds = peerIds;
+      Notices notices) {
+    Topology topology = settings.host.topology();
+    nodeId = settings.nodeId;
+    peerIds = topology.nodeIds().stream().mapToInt(id -> id).filter(id -> id != nodeId).toArray();
+    intervalNs = settings.heartbeatIntervalNs;
     this.node = node;
     this.journal = journal;
-    this.intervalNs = intervalNs;
-    this.register = register;
-    this.membership = membership;
     this.keeper = keeper;
     this.clocks = clocks;
-    this.clockNotices = clockNotices;
+    clockNotices = new ClockNotices(notices, clocks, topology);
   }
 
   /** Sends one if it is time; returns whether it did. */
   boolean onDuty(ControlPublisher publisher, long nowNs) {
-    if (isStarted && nowNs - nextNs < 0) {
+    if (nowNs - nextNs < 0) {
       return false;
     }
-    isStarted = true;
     nextNs = nowNs + intervalNs;
     clockNotices.onDuty(nowNs);
     return beat(publisher, nowNs, node.digests().lastSequence());
@@ -107,11 +98,11 @@ final class HeartbeatSender {
             .beat(++beats)
             .hotpairRules(node.applicable().hotpair())
             .serviceRules(node.applicable().service())
-            .registerId(register.id())
+            .registerId(keeper.register.id())
             .committedEpoch(epochs.epochOf(committed))
             .forcedEpoch(epochs.epochOf(forced))
             .forced(forced)
-            .ownVersion(membership.version())
+            .ownVersion(keeper.membership.version())
             .hostTimeNs(clocks.hostTimeNs());
     PeerTable heard = protocol.peers();
     HeartbeatEncoder.PeersEncoder peers = heartbeat.peersCount(peerIds.length);

@@ -21,16 +21,17 @@ final class LoggedNodeEvents implements NodeEvents {
   private final LongConsumer onSnapshotInstalled;
   private final StageObserver observer;
   private final LongConsumer waits;
-  private final RoleChanges roles;
+  private final RoleAgent roles;
   private View known = View.NONE;
   private Member diverged;
 
+  /** {@code roles} is null if nobody wants to be told. */
   LoggedNodeEvents(
       EventLog log,
       LongConsumer onSnapshotInstalled,
       StageObserver observer,
       LongConsumer waits,
-      RoleChanges roles) {
+      RoleAgent roles) {
     this.log = log;
     this.onSnapshotInstalled = onSnapshotInstalled;
     this.observer = observer;
@@ -57,7 +58,9 @@ final class LoggedNodeEvents implements NodeEvents {
   @Override
   public void onView(View view, NodeRole role) {
     noteView(view);
-    roles.add(role, view);
+    if (roles != null) {
+      roles.onView(role, view);
+    }
     log.event(
         "view",
         "version",

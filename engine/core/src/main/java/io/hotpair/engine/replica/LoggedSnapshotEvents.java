@@ -6,23 +6,13 @@ import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** What happens to a node's snapshots, as lines of its event log. */
-final class LoggedSnapshotEvents implements SnapshotEvents {
+record LoggedSnapshotEvents(EventLog log) implements SnapshotEvents {
   private static final String NOTICE = "snapshot";
-
-  private final EventLog log;
-  private final AtomicLong newest;
-
-  LoggedSnapshotEvents(EventLog log, AtomicLong newest) {
-    this.log = log;
-    this.newest = newest;
-  }
 
   @Override
   public void onTaken(Snapshotter.Taken taken) {
-    newest.accumulateAndGet(taken.sequence(), Math::max);
     log.notices().clear(NOTICE);
     log.event(
         "snapshot",

@@ -8,12 +8,9 @@ import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.EpochClock;
-import org.agrona.concurrent.SystemEpochClock;
 
 /**
  * What a node has of what its service says unasked: the log, and the thread that serves followers
@@ -21,7 +18,7 @@ import org.agrona.concurrent.SystemEpochClock;
  */
 final class NodeOutputs implements Agent, AutoCloseable {
   /** Directory of the log in that of the node: a journal, which the tools read. */
-  static final String DIRECTORY_NAME = "outputs";
+  private static final String DIRECTORY_NAME = "outputs";
 
   /** The unit in which old outputs go. */
   private static final long SEGMENT_RECORDS = 500_000;
@@ -40,7 +37,6 @@ final class NodeOutputs implements Agent, AutoCloseable {
   private final Agent toucher;
   private final long mostBytes;
   private final long longestMs;
-  private final EpochClock clock = SystemEpochClock.INSTANCE;
   private long nextUpkeepMs;
   private long nextForceMs;
   private long forcedRecords;
@@ -58,24 +54,19 @@ final class NodeOutputs implements Agent, AutoCloseable {
 
   /** Opens the log, if the service has any use for it, and ties it to the node. */
   static NodeOutputs open(ReplicaContext context, Node node, Runnable wake) {
+    ReplicaSettings settings = context.checked;
     ChronicleJournal log = null;
     if (node.replicated().outputStreams() != null) {
-      Path directory = context.directory().resolve(DIRECTORY_NAME);
-      log =
-          ChronicleJournal.open(
-              new ChronicleJournal.Context()
-                  .directory(directory)
-                  .clusterName(context.clusterName())
-                  .nodeId(context.nodeId())
-                  .blockBytes(BLOCK_BYTES)
-                  .segmentMaxRecords(SEGMENT_RECORDS));
+      ChronicleJournal.Context place =
+          settings.journalIn(settings.directory.resolve(DIRECTORY_NAME));
+      log = ChronicleJournal.open(place.blockBytes(BLOCK_BYTES).segmentMaxRecords(SEGMENT_RECORDS));
     }
     LateFeeds late =
-        new LateFeeds(wake, why -> context.eventLog().event("outputsNotRead", "reason", why));
+        new LateFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
     // Nobody takes anything from an observer, so it keeps nothing for anybody either.
-    LinkHolds holds = context.isObserver() ? LinkHolds.NONE : new LinkHolds(context.feeding());
+    LinkHolds holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(context.feeding);
     node.keepOutputs(log, late, holds);
-    return new NodeOutputs(context.settings(), log, late, holds);
+    return new NodeOutputs(settings.all, log, late, holds);
   }
 
   @Override
@@ -83,7 +74,7 @@ final class NodeOutputs implements Agent, AutoCloseable {
     int count = late.work();
     if (log != null) {
       count += toucher.doWork();
-      long nowMs = clock.time();
+      long nowMs = System.currentTimeMillis();
       if (nowMs >= nextUpkeepMs) {
         nextUpkeepMs = nowMs + UPKEEP_MS;
         log.maintain();

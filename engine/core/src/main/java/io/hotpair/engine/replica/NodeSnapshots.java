@@ -1,8 +1,8 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.snapshot.FileSnapshotDepot;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.Pacer;
@@ -13,45 +13,48 @@ import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.SnapshotKeeper;
-import io.hotpair.engine.internal.snapshot.SnapshotRecovery;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
-import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.concurrent.NanoClock;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** All that a replica has of snapshots, put together. Built by the launching thread. */
+/**
+ * All that a replica has of snapshots, put together. Their thread may be slow: minutes for a large
+ * state.
+ */
 final class NodeSnapshots implements AutoCloseable {
+  private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
   private final ReplicaContext context;
   private final ChronicleJournal journal;
   private final SnapshotSettings settings;
+  private final String cluster;
   private final SnapshotStore store;
   private final SnapshotEvents events;
-  private final AtomicLong newest = new AtomicLong();
-  private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final Pacer pacer;
   private final FileSnapshotDepot depot;
-  private volatile SnapshotAgent agent;
-  private volatile DiskWatch disk;
+
+  /** Null if the node takes no snapshots. */
+  private SnapshotKeeper keeper;
+
+  private volatile long installed;
+  private long nextNs = System.nanoTime();
 
   NodeSnapshots(ReplicaContext context, ChronicleJournal journal) {
     this.context = context;
     this.journal = journal;
-    settings = context.snapshotSettings();
-    store = new SnapshotStore(context.directory());
+    settings = context.checked.snapshots;
+    cluster = context.checked.clusterName;
+    store = new SnapshotStore(context.checked.directory);
     store.prepare();
-    events = new LoggedSnapshotEvents(context.eventLog(), newest);
-    store.list().stream().findFirst().ifPresent(entry -> newest.set(entry.sequence()));
-    pacer = new Pacer(settings.cpuPercent(), clock);
+    events = new LoggedSnapshotEvents(context.eventLog);
+    pacer = new Pacer(settings.cpuPercent(), SystemNanoClock.INSTANCE);
     depot =
         new FileSnapshotDepot(
-            store, context.clusterName(), service(), settings.shortcutRecords(), pacer, events);
-  }
-
-  private String service() {
-    return context.service().name();
+            store, cluster, context.service.name(), settings.shortcutRecords(), pacer, events);
   }
 
   SnapshotDepot depot() {
@@ -59,55 +62,49 @@ final class NodeSnapshots implements AutoCloseable {
   }
 
   /** The snapshot to start from, or null. */
-  SnapshotFile newest() {
-    return new SnapshotRecovery(store, context.clusterName(), service(), events::onSkipped)
-        .find(journal.firstSequence(), journal.epochs());
+  SnapshotFile base() {
+    return store.baseOf(
+        journal.firstSequence(),
+        journal.epochs(),
+        cluster,
+        context.service.name(),
+        events::onSkipped);
   }
 
-  /** The work of the snapshots' thread. */
-  SnapshotAgent agent(Node node, FailureLatch failure) {
-    SnapshotKeeper keeper = context.serviceFactory() == null ? null : keeper(node);
-    agent = new SnapshotAgent(depot, keeper, failure, clock);
-    return agent;
+  /** Sequence of the newest snapshot, 0 for none. Any thread. */
+  long newest() {
+    return store.newest().sequence();
   }
 
-  /** The work of the thread that looks after disk and journal. */
-  UpkeepAgent upkeep(Node node, FailureLatch failure) {
-    disk =
-        new DiskWatch(
-            context.directory(), settings.diskLowBytes(), node.sharedRole(), context.eventLog());
-    RulesWord word = new RulesWord(context.directory(), node, context.eventLog());
-    return new UpkeepAgent(journal, disk, word, failure);
-  }
-
-  private SnapshotKeeper keeper(Node node) {
+  /** Has snapshots taken, if the service has a factory. Before their thread starts. */
+  void takeOf(Node node) {
+    if (context.serviceFactory == null) {
+      return;
+    }
+    Terms terms = context.checked.pipeline.terms();
     JournalSource source = new LiveJournal(journal, node);
     Snapshotter snapshotter =
         new Snapshotter(
             store,
             source,
-            context.serviceFactory(),
-            context.clusterName(),
-            context.pipelineSettings().terms().sessionWindow(),
+            context.serviceFactory,
+            cluster,
+            terms.sessionWindow(),
             pacer,
-            clock);
-    Retention retention =
-        new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events);
-    return new SnapshotKeeper(
-        store,
-        snapshotter,
-        source,
-        retention,
-        settings.schedule(),
-        context.pipelineSettings().terms().digestInterval(),
-        journal::appendedBytes,
-        () -> factor(node.sharedRole().role()),
-        events,
-        clock);
+            SystemNanoClock.INSTANCE);
+    keeper =
+        new SnapshotKeeper(
+            snapshotter,
+            new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
+            settings.schedule(),
+            terms.digestInterval(),
+            () -> factor(node.sharedRole().role()),
+            events,
+            SystemNanoClock.INSTANCE);
   }
 
   private long heldFrom(Node node) {
-    if (settings.policy() == RetentionPolicy.KEEP) {
+    if (settings.policy() == SnapshotSettings.RetentionPolicy.KEEP) {
       return Retention.KEEP_ALL;
     }
     return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());
@@ -121,21 +118,25 @@ final class NodeSnapshots implements AutoCloseable {
     };
   }
 
-  /** Shows what is on the disk. Sequencing thread. */
-  void show(NodeCounters counters) {
-    DiskWatch watch = disk;
-    if (watch != null) {
-      counters.storage(journal.firstSequence(), newest.get(), watch.freeBytes(), watch.isLow());
-    }
-  }
-
   /** A snapshot from the primary is in place. Any thread. */
   void onInstalled(long sequence) {
-    newest.accumulateAndGet(sequence, Math::max);
-    SnapshotAgent running = agent;
-    if (running != null) {
-      running.onInstalled(sequence);
+    installed = sequence;
+  }
+
+  /** A turn of the snapshots' thread. */
+  int doWork() {
+    int work = depot.work();
+    if (keeper == null || System.nanoTime() - nextNs < 0) {
+      return work;
     }
+    long sequence = installed;
+    if (sequence > 0) {
+      installed = 0;
+      keeper.onInstalled(sequence);
+    }
+    work += keeper.work();
+    nextNs = System.nanoTime() + (work > 0 ? 0 : INTERVAL_NS);
+    return work;
   }
 
   /**
@@ -145,20 +146,20 @@ final class NodeSnapshots implements AutoCloseable {
   void takeLast(Node node) {
     long sequence = node.applied();
     boolean isDue =
-        context.serviceFactory() != null
-            && settings.schedule().isReplayLong(sequence - newest.get(), store.newest());
+        context.serviceFactory != null
+            && settings.schedule().isReplayLong(sequence - newest(), store.newest());
     if (!isDue) {
       return;
     }
     // Java closes a file under a thread that is interrupted, as those that end things are.
     boolean isInterrupted = Thread.interrupted();
     try {
-      long startNs = clock.nanoTime();
+      long startNs = System.nanoTime();
       journal.forceUpTo(sequence);
       node.outputs().force();
-      SnapshotHeader header = node.snapshotHeader(context.clusterName());
+      SnapshotHeader header = node.snapshotHeader(cluster);
       long bytes = store.write(header, node.replicated(), Pacer.none());
-      long writeNs = clock.nanoTime() - startNs;
+      long writeNs = System.nanoTime() - startNs;
       events.onTaken(new Snapshotter.Taken(sequence, header.epoch(), bytes, 0, 0, writeNs));
     } catch (SnapshotException | JournalException e) {
       events.onNotTaken(sequence, e.getMessage());
@@ -172,5 +173,23 @@ final class NodeSnapshots implements AutoCloseable {
   @Override
   public void close() {
     depot.close();
+  }
+
+  private record LiveJournal(Journal journal, Node node) implements JournalSource {
+    @Override
+    public long committed() {
+      return node.applied();
+    }
+
+    @Override
+    public long digest(long sequence) {
+      return node.digests().digest(sequence);
+    }
+
+    @Override
+    public void forceUpTo(long sequence) {
+      journal.forceUpTo(sequence);
+      node.outputs().force();
+    }
   }
 }

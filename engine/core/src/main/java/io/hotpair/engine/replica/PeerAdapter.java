@@ -5,7 +5,6 @@ import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.PeerTable;
-import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
@@ -14,10 +13,8 @@ import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.transport.CatchUpHandler;
 import io.hotpair.transport.ControlHandler;
-import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.RecordHandler;
 import io.hotpair.transport.Topology;
-import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.PrepareDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
@@ -25,33 +22,27 @@ import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * What arrives from other nodes, the watchdog and clients, given to the node. Sequencing thread.
- */
-final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
+/** What arrives from other nodes and the watchdog, given to the node. Sequencing thread. */
+final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler {
   private final int nodeId;
   private final FollowedRegister register;
   private final Consumer<WelcomeDecoder> welcomes;
   private final Node node;
   private final HostClocks hostClocks;
-  private final NanoClock clock;
 
   PeerAdapter(
       int nodeId,
       Node node,
       FollowedRegister register,
       Consumer<WelcomeDecoder> welcomes,
-      HostClocks hostClocks,
-      NanoClock clock) {
+      HostClocks hostClocks) {
     this.nodeId = nodeId;
     this.register = register;
     this.welcomes = welcomes;
     this.node = node;
     this.hostClocks = hostClocks;
-    this.clock = clock;
   }
 
   @Override
@@ -68,7 +59,8 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
       return;
     }
     hostClocks.onHeard(Topology.WATCHDOG_ID, view.hostTimeNs());
-    boolean isNews = node.isViewNews(targetId, targetIncarnation, view.version(), clock.nanoTime());
+    boolean isNews =
+        node.isViewNews(targetId, targetIncarnation, view.version(), System.nanoTime());
     if (view.edition() == ViewFrame.LAST_WORD) {
       node.protocol().onWatchdogEnd();
       return;
@@ -110,7 +102,7 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     int fromId = heartbeat.nodeId();
     long fromIncarnation = heartbeat.incarnation();
     long epoch = heartbeat.epoch();
-    long nowNs = clock.nanoTime();
+    long nowNs = System.nanoTime();
     if (epoch > 0 && epoch == heartbeat.lastEpoch()) {
       node.onAck(fromId, fromIncarnation, epoch, heartbeat.held(), heartbeat.committed(), nowNs);
     } else {
@@ -130,7 +122,7 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
 
   @Override
   public void onAck(int fromId, long fromIncarnation, long epoch, long held, long committed) {
-    node.onAck(fromId, fromIncarnation, epoch, held, committed, clock.nanoTime());
+    node.onAck(fromId, fromIncarnation, epoch, held, committed, System.nanoTime());
   }
 
   @Override
@@ -186,77 +178,5 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
 
   private boolean isForThis(int targetId, long targetIncarnation) {
     return targetId == nodeId && targetIncarnation == node.protocol().incarnation();
-  }
-
-  /** Others are those of links, and of clients in a node's process: nobody speaks for them here. */
-  private static boolean isRemote(long sessionId) {
-    return sessionId > 0;
-  }
-
-  @Override
-  public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    return node.ingress().onSessionOpen(sessionId, responseStreamId, responseChannel);
-  }
-
-  @Override
-  public boolean onOffer(
-      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    return !isRemote(sessionId)
-        || node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
-  }
-
-  @Override
-  public boolean onQuery(
-      long sessionId,
-      long number,
-      long atLeast,
-      boolean isAgain,
-      DirectBuffer buffer,
-      int offset,
-      int length) {
-    if (!isRemote(sessionId)) {
-      return true;
-    }
-    if (atLeast == SEQUENCED) {
-      return node.ingress().onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
-    }
-    node.ingress().onQuery(sessionId, number, atLeast, isAgain, buffer, offset, length);
-    return true;
-  }
-
-  @Override
-  public boolean onKeepAlive(long sessionId) {
-    node.ingress().onKeepAlive(sessionId);
-    return true;
-  }
-
-  @Override
-  public boolean onAnswered(long sessionId, long clientSequence, int byNodeId) {
-    node.onAnswered(sessionId, clientSequence, byNodeId);
-    return true;
-  }
-
-  @Override
-  public boolean onSessionClose(long sessionId) {
-    return !isRemote(sessionId) || node.ingress().onSessionClose(sessionId);
-  }
-
-  @Override
-  public boolean onFollow(FollowDecoder follow) {
-    // The variable-length fields are read in their order.
-    String responseChannel = follow.responseChannel();
-    node.outputs()
-        .onFollow(
-            new FollowRequest(
-                follow.followerId(),
-                follow.startedNs(),
-                follow.ask(),
-                follow.streamId(),
-                follow.streamName(),
-                follow.number(),
-                follow.numberEpoch(),
-                follow.responseStreamId(),
-                responseChannel));
-    return true;
   }
 }

@@ -2,7 +2,6 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.journal.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -11,7 +10,7 @@ import org.agrona.concurrent.NanoClock;
  * can take, and costs answers only what it takes of the disk. A thread of its own, as a force may
  * take long.
  */
-final class PeriodicForce implements Agent {
+final class PeriodicForce {
   private static final long LONGEST_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long SHORTEST_LOOK_NS = TimeUnit.MICROSECONDS.toNanos(50);
   private static final int LOOKS = 4;
@@ -19,7 +18,6 @@ final class PeriodicForce implements Agent {
   private final ChronicleJournal journal;
   private final long records;
   private final long intervalNs;
-  private final FailureLatch failure;
   private final NanoClock clock;
   private long forcedRecords;
   private long unforcedSinceNs;
@@ -28,17 +26,13 @@ final class PeriodicForce implements Agent {
    * So many records may be appended between two forces, and one may stay unforced for so long; 0
    * for no such bound.
    */
-  PeriodicForce(
-      ChronicleJournal journal,
-      long records,
-      long intervalNs,
-      FailureLatch failure,
-      NanoClock clock) {
+  PeriodicForce(ChronicleJournal journal, long records, long intervalNs, NanoClock clock) {
+
     this.journal = journal;
     this.records = records;
     this.intervalNs = intervalNs;
-    this.failure = failure;
     this.clock = clock;
+    unforcedSinceNs = clock.nanoTime();
   }
 
   /** How long to wait between two looks at what was appended. */
@@ -47,14 +41,7 @@ final class PeriodicForce implements Agent {
     return Math.max(SHORTEST_LOOK_NS, Math.min(LONGEST_LOOK_NS, nanos));
   }
 
-  @Override
-  public void onStart() {
-    unforcedSinceNs = clock.nanoTime();
-  }
-
-  @Override
-  public int doWork() {
-    failure.check();
+  int doWork() {
     long appended = journal.appendedRecords();
     long nowNs = clock.nanoTime();
     if (appended == forcedRecords) {
@@ -71,10 +58,5 @@ final class PeriodicForce implements Agent {
     forcedRecords = appended;
     unforcedSinceNs = nowNs;
     return 1;
-  }
-
-  @Override
-  public String roleName() {
-    return "hotpair-force";
   }
 }

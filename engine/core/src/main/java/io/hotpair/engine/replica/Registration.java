@@ -1,25 +1,31 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.HomeReader;
 import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
-import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.WelcomeFrame;
+import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Membership;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
+import io.hotpair.transport.Topology;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,7 +47,7 @@ final class Registration {
   private static final long SPEAKS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /** For so long a new directory looks for another pair that would let it in. */
-  static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final String NOTICE = "letIn";
 
@@ -62,28 +68,54 @@ final class Registration {
   private long knownTo;
   private String whyNobodyServes = "";
 
-  /** Null where nobody but members is told anything. */
-  private UnservedIngress clients;
-
   Registration(
-      ClaimFrame claim,
-      Membership membership,
-      FollowedRegister register,
+      ReplicaContext context,
+      ChronicleJournal journal,
+      MembershipKeeper keeper,
       ClusterId cluster,
-      Node node,
-      EventLog log,
-      long listeningNs) {
-    this.claim = claim;
-    this.membership = membership;
-    this.register = register;
+      Node node) {
+    membership = keeper.membership;
+    register = keeper.register;
     this.cluster = cluster;
     this.node = node;
-    this.log = log;
-    this.listeningNs = listeningNs;
+    log = context.eventLog;
+    listeningNs = context.isInTest ? 0 : LISTENING_NS;
+    claim = claimOf(context.checked, journal, membership);
+    if (membership.clusterId() != ClusterId.UNKNOWN) {
+      cluster.set(membership.clusterId());
+    }
     spokenAtNs = own().startedNs();
     KeptViewFile file = KeptViewFile.open(membership.directory());
     kept = new KeptRegister(register, file, file.found(), file.foundNewcomer());
     node.keep(kept);
+  }
+
+  /** What this process says of itself: who it is, where, and what its journal holds. */
+  private static ClaimFrame claimOf(
+      ReplicaSettings settings, ChronicleJournal journal, Membership membership) {
+    Topology topology = settings.host.topology();
+    String address =
+        topology.mode() == Topology.Mode.UNICAST
+            ? topology.host(settings.nodeId)
+            : settings.all.get(Setting.INTERFACE);
+    boolean isSingle = settings.all.getBoolean(Setting.VOLUME_SINGLE);
+    Home home = HomeReader.read(journal.lockFile(), address, membership.volumeId(), isSingle);
+    Claim claim =
+        new Claim(
+            settings.nodeId,
+            ThreadLocalRandom.current().nextLong(),
+            System.nanoTime(),
+            0,
+            membership.clusterId(),
+            membership.registerId(),
+            journal.incarnation(),
+            membership.version(),
+            new Position(journal.epochs().lastEpoch(), journal.lastSequence()),
+            settings.pipeline.terms(),
+            SpeaksFrame.OWN,
+            journal.hasLostWrites() ? home.withLostWrites() : home,
+            settings.isObserver);
+    return new ClaimFrame(settings.clusterName, claim);
   }
 
   boolean isPassed() {
@@ -95,17 +127,12 @@ final class Registration {
     return isTurnedAway;
   }
 
-  /** Has clients told what the watchdog says, while this node has to wait. */
-  void tell(UnservedIngress ingress) {
-    clients = ingress;
+  /** What the watchdog has said of it; empty if nothing. */
+  String whyNobodyServes() {
+    return whyNobodyServes;
   }
 
   int onDuty(ControlPublisher publisher, long nowNs) {
-    if (clients != null) {
-      SharedRole sharedRole = node.sharedRole();
-      boolean isConnected = sharedRole.isConnected() || sharedRole.isAnswering();
-      clients.onDuty(sharedRole.role(), isConnected, node.applied(), whyNobodyServes, nowNs);
-    }
     answer(publisher, nowNs);
     if (nowNs - spokenAtNs >= SPEAKS_INTERVAL_NS && isPassed()) {
       spokenAtNs = nowNs;

@@ -1,19 +1,32 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.node.FollowedRegister;
+import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.SharedRole;
 import io.hotpair.engine.internal.node.StageObserver;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.rehearsal.NodeRehearsal;
-import io.hotpair.engine.internal.rehearsal.RealParts;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.Topology;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.ViewEncoder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.EpochNanoClock;
-import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Rehearses failovers once the node has its place, because clients may be waiting for that: the
@@ -27,20 +40,15 @@ final class RehearsalAgent implements Agent {
   private final EpochNanoClock epochClock;
   private final SharedRole sharedRole;
   private final EventLog log;
-  private final NanoClock clock;
+  private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
+  private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
 
   /** The directory is its own, and deleted in the end. */
-  RehearsalAgent(
-      Path directory,
-      EpochNanoClock epochClock,
-      SharedRole sharedRole,
-      EventLog log,
-      NanoClock clock) {
+  RehearsalAgent(Path directory, EpochNanoClock epochClock, SharedRole sharedRole, EventLog log) {
     this.directory = directory;
     this.epochClock = epochClock;
     this.sharedRole = sharedRole;
     this.log = log;
-    this.clock = clock;
   }
 
   @Override
@@ -63,19 +71,28 @@ final class RehearsalAgent implements Agent {
 
   private void rehearse() throws IOException {
     IoUtil.delete(directory.toFile(), true);
-    long fromNs = clock.nanoTime();
+    long fromNs = System.nanoTime();
     try (EventLog rehearsedLog = EventLog.open(directory.resolve("events"), "rehearsal")) {
       LoggedNodeEvents events =
-          new LoggedNodeEvents(
-              rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, new RoleChanges(null));
-      RealParts parts = new RealParts(epochClock, events, new FramedViews(clock));
-      Pacer pacer = new Pacer(CPU_PERCENT, clock);
-      try (NodeRehearsal rehearsal = new NodeRehearsal(directory.resolve("nodes"), parts, pacer)) {
+          new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
+      Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
+      try (NodeRehearsal rehearsal =
+          new NodeRehearsal(directory.resolve("nodes"), epochClock, events, this::tell, pacer)) {
         long answered = rehearsal.rehearse();
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - fromNs);
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         log.event("rehearsed", "operations", answered, "tookMs", tookMs);
       }
     }
+  }
+
+  /** As it comes from the watchdog: in a frame. */
+  private void tell(Node node, Member member, View view) {
+    KeptView kept = new KeptView(0, view, List.of(), List.of(), -1, 0);
+    ViewEncoder encoder =
+        new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
+    ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
+    new PeerAdapter(member.nodeId(), node, new FollowedRegister(0), welcome -> {}, clocks)
+        .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
   }
 
   @Override

@@ -1,26 +1,29 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.WaitTimes;
-import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
-import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
-import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.NodeClocks;
+import io.hotpair.engine.internal.node.NodeSettings;
+import io.hotpair.engine.internal.node.OtherHistoryException;
+import io.hotpair.engine.internal.node.ProtocolSettings;
+import io.hotpair.engine.internal.node.StageObserver;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.Membership;
+import io.hotpair.journal.SetAside;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.IngressHandler;
@@ -33,12 +36,13 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochNanoClock;
-import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
@@ -50,41 +54,54 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 public final class Replica implements AutoCloseable {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
-  private final Node node;
-  private final ChronicleJournal journal;
-  private final MediaDriverLauncher driver;
-  private final NodeSnapshots snapshots;
+  private final ReplicaContext context;
+  private final ReplicaSettings settings;
+  private final EventLog log;
   private final FailureLatch failure;
-  private NodeOutputs outputs;
+  private final RoleAgent roles;
+  private final ChronicleJournal journal;
+  private final NodeSnapshots snapshots;
+  private final MediaDriverLauncher driver;
+  private final TransportPeerOutput output;
+  private final HostClocks clocks;
+  private final EpochNanoClock epochClock;
+  private final Node node;
+  private final NodeOutputs outputs;
   private ReplicaThreads threads;
 
+  /** Recovers the node from its journal, and a snapshot that the journal continues. */
   private Replica(ReplicaContext context) {
-    EventLog log = context.eventLog();
-    if (context.isOwnEventLog()) {
-      opened(log);
-    }
-    failure =
-        new FailureLatch(
-            new HistoryKeeper(context.directory(), log, context.failureHandler()),
-            new NetworkWarnings(log)::add);
+    this.context = context;
+    settings = context.checked;
+    log = context.isOwnEventLog ? opened(context.eventLog) : context.eventLog;
+    failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
+    roles = context.roleListener == null ? null : newRoleAgent();
     try {
-      journal = opened(ChronicleJournal.open(context.journalContext()));
+      journal = opened(openJournal());
       log.event(
           "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
       snapshots = opened(new NodeSnapshots(context, journal));
-      SnapshotFile base = snapshots.newest();
-      driver = driver(context, failure);
-      TransportPeerOutput output = new TransportPeerOutput(context.nodeId(), driver::invoke);
-      HostClocks clocks = new HostClocks(context.nodeId());
-      EpochNanoClock epochClock = context.clockOr(clocks);
-      node = recover(context, log, base, output, epochClock);
-      start(context, log, failure, output, clocks, epochClock);
+      SnapshotFile base = snapshots.base();
+      driver = openDriver();
+      output = new TransportPeerOutput(settings.nodeId, driver::invoke);
+      clocks = new HostClocks(settings.nodeId);
+      epochClock = context.clock == null ? clocks : context.clock;
+      node = opened(newNode());
+      if (settings.isObserver) {
+        node.observe();
+      }
+      outputs = opened(NodeOutputs.open(context, node, driver::wake));
+      if (base != null) {
+        node.startFrom(base);
+        log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
+      }
+      start();
     } catch (RuntimeException e) {
       close();
       throw e;
     } catch (OutOfMemoryError e) {
       close();
-      throw context.outOfMemory(e);
+      throw settings.refuseRing("has no room left (" + e.getMessage() + ")");
     }
   }
 
@@ -182,208 +199,193 @@ public final class Replica implements AutoCloseable {
     failure.silence();
   }
 
-  private MediaDriverLauncher driver(ReplicaContext context, FailureLatch failure) {
-    HostProcess process = context.process();
-    if (process == null) {
-      return opened(context.host().driver().forNode(context.nodeId(), failure::onError));
+  /**
+   * A node that followed another history than its primary's begins anew when it is launched next,
+   * and keeps what it had: it may be all that is left of what clients were answered.
+   */
+  private void onFailure(Throwable error) {
+    if (error instanceof OtherHistoryException other) {
+      Path kept = SetAside.order(settings.directory, List.of(SnapshotStore.DIRECTORY_NAME));
+      log.event(
+          "historyGivenUp",
+          "sharedTo",
+          other.sharedTo(),
+          "appliedTo",
+          other.appliedTo(),
+          "keptIn",
+          kept.toString());
+      log.notices()
+          .raise(
+              "historyGivenUp",
+              "this node had records that its primary's history does not contain, and begins anew;"
+                  + " what it had is kept in "
+                  + kept
+                  + ": 'hotpair journal diff' with the primary's journal names what is lost");
     }
-    opened(process.listen(failure::onError));
-    return process.driver();
+    context.failureHandler.accept(error);
   }
 
-  /** The node on what its directory has: its journal, and a snapshot that the journal continues. */
-  private Node recover(
-      ReplicaContext context,
-      EventLog log,
-      SnapshotFile base,
-      TransportPeerOutput output,
-      EpochNanoClock epochClock) {
-    Node recovered =
-        opened(
-            new Node(
-                context.nodeSettings(),
-                journal,
-                snapshots.depot(),
-                context.service(),
-                output,
-                new LoggedNodeEvents(
-                    log,
-                    snapshots::onInstalled,
-                    context.stageObserver(),
-                    waitTimes(context, log),
-                    context.roles()),
-                new NodeClocks(epochClock, SystemNanoClock.INSTANCE)));
-    if (context.isObserver()) {
-      recovered.observe();
+  private RoleAgent newRoleAgent() {
+    LongSupplier heldByPrimary = () -> node.sharedRole().heldByPrimary();
+    return new RoleAgent(
+        context.roleListener, this::applied, heldByPrimary, failure, log, SystemNanoClock.INSTANCE);
+  }
+
+  private ChronicleJournal openJournal() {
+    return ChronicleJournal.open(
+        settings
+            .journalIn(settings.directory)
+            .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS, 1, 1L << 34))
+            .archiveDirectory(settings.snapshots.archive()));
+  }
+
+  private MediaDriverLauncher openDriver() {
+    if (context.process == null) {
+      return opened(settings.host.driver().forNode(settings.nodeId, failure::onError));
     }
-    outputs = opened(NodeOutputs.open(context, recovered, driver::wake));
-    if (base != null) {
-      recovered.startFrom(base);
-      log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
-    }
-    return recovered;
+    opened(context.process.listen(failure::onError));
+    return context.process.driver();
+  }
+
+  private Node newNode() {
+    ProtocolSettings protocol =
+        context.isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
+    // For measuring: a service that wants to see the stages says so itself.
+    StageObserver stages = context.service instanceof StageObserver own ? own : StageObserver.NONE;
+    return new Node(
+        new NodeSettings(settings.nodeId, protocol, settings.pipeline),
+        journal,
+        snapshots.depot(),
+        context.service,
+        output,
+        new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
+        new NodeClocks(epochClock, SystemNanoClock.INSTANCE));
   }
 
   /** Opens the network, and starts the threads. */
-  private void start(
-      ReplicaContext context,
-      EventLog log,
-      FailureLatch failure,
-      TransportPeerOutput output,
-      HostClocks clocks,
-      EpochNanoClock epochClock) {
-    int nodeId = context.nodeId();
-    NanoClock clock = SystemNanoClock.INSTANCE;
-    Membership membership = Membership.open(context.directory());
-    FollowedRegister register = new FollowedRegister(membership.registerId());
+  private void start() {
+    Topology topology = settings.host.topology();
+    MembershipKeeper keeper = new MembershipKeeper(settings.directory, node, journal);
     ClusterId cluster = new ClusterId(new OtherClusters(log));
-    if (membership.clusterId() != ClusterId.UNKNOWN) {
-      cluster.set(membership.clusterId());
-    }
-    Registration registration =
-        new Registration(
-            ProcessClaim.of(context, journal, membership),
-            membership,
-            register,
-            cluster,
-            node,
-            log,
-            context.isInTest() ? 0 : Registration.LISTENING_NS);
-    PeerAdapter adapter =
-        new PeerAdapter(nodeId, node, register, registration::onWelcome, clocks, clock);
+    Registration registration = new Registration(context, journal, keeper, cluster, node);
+    PeerAdapter peers =
+        new PeerAdapter(settings.nodeId, node, keeper.register, registration::onWelcome, clocks);
+    UnservedClients unserved =
+        settings.isObserver
+            ? null
+            : opened(new UnservedClients(settings.clusterName, output::openAnswers, log));
     IngressHandler clients =
-        context.isObserver()
-            ? new ObserverIngress(node)
-            : clients(context, adapter, registration, output);
-    Topology topology = context.host().topology();
-    NodeTransport transport =
-        opened(
-            onDriver(
-                context,
-                () ->
-                    NodeTransport.launch(
-                        driver.aeron(),
-                        topology,
-                        nodeId,
-                        new NodeHandlers(adapter, adapter, adapter, clients),
-                        new FrameRejections(new OtherVersions(log.notices())),
-                        cluster,
-                        driver.speakers())));
-    output.open(transport, node.protocol());
-    node.sharedRole().limitClients(driver::lackForClients);
-    node.ingress().limitClients(driver::lackForClients);
-    for (LinkSource link : context.isObserver() ? List.<LinkSource>of() : context.links()) {
-      node.linkTo(
-          link.name(),
-          opened(
-              onDriver(
-                  context, () -> new FollowedLink(link, context.clusterName(), driver.aeron()))));
-    }
-    MembershipAgent keeper =
-        new MembershipAgent(membership, register, node, journal, failure, clock);
-    HeartbeatSender heartbeats =
-        new HeartbeatSender(
-            nodeId,
-            topology.nodeIds().stream().mapToInt(id -> id).filter(id -> id != nodeId).toArray(),
-            node,
-            journal,
-            context.heartbeatIntervalNs(),
-            register,
-            membership,
-            keeper,
-            clocks,
-            new ClockNotices(log.notices(), clocks, topology));
-    NodeCounters counters = opened(onDriver(context, () -> counters(context)));
+        settings.isObserver ? new ObserverIngress(node) : new ClientAdapter(node, unserved);
+    NodeTransport transport = connect(new NodeHandlers(peers, peers, peers, clients), cluster);
+    int nodes = topology.nodeIds().size();
+    NodeCounters counters =
+        openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
+    node.protocol().peers().expect(topology.nodeIds());
+    Upkeep upkeep = new Upkeep(settings, journal, node, log);
     ReplicaAgent sequencing =
         new ReplicaAgent(
             driver,
             transport,
             node,
             journal,
-            heartbeats,
+            new HeartbeatSender(settings, node, journal, keeper, clocks, log.notices()),
             registration,
+            unserved,
             counters,
-            snapshots,
+            () -> upkeep.show(counters, snapshots.newest()),
             new RoleNotices(log.notices(), topology.watchdogs()),
-            failure,
-            clock);
+            failure);
     // Closed once no thread touches the state any more, and before anything else is closed.
-    opened(() -> logStop(log, node));
-    opened(() -> takeLastSnapshot(failure));
+    opened(this::logStop);
+    opened(this::takeLastSnapshot);
     threads = opened(new ReplicaThreads(context, driver, failure));
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
-    BackgroundWork background = new BackgroundWork(context, log, failure, threads);
-    background.holdLifelines(cluster, node.sharedRole(), driver.keys());
-    background.keepMembership(keeper);
-    background.keepSnapshots(snapshots, node);
-    background.serveOutputs(outputs);
-    background.tellRoles(node);
-    background.rehearse(epochClock, node.sharedRole());
-    background.keepJournal(journal);
-    threads.startInBackground(
-        new DiskProbe(context.directory(), counters.diskWaitsSinceNs(), log.notices()),
-        DiskProbe.IDLE_NS);
-    opened(
-        ProcessFile.write(
-            context.settings(), "node-" + nodeId, driver.directory(), group(context), log));
+    startBackground(cluster, keeper, upkeep, counters);
+    opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
+  }
+
+  private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {
+    NodeTransport transport =
+        openOnDriver(
+            () ->
+                NodeTransport.launch(
+                    driver.aeron(),
+                    settings.host.topology(),
+                    settings.nodeId,
+                    handlers,
+                    new FrameRejections(new OtherVersions(log.notices())),
+                    cluster,
+                    driver.speakers()));
+    output.open(transport, node.protocol());
+    node.sharedRole().limitClients(driver::lackForClients);
+    node.ingress().limitClients(driver::lackForClients);
+    if (!settings.isObserver) {
+      for (FollowedLink.Source link : context.links) {
+        node.linkTo(
+            link.component() + "." + link.stream(),
+            openOnDriver(() -> new FollowedLink(link, settings.clusterName, driver.aeron())));
+      }
+    }
+    return transport;
+  }
+
+  /** What a replica does beside its duty cycles: each on a thread of its own. */
+  private void startBackground(
+      ClusterId cluster, MembershipKeeper keeper, Upkeep upkeep, NodeCounters counters) {
+    if (!settings.isObserver) {
+      threads.holdLifelines(cluster, node.sharedRole());
+    }
+    threads.repeat("hotpair-membership", keeper::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
+    threads.repeat("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
+    snapshots.takeOf(node);
+    threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
+    threads.startInBackground(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
+    if (roles != null) {
+      threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
+    }
+    if (!context.isInTest && !settings.isObserver) {
+      Path stage = settings.directory.resolve("rehearsal");
+      Agent rehearsal = new RehearsalAgent(stage, epochClock, node.sharedRole(), log);
+      threads.startInBackground(rehearsal, ReplicaThreads.UPKEEP_IDLE_NS);
+    }
+    threads.keepJournal(journal);
+    Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
+    threads.startInBackground(probe, DiskProbe.IDLE_NS);
   }
 
   /** A node whose times cannot be shown serves all the same. */
-  private LongConsumer waitTimes(ReplicaContext context, EventLog log) {
-    Path counters = Path.of(driver.directory());
+  private LongConsumer waitTimes() {
     try {
-      return opened(WaitTimes.create(counters, "node-" + context.nodeId(), group(context)))::add;
+      return opened(WaitTimes.create(Path.of(driver.directory()), name(), group()))::add;
     } catch (IOException e) {
       log.event("notShown", "file", e.getMessage());
       return ns -> {};
     }
   }
 
+  private String name() {
+    return "node-" + settings.nodeId;
+  }
+
   /** By which the node's counters are told apart, where the driver has those of several. */
-  private static String group(ReplicaContext context) {
-    return context.process() == null ? "" : context.clusterName();
+  private String group() {
+    return context.process == null ? "" : settings.clusterName;
   }
 
-  private IngressHandler clients(
-      ReplicaContext context,
-      PeerAdapter adapter,
-      Registration registration,
-      TransportPeerOutput output) {
-    UnservedIngress clients =
-        new UnservedIngress(
-            adapter,
-            context.clusterName(),
-            opened(new UnservedClients(output::openAnswers)),
-            output::hearClients,
-            SystemNanoClock.INSTANCE,
-            context.eventLog());
-    registration.tell(clients);
-    return clients;
-  }
-
-  /** Uses the media driver's client, which others of this process may be using, too. */
-  private static <T> T onDriver(ReplicaContext context, Callable<T> work) {
-    return context.process() == null ? HostProcess.inPlace(work) : context.process().call(work);
-  }
-
-  private NodeCounters counters(ReplicaContext context) {
-    int nodes = context.host().topology().nodeIds().size();
-    return new NodeCounters(driver.aeron(), context.nodeId(), group(context), nodes);
-  }
-
-  private void takeLastSnapshot(FailureLatch failure) {
+  private void takeLastSnapshot() {
     if (!failure.hasFailed()) {
       snapshots.takeLast(node);
     }
   }
 
-  private static void logStop(EventLog log, Node node) {
-    log.event(
-        "stopped",
-        "applied",
-        node.applied(),
-        "digest",
-        Long.toHexString(node.replicated().digest()));
+  private void logStop() {
+    String digest = Long.toHexString(node.replicated().digest());
+    log.event("stopped", "applied", node.applied(), "digest", digest);
+  }
+
+  /** Uses the media driver's client, which others of this process may be using, too. */
+  private <T extends AutoCloseable> T openOnDriver(Supplier<T> opening) {
+    return opened(context.process == null ? opening.get() : context.process.call(opening::get));
   }
 
   private <T extends AutoCloseable> T opened(T resource) {

@@ -3,7 +3,6 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
-import io.hotpair.engine.internal.output.OutputSender;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
@@ -11,7 +10,6 @@ import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.NodeTransport;
 import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * The sequencing thread: polls the network, drives the node, beats. It only polls, and never waits.
@@ -45,11 +43,14 @@ final class ReplicaAgent implements Agent {
   private final Journal journal;
   private final HeartbeatSender heartbeats;
   private final Registration registration;
+
+  /** Null on an observer, which tells nobody why it waits. */
+  private final UnservedClients unserved;
+
   private final NodeCounters counters;
-  private final NodeSnapshots snapshots;
+  private final Runnable showStorage;
   private final RoleNotices notices;
   private final FailureLatch failure;
-  private final NanoClock clock;
   private boolean isHearingClients = true;
   private long nextCountNs;
 
@@ -60,11 +61,11 @@ final class ReplicaAgent implements Agent {
       Journal journal,
       HeartbeatSender heartbeats,
       Registration registration,
+      UnservedClients unserved,
       NodeCounters counters,
-      NodeSnapshots snapshots,
+      Runnable showStorage,
       RoleNotices notices,
-      FailureLatch failure,
-      NanoClock clock) {
+      FailureLatch failure) {
     this.driver = driver;
     this.transport = transport;
     this.node = node;
@@ -74,16 +75,16 @@ final class ReplicaAgent implements Agent {
     this.journal = journal;
     this.heartbeats = heartbeats;
     this.registration = registration;
+    this.unserved = unserved;
     this.counters = counters;
-    this.snapshots = snapshots;
+    this.showStorage = showStorage;
     this.notices = notices;
     this.failure = failure;
-    this.clock = clock;
   }
 
   @Override
   public void onStart() {
-    nextCountNs = clock.nanoTime();
+    nextCountNs = System.nanoTime();
     for (int port : transport.observerPorts()) {
       driver.endWaitsOn(port, false);
     }
@@ -97,13 +98,13 @@ final class ReplicaAgent implements Agent {
     // What catch-up brings comes before the live records that follow it.
     work += transport.pollCatchUp(CATCH_UP_LIMIT);
     work += transport.pollRecords(TURN_LIMIT);
-    long turnNs = clock.nanoTime();
+    long turnNs = System.nanoTime();
     work += node.onDuty(turnNs);
-    hearClientsWhenNear();
+    hearClientsWhenNear(turnNs);
     chooseWhatWakes(turnNs);
     int heard = node.pollIngress(clients, TURN_LIMIT);
     work += heard;
-    long nowNs = clock.nanoTime();
+    long nowNs = System.nanoTime();
     if (heard > 0) {
       driver.onBusy(nowNs); // who asks a question asks another one soon
     }
@@ -139,9 +140,14 @@ final class ReplicaAgent implements Agent {
    * streams that, once a member, it had seconds of old operations to hear first, or none at all
    * until it had given the stream up and joined it again, and both while it has to carry on.
    */
-  private void hearClientsWhenNear() {
+  private void hearClientsWhenNear(long nowNs) {
     // An observer is connected to none, and answers who asks it.
     boolean isToHear = node.sharedRole().isConnected() || node.sharedRole().isAnswering();
+    if (unserved != null) {
+      unserved.onDuty(
+          node.sharedRole().role(), node.applied(), registration.whyNobodyServes(), nowNs);
+      isToHear |= unserved.isWaiting();
+    }
     if (isToHear != isHearingClients) {
       isHearingClients = isToHear;
       transport.hearClients(isToHear);
@@ -168,13 +174,8 @@ final class ReplicaAgent implements Agent {
     }
     ReplicaProtocol protocol = node.protocol();
     counters.role(protocol.role(), protocol.view());
-    counters.state(node.state(), node.rulesInForce());
-    counters.sessions(node.sessions());
-    OutputSender outputs = node.outputs();
-    if (outputs != null) {
-      counters.outputs(outputs.said(), outputs.following());
-    }
-    snapshots.show(counters);
+    counters.state(node);
+    showStorage.run();
     counters.progress(
         journal.lastSequence(),
         protocol.committed(),

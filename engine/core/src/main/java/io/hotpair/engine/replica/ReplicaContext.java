@@ -6,23 +6,14 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeListener;
-import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
-import io.hotpair.engine.internal.node.NodeSettings;
-import io.hotpair.engine.internal.node.PipelineSettings;
-import io.hotpair.engine.internal.node.ProtocolSettings;
-import io.hotpair.engine.internal.node.StageObserver;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.engine.service.ReplicatedService;
-import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.transport.Topology;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.concurrent.EpochNanoClock;
@@ -33,35 +24,36 @@ import org.agrona.concurrent.IdleStrategy;
  * thread; {@link #conclude} checks it, and nothing may be changed after that.
  */
 public final class ReplicaContext {
-  private static final int ANY_CORE = -1;
-  private static final int MAX_CORE = 1023;
-
-  /** Nobody waits for an observer, and all nodes hear its heartbeats. */
-  private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
-
-  private Settings settings = Settings.defaults();
-  private ReplicatedService service;
-  private Supplier<ReplicatedService> serviceFactory;
-  private EventLog eventLog;
+  Settings settings = Settings.defaults();
+  ReplicatedService service;
+  Supplier<ReplicatedService> serviceFactory;
+  EventLog eventLog;
   private NoticeListener noticeListener;
-  private RoleChanges roles = new RoleChanges(null);
-  private Consumer<Throwable> failureHandler = ReplicaContext::reportToStandardError;
-  private final List<LinkSource> links = new ArrayList<>();
-  private final List<String> feeding = new ArrayList<>();
-  private HostProcess process;
-  private boolean isDriven;
-  private ThreadFactory threadFactory = Thread::new;
-  private Supplier<IdleStrategy> idleStrategy;
-  private EpochNanoClock clock;
-  private boolean isInTest;
+  RoleListener roleListener;
+  Consumer<Throwable> failureHandler = ReplicaContext::reportToStandardError;
+  final List<FollowedLink.Source> links = new ArrayList<>();
+  final List<String> feeding = new ArrayList<>();
 
-  // What follows from the above, once it is concluded.
-  private boolean isConcluded;
-  private boolean isOwnEventLog;
-  private Host host;
-  private PipelineSettings pipelineSettings;
-  private SnapshotSettings snapshotSettings;
-  private ForceSettings forceSettings;
+  /** What the node shares with others; null if it is alone in its process. */
+  HostProcess process;
+
+  boolean isDriven;
+  ThreadFactory threadFactory = Thread::new;
+  Supplier<IdleStrategy> idleStrategy;
+  EpochNanoClock clock;
+
+  /**
+   * Has the node take its place as soon as it can: it does not listen for another pair of its name,
+   * nor does it rehearse failovers or wait until its code is warm, which spares clients some
+   * milliseconds.
+   */
+  boolean isInTest;
+
+  /** Null until it is concluded. */
+  ReplicaSettings checked;
+
+  /** Whether the replica opened its event log, and so closes it. */
+  boolean isOwnEventLog;
 
   /**
    * Creates one with the default settings, overridden by system properties.
@@ -133,7 +125,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext link(String component, String stream, Settings source) {
-    links.add(new LinkSource(component, stream, source));
+    links.add(new FollowedLink.Source(component, stream, source));
     return this;
   }
 
@@ -239,7 +231,7 @@ public final class ReplicaContext {
    * @return this.
    */
   public ReplicaContext roleListener(RoleListener value) {
-    roles = new RoleChanges(value);
+    roleListener = value;
     return this;
   }
 
@@ -265,7 +257,7 @@ public final class ReplicaContext {
    * @throws IllegalStateException if there is no service, or it was concluded before.
    */
   public ReplicaContext conclude() {
-    if (isConcluded) {
+    if (checked != null) {
       throw new IllegalStateException("a context serves one launch only");
     }
     if (service == null && serviceFactory != null) {
@@ -274,12 +266,12 @@ public final class ReplicaContext {
     if (service == null) {
       throw new IllegalStateException("set the service that the replica is to carry");
     }
-    readSettings();
+    ReplicaSettings read = readSettings();
     isOwnEventLog = eventLog == null;
     if (isOwnEventLog) {
-      eventLog = openEventLog();
+      eventLog = openEventLog(read);
     }
-    isConcluded = true;
+    checked = read;
     if (noticeListener != null) {
       eventLog.notices().listen(noticeListener);
     }
@@ -290,8 +282,8 @@ public final class ReplicaContext {
     return this;
   }
 
-  private void readSettings() {
-    host = Host.of(settings);
+  private ReplicaSettings readSettings() {
+    Host host = Host.of(settings);
 
     if (process != null && process.hasDutyThread() != host.threads().isShared()) {
       throw settings.refuse(Setting.THREADS, "must be that of the process, which several share");
@@ -301,168 +293,14 @@ public final class ReplicaContext {
           Setting.THREADS,
           "must be shared, and the replica alone in its process, for a program that drives it");
     }
-    pipelineSettings = PipelineSettingsReader.read(settings);
-    RingMemory.check(settings, pipelineSettings);
-    snapshotSettings = SnapshotSettings.of(settings);
-    if (!host.topology().nodeIds().contains(nodeId()) && !isObserver()) {
-      throw settings.refuse(
-          Setting.NODE_ID, "must be one of " + host.topology().nodeIds() + " (hotpair.nodes)");
-    }
-    sequencingCore();
-    applyCore();
-    heartbeatIntervalNs();
-    forceSettings = ForceSettings.of(settings, pipelineSettings.durability());
+    return new ReplicaSettings(settings, host);
   }
 
-  private EventLog openEventLog() {
+  private EventLog openEventLog(ReplicaSettings read) {
     try {
-      return EventLog.open(directory().resolve("events.jsonl"), "node " + nodeId());
+      return EventLog.open(read.directory.resolve("events.jsonl"), "node " + read.nodeId);
     } catch (IOException e) {
       throw settings.refuse(Setting.DIR, "the event log cannot be opened: " + e.getMessage());
     }
-  }
-
-  SettingsException outOfMemory(OutOfMemoryError error) {
-    return RingMemory.refuse(
-        settings, pipelineSettings, "has no room left (" + error.getMessage() + ")");
-  }
-
-  int nodeId() {
-    return settings.getInt(Setting.NODE_ID, 0, Topology.MAX_NODE_ID);
-  }
-
-  /** Whether the node only watches the others (P12). */
-  boolean isObserver() {
-    return host.topology().observerIds().contains(nodeId());
-  }
-
-  Path directory() {
-    return Path.of(settings.get(Setting.DIR));
-  }
-
-  ChronicleJournal.Context journalContext() {
-    return new ChronicleJournal.Context()
-        .directory(directory())
-        .clusterName(clusterName())
-        .nodeId(nodeId())
-        .segmentMaxRecords(settings.getLong(Setting.JOURNAL_SEGMENT_RECORDS, 1, 1L << 34))
-        .archiveDirectory(snapshotSettings.archive());
-  }
-
-  Settings settings() {
-    return settings;
-  }
-
-  SnapshotSettings snapshotSettings() {
-    return snapshotSettings;
-  }
-
-  Supplier<ReplicatedService> serviceFactory() {
-    return serviceFactory;
-  }
-
-  String clusterName() {
-    return settings.get(Setting.CLUSTER);
-  }
-
-  int sequencingCore() {
-    return settings.getInt(Setting.CPU_SEQUENCER, ANY_CORE, MAX_CORE);
-  }
-
-  int applyCore() {
-    return settings.getInt(Setting.CPU_APPLY, ANY_CORE, MAX_CORE);
-  }
-
-  long heartbeatIntervalNs() {
-    long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
-    return isObserver() ? Math.max(intervalNs, OBSERVER_HEARTBEAT_NS) : intervalNs;
-  }
-
-  ForceSettings forceSettings() {
-    return forceSettings;
-  }
-
-  Host host() {
-    return host;
-  }
-
-  List<String> feeding() {
-    return feeding;
-  }
-
-  List<LinkSource> links() {
-    return links;
-  }
-
-  /** What the node shares with others; null if it is alone in its process. */
-  HostProcess process() {
-    return process;
-  }
-
-  boolean isDriven() {
-    return isDriven;
-  }
-
-  ThreadFactory threadFactory() {
-    return threadFactory;
-  }
-
-  /** One for a duty thread; null if the settings say it. */
-  IdleStrategy newIdleStrategy() {
-    return idleStrategy == null ? null : idleStrategy.get();
-  }
-
-  /** The one that was set, which nobody doubts; else the given one. */
-  EpochNanoClock clockOr(EpochNanoClock hostClocks) {
-    return clock == null ? hostClocks : clock;
-  }
-
-  ReplicatedService service() {
-    return service;
-  }
-
-  EventLog eventLog() {
-    return eventLog;
-  }
-
-  /** Whether the replica opened its event log, and so closes it. */
-  boolean isOwnEventLog() {
-    return isOwnEventLog;
-  }
-
-  /** For measuring: a service that wants to see the stages says so itself. */
-  StageObserver stageObserver() {
-    return service instanceof StageObserver observer ? observer : StageObserver.NONE;
-  }
-
-  /**
-   * Has the node take its place as soon as it can, for tests: it does not listen for another pair
-   * of its name, nor does it rehearse failovers or wait until its code is warm, which spares
-   * clients some milliseconds.
-   */
-  void inTest() {
-    isInTest = true;
-  }
-
-  boolean isInTest() {
-    return isInTest;
-  }
-
-  RoleChanges roles() {
-    return roles;
-  }
-
-  Consumer<Throwable> failureHandler() {
-    return failureHandler;
-  }
-
-  PipelineSettings pipelineSettings() {
-    return pipelineSettings;
-  }
-
-  NodeSettings nodeSettings() {
-    ProtocolSettings protocol =
-        isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
-    return new NodeSettings(nodeId(), protocol, pipelineSettings);
   }
 }

@@ -1,10 +1,20 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.PinnedAgent;
+import io.hotpair.engine.internal.lifeline.Lifeline;
+import io.hotpair.engine.internal.lifeline.LifelineListener;
+import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.internal.node.SharedRole;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.MediaDriverLauncher;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
@@ -12,11 +22,18 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
 
 /** The threads of a replica: which agent runs on which. Closing it ends them, the last first. */
 final class ReplicaThreads implements AutoCloseable {
+  static final long UPKEEP_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+  static final long BACKGROUND_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Often enough for the pages that are ready to last at any rate. */
+  private static final long PAGES_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
   private final ReplicaContext context;
-  private final Host host;
+  private final ReplicaSettings settings;
   private final MediaDriverLauncher driver;
   private final FailureLatch failure;
   private final Deque<AgentRunner> runners = new ArrayDeque<>();
@@ -31,29 +48,28 @@ final class ReplicaThreads implements AutoCloseable {
     this.driver = driver;
     this.context = context;
     this.failure = failure;
-    host = context.host();
+    settings = context.checked;
   }
 
   /** The two duty cycles of the pipeline, on one thread or on one each. */
   void startDuties(Agent sequencing, Agent applying) {
-    if (context.isDriven()) {
-      Agent duty = new CompositeAgent(sequencing, applying);
-      invoker = new AgentInvoker(failure::onError, null, duty);
+    Agent both = new CompositeAgent(sequencing, applying);
+    if (!settings.host.threads().isShared()) {
+      startDuty(applying, settings.applyCore);
+      startDuty(sequencing, settings.sequencingCore);
+    } else if (context.isDriven) {
+      invoker = new AgentInvoker(failure::onError, null, both);
       invoker.start();
-    } else if (host.threads().isShared() && context.process() != null) {
-      Agent duty = new CompositeAgent(sequencing, applying);
-      shared = context.process().start(duty, failure::onError);
-    } else if (host.threads().isShared()) {
-      startDuty(new CompositeAgent(sequencing, applying), context.sequencingCore());
+    } else if (context.process != null) {
+      shared = context.process.start(both, failure::onError);
     } else {
-      startDuty(applying, context.applyCore());
-      startDuty(sequencing, context.sequencingCore());
+      startDuty(both, settings.sequencingCore);
     }
   }
 
   private void startDuty(Agent agent, int core) {
-    IdleStrategy given = context.newIdleStrategy();
-    IdleStrategy idle = given == null ? host.threads().idle().newStrategy(driver) : given;
+    IdleStrategy given = context.idleStrategy == null ? null : context.idleStrategy.get();
+    IdleStrategy idle = given == null ? settings.host.threads().idle().newStrategy(driver) : given;
     start(idle, new PinnedAgent(agent, core));
   }
 
@@ -69,10 +85,49 @@ final class ReplicaThreads implements AutoCloseable {
     start(new SleepingIdleStrategy(idleNs), agent);
   }
 
+  /** The same for work that must end when the replica fails. */
+  void repeat(String name, IntSupplier work, long idleNs) {
+    startInBackground(new Repeated(name, work, failure), idleNs);
+  }
+
+  /** Lets the watchdogs see at once that this process is gone. */
+  void holdLifelines(ClusterId cluster, SharedRole sharedRole) {
+    for (InetSocketAddress watchdog : settings.host.lifelines()) {
+      String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
+      Lifeline lifeline =
+          new Lifeline(
+              watchdog.getHostString(),
+              watchdog.getPort(),
+              cluster::get,
+              settings.nodeId,
+              sharedRole::incarnation,
+              new LoggedLifeline(context.eventLog, notice),
+              SystemNanoClock.INSTANCE,
+              driver.keys());
+      startInBackground(lifeline, UPKEEP_IDLE_NS);
+    }
+  }
+
+  /** Makes the journal's pages ready, and brings what was written to the disk. */
+  void keepJournal(ChronicleJournal journal) {
+    if (settings.pipeline.durability() == Durability.FORCED) {
+      return; // appending waits for the disk anyway
+    }
+    startInBackground(journal.pageToucher(), PAGES_IDLE_NS);
+    if (settings.forceRecords > 0 || settings.forceIntervalNs > 0) {
+      PeriodicForce force =
+          new PeriodicForce(
+              journal, settings.forceRecords, settings.forceIntervalNs, SystemNanoClock.INSTANCE);
+      repeat("hotpair-force", force::doWork, force.lookIntervalNs());
+    } else if (settings.writeBehindBytes > 0) {
+      startInBackground(journal.writeBehind(settings.writeBehindBytes), BACKGROUND_IDLE_NS);
+    }
+  }
+
   private void start(IdleStrategy idle, Agent agent) {
     AgentRunner runner = new AgentRunner(idle, failure::onError, null, agent);
     runners.push(runner);
-    AgentRunner.startOnThread(runner, context.threadFactory());
+    AgentRunner.startOnThread(runner, context.threadFactory);
   }
 
   @Override
@@ -82,5 +137,35 @@ final class ReplicaThreads implements AutoCloseable {
     }
     CloseHelper.quietCloseAll(shared, invoker);
     shared = null;
+  }
+
+  private record Repeated(String roleName, IntSupplier work, FailureLatch failure)
+      implements Agent {
+    @Override
+    public int doWork() {
+      failure.check();
+      return work.getAsInt();
+    }
+  }
+
+  private record LoggedLifeline(EventLog log, String notice) implements LifelineListener {
+    @Override
+    public void onMissing(String why) {
+      log.event("noLifeline", "why", why);
+      // While the watchdog is started again there is none either.
+      log.notices()
+          .raise(
+              notice,
+              "no lifeline to the watchdog: "
+                  + why
+                  + "; if this process dies, the watchdog has to wait out its silence",
+              Notices.SETTLING_NS);
+    }
+
+    @Override
+    public void onHeld() {
+      log.event("lifelineHeld");
+      log.notices().clear(notice);
+    }
   }
 }

@@ -2,6 +2,9 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.protocol.View;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
@@ -12,25 +15,30 @@ final class RoleAgent implements Agent {
   private static final long PROGRESS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final RoleListener listener;
-  private final RoleChanges changes;
+
   private final LongSupplier applied;
   private final LongSupplier heldByPrimary;
   private final FailureLatch failure;
   private final EventLog log;
   private final NanoClock clock;
+
+  /** There are few, so it needs no bound. */
+  private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
+
   private NodeRole told = NodeRole.RECOVERING;
   private long toldApplied = -1;
   private long nextProgressNs;
 
+  private record Change(NodeRole role, View view) {}
+
   RoleAgent(
-      RoleChanges changes,
+      RoleListener listener,
       LongSupplier applied,
       LongSupplier heldByPrimary,
       FailureLatch failure,
       EventLog log,
       NanoClock clock) {
-    this.changes = changes;
-    listener = changes.listener();
+    this.listener = listener;
     this.applied = applied;
     this.heldByPrimary = heldByPrimary;
     this.failure = failure;
@@ -38,12 +46,15 @@ final class RoleAgent implements Agent {
     this.clock = clock;
   }
 
+  /** A view was adopted. Sequencing thread, which never waits. */
+  void onView(NodeRole role, View view) {
+    changes.add(new Change(role, view));
+  }
+
   @Override
   public int doWork() {
-    RoleChanges.Change change = changes.poll();
-    while (change != null) {
-      onView(change);
-      change = changes.poll();
+    for (Change change = changes.poll(); change != null; change = changes.poll()) {
+      tellRole(change);
     }
     if (told == NodeRole.CATCHING_UP) {
       tellProgress();
@@ -56,7 +67,7 @@ final class RoleAgent implements Agent {
     return 0;
   }
 
-  private void onView(RoleChanges.Change change) {
+  private void tellRole(Change change) {
     if (change.role() == told) {
       return;
     }

@@ -34,6 +34,13 @@ record SnapshotSettings(
    */
   private static final int RECORDS_TO_REPLAY = 5;
 
+  /** What becomes of journal segments that no snapshot and no peer needs. */
+  enum RetentionPolicy {
+    DELETE,
+    ARCHIVE,
+    KEEP
+  }
+
   /**
    * Records that a follower must miss to get a snapshot instead. Not where the journal is kept: it
    * would miss them for good.

@@ -3,7 +3,10 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.events.Notice;
 import io.hotpair.engine.internal.host.HostProcess;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
 
 /**
  * A replica that a test can kill, pause and cut off within its own process: what the test kit's
@@ -14,15 +17,17 @@ public final class TestReplica implements AutoCloseable {
   private final ReplicaContext context;
   private final ReplicaHost host;
   private final Replica replica;
-  private StandingThread standing;
+
+  /** Ends the pause; null if there is none. */
+  private AutoCloseable standing;
 
   /** Starts one, as {@link Replica#launch} does; that takes {@code hotpair.threads = shared}. */
   public TestReplica(ReplicaContext context) {
     this.context = context;
-    host = ReplicaHost.launch(context.settings(), 1);
+    host = ReplicaHost.launch(context.settings, 1);
     try {
-      context.host(host).inTest();
-      replica = Replica.launch(context);
+      context.isInTest = true;
+      replica = Replica.launch(context.host(host));
     } catch (RuntimeException e) {
       host.close();
       throw e;
@@ -36,7 +41,7 @@ public final class TestReplica implements AutoCloseable {
 
   /** What is refused or degraded at the moment. */
   public List<Notice> notices() {
-    return context.eventLog().notices().current();
+    return context.eventLog.notices().current();
   }
 
   /** From the next turn of its thread on nobody hears anything of it; it is yet to be closed. */
@@ -47,7 +52,13 @@ public final class TestReplica implements AutoCloseable {
   /** Has its duty thread stand still until {@link #resume}. */
   public void pause() {
     if (standing == null) {
-      standing = StandingThread.of(host.process());
+      CountDownLatch end = new CountDownLatch(1);
+      AutoCloseable turns = host.process().start(new Standstill(end), error -> {});
+      standing =
+          () -> {
+            end.countDown();
+            turns.close();
+          };
     }
   }
 
@@ -78,5 +89,19 @@ public final class TestReplica implements AutoCloseable {
   public void close() {
     resume();
     CloseHelper.closeAll(replica, host);
+  }
+
+  /** Holds the thread that it has a turn on, as a pause of the collector or of the host does. */
+  private record Standstill(CountDownLatch end) implements Agent {
+    @Override
+    public int doWork() throws InterruptedException {
+      end.await();
+      throw new AgentTerminationException();
+    }
+
+    @Override
+    public String roleName() {
+      return "hotpair-standing";
+    }
   }
 }

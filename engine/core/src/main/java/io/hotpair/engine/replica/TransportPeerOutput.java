@@ -10,8 +10,10 @@ import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.transport.AnswerPublisher;
 import io.hotpair.transport.NodeTransport;
 import io.hotpair.transport.SendResult;
+import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,12 +41,7 @@ final class TransportPeerOutput implements PeerOutput {
 
   @Override
   public AnswerChannel openAnswers(int streamId, String channel) {
-    return new TransportAnswerChannel(transport.openAnswers(channel, streamId));
-  }
-
-  /** Hears clients, or hears them no more. */
-  void hearClients(boolean isHeard) {
-    transport.hearClients(isHeard);
+    return new ToClient(transport.openAnswers(channel, streamId));
   }
 
   @Override
@@ -112,6 +109,50 @@ final class TransportPeerOutput implements PeerOutput {
     // Bounded by what is in the log buffers now: the old primary sends nothing more, or is ignored.
     while (transport.pollRecords(FRAGMENT_LIMIT) > 0) {
       Thread.onSpinWait();
+    }
+  }
+
+  /** The way to one client. Apply thread. */
+  private record ToClient(AnswerPublisher publisher) implements AnswerChannel {
+    @Override
+    public Result send(
+        Status status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      return switch (publisher.publish(
+          wireStatus(status), sessionId, clientSequence, sequence, buffer, offset, length)) {
+        case SENT -> Result.SENT;
+        case BACK_PRESSURED -> Result.BACK_PRESSURED;
+        case NOT_CONNECTED -> Result.NOT_CONNECTED;
+        case CLOSED -> Result.CLOSED;
+      };
+    }
+
+    private static AnswerStatus wireStatus(Status status) {
+      return switch (status) {
+        case OK -> AnswerStatus.OK;
+        case REPEAT -> AnswerStatus.REPEAT;
+        case SESSION_OPENED -> AnswerStatus.SESSION_OPENED;
+        case SESSION_CLOSED -> AnswerStatus.SESSION_CLOSED;
+        case TAKES_NOTHING -> AnswerStatus.TAKES_NOTHING;
+        case SESSION_REFUSED -> AnswerStatus.SESSION_REFUSED;
+        case NO_ANSWER -> AnswerStatus.NO_ANSWER;
+        case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;
+        case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;
+        case OUTPUT -> AnswerStatus.OUTPUT;
+        case OUTPUTS_UP_TO -> AnswerStatus.OUTPUTS_UP_TO;
+        case OUTPUTS_GONE -> AnswerStatus.OUTPUTS_GONE;
+        case OUTPUTS_REFUSED -> AnswerStatus.OUTPUTS_REFUSED;
+      };
+    }
+
+    @Override
+    public void close() {
+      publisher.close();
     }
   }
 }

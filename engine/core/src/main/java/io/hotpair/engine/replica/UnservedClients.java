@@ -1,11 +1,16 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -21,8 +26,21 @@ final class UnservedClients implements AutoCloseable {
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(3);
 
+  /** A node that starts where others serve has its role by then. */
+  private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** More names than anybody sets by mistake. */
+  private static final int MOST_NAMES = 16;
+
+  private final String clusterName;
+  private final EventLog log;
   private final AnswerChannel.Opener opener;
   private final Map<Long, Asking> asking = new LinkedHashMap<>();
+  private final Set<String> loggedNames = new HashSet<>();
+  private String whyNobodyServes = "";
+  private boolean isWaiting;
+  private long applied = -1;
+  private long movedNs;
 
   private static final class Asking {
     private final long sinceNs;
@@ -36,11 +54,62 @@ final class UnservedClients implements AutoCloseable {
     }
   }
 
-  UnservedClients(AnswerChannel.Opener opener) {
+  UnservedClients(String clusterName, AnswerChannel.Opener opener, EventLog log) {
+    this.clusterName = clusterName;
     this.opener = opener;
+    this.log = log;
   }
 
-  /** A client or a follower asks who is there. */
+  /** Whether the node has no role, and nothing to replay: it hears clients only to tell them. */
+  boolean isWaiting() {
+    return isWaiting;
+  }
+
+  /** A client or a follower looks for a pair by its name, or for any if that is empty. */
+  boolean turnsAway(long id, int streamId, String channel, String wantedName, long nowNs) {
+    boolean isOfOtherPair = !wantedName.isEmpty() && !wantedName.equals(clusterName);
+    if (isOfOtherPair) {
+      String why =
+          "there is no pair '"
+              + wantedName
+              + "', but '"
+              + clusterName
+              + "' is here: if that is meant, set hotpair.cluster to it";
+      onAsking(id, streamId, channel, why, nowNs);
+      if (!isWaiting) {
+        logOnce(wantedName);
+      }
+    } else if (isWaiting) {
+      onAsking(id, streamId, channel, whyWaiting(), nowNs);
+    }
+    return isOfOtherPair || isWaiting;
+  }
+
+  private String whyWaiting() {
+    return whyNobodyServes.isEmpty()
+        ? "a node of '"
+            + clusterName
+            + "' runs, but has heard from no watchdog what its place is: see that the watchdog runs"
+        : whyNobodyServes;
+  }
+
+  private void logOnce(String wantedName) {
+    if (loggedNames.size() < MOST_NAMES && loggedNames.add(wantedName)) {
+      log.event("otherClient", "looksFor", wantedName, "cluster", clusterName);
+      log.notices()
+          .raise(
+              "client.of." + wantedName,
+              "a client looks for cluster '"
+                  + wantedName
+                  + "' where '"
+                  + clusterName
+                  + "' is, and is not heard; if it is to be, set its hotpair.cluster to '"
+                  + clusterName
+                  + "'");
+    }
+  }
+
+  /** Tells a client or a follower, if it has asked for long enough. */
   void onAsking(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
     Asking client = asking.get(id);
     if (client == null && asking.size() < MOST) {
@@ -65,29 +134,32 @@ final class UnservedClients implements AutoCloseable {
     }
   }
 
-  /** Forgets those that ask no more. */
-  void onDuty(long nowNs) {
+  /**
+   * Time passes, and those that ask no more are forgotten. The reason why nobody serves is the
+   * watchdog's, empty if it has said none.
+   */
+  void onDuty(NodeRole role, long appliedTo, String reason, long nowNs) {
+    if (role != NodeRole.RECOVERING || appliedTo != applied) {
+      applied = appliedTo;
+      movedNs = nowNs;
+    }
+    whyNobodyServes = reason;
+    isWaiting = nowNs - movedNs >= SETTLING_NS;
     if (asking.isEmpty()) {
       return;
     }
     for (Iterator<Asking> all = asking.values().iterator(); all.hasNext(); ) {
       Asking client = all.next();
       if (nowNs - client.heardNs >= GONE_NS) {
-        close(client);
+        CloseHelper.close(client.channel);
         all.remove();
       }
     }
   }
 
-  private static void close(Asking client) {
-    if (client.channel != null) {
-      client.channel.close();
-    }
-  }
-
   @Override
   public void close() {
-    asking.values().forEach(UnservedClients::close);
+    asking.values().forEach(client -> CloseHelper.close(client.channel));
     asking.clear();
   }
 }

@@ -14,10 +14,10 @@
  * <p>What is not public here puts a node on a network, a journal and threads:
  *
  * <pre>
- *   NodeTransport ──▶ PeerAdapter ──▶ Node ──▶ TransportPeerOutput ──▶ NodeTransport
- *                                          │
- *   ReplicaAgent drives it ────────────────┤
- *   ApplyAgent applies ────────────────────┘
+ *   NodeTransport ──▶ PeerAdapter ────▶ Node ──▶ TransportPeerOutput ──▶ NodeTransport
+ *                 └─▶ ClientAdapter ──▶ │
+ *   ReplicaAgent drives it ─────────────┤
+ *   ApplyAgent applies ─────────────────┘
  * </pre>
  *
  * <p>Nothing here may ever decide what the protocol decides; it carries messages and drives duty

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +66,6 @@ class RehearsalAgentTest {
   }
 
   private RehearsalAgent agent(Path at, EventLog log) {
-    return new RehearsalAgent(at, new HostClocks(0), sharedRole, log, SystemNanoClock.INSTANCE);
+    return new RehearsalAgent(at, new HostClocks(0), sharedRole, log);
   }
 }

@@ -36,7 +36,7 @@ class ReleasedSettingsTest {
     WatchdogSettings.read(settings);
     ReplicaContext context =
         new ReplicaContext().settings(settings).service(new TallyService()).conclude();
-    context.eventLog().close();
+    context.eventLog.close();
     String events = Files.readString(directory.resolve("events.jsonl"));
     for (Setting setting : Setting.values()) {
       int told = events.split(setting.key() + " has no effect: ", -1).length - 1;

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RoleAgentTest {
   @TempDir private Path directory;
   private final List<String> told = new ArrayList<>();
-  private final RoleChanges changes = new RoleChanges(new Recorder());
   private final FailureLatch failure = new FailureLatch(error -> {}, error -> {});
   private boolean isThrowing;
   private long applied;
@@ -35,7 +34,9 @@ class RoleAgentTest {
   @BeforeEach
   void open() throws IOException {
     log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
-    agent = new RoleAgent(changes, () -> applied, () -> heldByPrimary, failure, log, () -> nowNs);
+    agent =
+        new RoleAgent(
+            new Recorder(), () -> applied, () -> heldByPrimary, failure, log, () -> nowNs);
   }
 
   @AfterEach
@@ -106,7 +107,7 @@ class RoleAgentTest {
   }
 
   private void change(long version, NodeRole role) {
-    changes.add(role, new View(version, 1, 0, List.of(new Member(0, 1))));
+    agent.onView(role, new View(version, 1, 0, List.of(new Member(0, 1))));
   }
 
   private final class Recorder implements RoleListener {

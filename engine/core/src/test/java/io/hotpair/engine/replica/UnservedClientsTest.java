@@ -1,12 +1,21 @@
 package io.hotpair.engine.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.session.AnswerChannel;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UnservedClientsTest {
   private static final long SECOND_NS = 1_000_000_000;
@@ -14,7 +23,19 @@ class UnservedClientsTest {
 
   private final List<String> said = new ArrayList<>();
   private AnswerChannel.Result result = AnswerChannel.Result.SENT;
-  private final UnservedClients clients = new UnservedClients((stream, name) -> new Way(name));
+  private EventLog log;
+  private UnservedClients clients;
+
+  @BeforeEach
+  void open(@TempDir Path directory) throws IOException {
+    log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
+    clients = new UnservedClients("mine", (stream, name) -> new Way(name), log);
+  }
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
 
   private final class Way implements AnswerChannel {
     private final String name;
@@ -78,11 +99,45 @@ class UnservedClientsTest {
       ask(id, SECOND_NS);
     }
     assertEquals(16, said.size());
-    clients.onDuty(4 * SECOND_NS);
+    clients.onDuty(NodeRole.HOT, 0, "", 4 * SECOND_NS);
     assertEquals(32, said.size());
     assertEquals("client-0 closed", said.get(16));
     ask(16, 4 * SECOND_NS);
     ask(16, 5 * SECOND_NS);
     assertEquals("client-16 TAKES_NOTHING " + WHY, said.get(32));
+  }
+
+  @Test
+  void shouldHearClientsOnlyToTellThemWhileItWaits() {
+    clients.onDuty(NodeRole.RECOVERING, 7, WHY, 0);
+    clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);
+    assertFalse(clients.isWaiting(), "it replays");
+
+    clients.onDuty(NodeRole.RECOVERING, 8, WHY, 2 * SECOND_NS);
+    assertTrue(clients.isWaiting());
+    assertTrue(clients.turnsAway(5, 1, "client", "", 2 * SECOND_NS));
+    clients.onDuty(NodeRole.RECOVERING, 8, WHY, 3 * SECOND_NS);
+    assertTrue(clients.turnsAway(5, 1, "client", "mine", 3 * SECOND_NS));
+    assertEquals(List.of("client TAKES_NOTHING " + WHY), said);
+
+    clients.onDuty(NodeRole.CATCHING_UP, 8, WHY, 3 * SECOND_NS);
+    assertFalse(clients.isWaiting());
+    clients.onDuty(NodeRole.HOT, 9, WHY, 4 * SECOND_NS);
+    assertFalse(clients.turnsAway(5, 1, "client", "mine", 4 * SECOND_NS));
+    assertEquals(1, said.size());
+  }
+
+  @Test
+  void shouldTellAtAnyTimeThatAnotherPairIsHere() {
+    clients.onDuty(NodeRole.HOT, 9, WHY, 0);
+    assertTrue(clients.turnsAway(5, 1, "client", "other", 0));
+    clients.onDuty(NodeRole.HOT, 9, WHY, SECOND_NS);
+    assertTrue(clients.turnsAway(5, 1, "client", "other", SECOND_NS));
+
+    assertEquals(
+        List.of(
+            "client TAKES_NOTHING there is no pair 'other', but 'mine' is here: if that is meant,"
+                + " set hotpair.cluster to it"),
+        said);
   }
 }

@@ -31,7 +31,6 @@ class PeriodicForceTest {
   @TempDir private Path directory;
   private final RecordWriter writer = new RecordWriter();
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[512]);
-  private final FailureLatch failure = new FailureLatch(e -> {}, e -> {});
   private ChronicleJournal journal;
   private long nowNs = 5;
 
@@ -113,9 +112,7 @@ class PeriodicForceTest {
   }
 
   private PeriodicForce started(long records, long intervalNs) {
-    PeriodicForce force = new PeriodicForce(journal, records, intervalNs, failure, () -> nowNs);
-    force.onStart();
-    return force;
+    return new PeriodicForce(journal, records, intervalNs, () -> nowNs);
   }
 
   private void append(long epoch, int count) {

@@ -2,9 +2,8 @@ package io.hotpair.engine.internal.counters;
 
 import io.aeron.Aeron;
 import io.aeron.Counter;
-import io.hotpair.engine.internal.node.NodeState;
+import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.protocol.NodeRole;
-import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.protocol.View;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -67,22 +66,14 @@ public final class NodeCounters implements AutoCloseable {
     members.setRelease(in.members().size());
   }
 
-  /** Shows where the node is on its way, and by which rules it applies records. */
-  public void state(NodeState now, RuleVersions inForce) {
-    state.setRelease(now.ordinal() + 1);
-    hotpairRules.setRelease(inForce.hotpair());
-    serviceRules.setRelease(inForce.service());
-  }
-
-  /** Shows how many clients have a session. */
-  public void sessions(int count) {
-    sessions.setRelease(count);
-  }
-
-  /** Shows how many outputs there have been, and who follows them here. */
-  public void outputs(long count, int followerCount) {
-    outputs.setRelease(count);
-    followers.setRelease(followerCount);
+  /** Shows where the node is on its way, by which rules it applies records, and whom it serves. */
+  public void state(Node node) {
+    state.setRelease(node.state().ordinal() + 1);
+    hotpairRules.setRelease(node.rulesInForce().hotpair());
+    serviceRules.setRelease(node.rulesInForce().service());
+    sessions.setRelease(node.sessions());
+    outputs.setRelease(node.outputs().said());
+    followers.setRelease(node.outputs().following());
   }
 
   /** Shows how far the node has come, and how long ago it last heard the watchdog. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.rehearsal;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.NodeClocks;
+import io.hotpair.engine.internal.node.NodeEvents;
 import io.hotpair.engine.internal.node.NodeSettings;
 import io.hotpair.engine.internal.node.PeerTable;
 import io.hotpair.engine.internal.node.PipelineSettings;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.EpochNanoClock;
 
 /**
  * Two made-up nodes replace each other as primary, again and again, under the load of a client:
@@ -58,7 +60,9 @@ public final class NodeRehearsal implements AutoCloseable {
           new PipelineSettings.Waits(50_000_000, 0, 0, TURN_NS));
 
   private final Path directory;
-  private final RealParts parts;
+  private final EpochNanoClock epochClock;
+  private final NodeEvents events;
+  private final ViewHearing hearing;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<ChronicleJournal> journals = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
@@ -69,15 +73,31 @@ public final class NodeRehearsal implements AutoCloseable {
   private long nowNs;
   private long beats;
 
+  /** How a node hears what the watchdog tells it. */
+  @FunctionalInterface
+  public interface ViewHearing {
+    /** The node may have the view already. */
+    void tell(Node node, Member member, View view);
+  }
+
   /**
    * Starts two made-up nodes. What is in their directory is deleted, now and in the end. The pacer
-   * keeps it to a share of a core: the node that rehearses has work to do.
+   * keeps it to a share of a core: the node that rehearses has work to do. Clock, events and
+   * hearing are that node's, or of the same classes: the compiler expects what it has seen, and
+   * would expect the wrong ones at the first promotion.
    *
    * @throws io.hotpair.journal.JournalException if there can be no journal.
    */
-  public NodeRehearsal(Path directory, RealParts parts, Pacer pacer) {
+  public NodeRehearsal(
+      Path directory,
+      EpochNanoClock epochClock,
+      NodeEvents events,
+      ViewHearing hearing,
+      Pacer pacer) {
     this.directory = directory;
-    this.parts = parts;
+    this.epochClock = epochClock;
+    this.events = events;
+    this.hearing = hearing;
     this.pacer = pacer;
     IoUtil.delete(directory.toFile(), true);
     try {
@@ -107,8 +127,8 @@ public final class NodeRehearsal implements AutoCloseable {
             SnapshotDepot.NONE,
             new RehearsedService(),
             network.output(id, client::channel),
-            parts.events(),
-            new NodeClocks(parts.epochClock(), this::nowNs));
+            events,
+            new NodeClocks(epochClock, this::nowNs));
     node.letIn(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);
@@ -124,41 +144,34 @@ public final class NodeRehearsal implements AutoCloseable {
    */
   public long rehearse() {
     for (int i = 0; i < PROMOTIONS; i++) {
-      failOver(OPERATIONS, CARRIED_OVER);
-      move(CARRIED_OVER);
+      failOver();
+      move();
     }
     return (long) PROMOTIONS * (OPERATIONS + 2 * CARRIED_OVER);
   }
 
   /** The other node becomes primary while this one lives and clients speak to both. */
-  private void move(int operations) {
-    client.offer(operations);
+  private void move() {
+    client.offer(CARRIED_OVER);
     view = next(NODES - 1 - view.primaryId(), view.members());
     await(this::isWhole);
   }
 
-  private void failOver(int operations, int carriedOver) {
+  /** The primary falls silent; the other node hears the client, and then that it carries on. */
+  private void failOver() {
     await(this::isWhole);
     journals.forEach(ChronicleJournal::maintain);
-    client.offer(operations);
+    client.offer(OPERATIONS);
     await(client::isAnswered);
-    client.offer(carriedOver);
-    promote(NODES - 1 - view.primaryId());
-    await(this::isWhole);
-  }
-
-  /** The primary falls silent; the other node hears the client, and then that it carries on. */
-  private void promote(int nodeId) {
-    fallSilent(nodeId);
-    view = next(nodeId, List.of(member(nodeId)));
-    client.offerAgain();
-  }
-
-  private void fallSilent(int hearingId) {
+    client.offer(CARRIED_OVER);
+    int survivorId = NODES - 1 - view.primaryId();
     for (int i = 0; i < SILENT_TURNS; i++) {
       nowNs += TURN_NS;
-      turn(hearingId);
+      turn(survivorId);
     }
+    view = next(survivorId, List.of(member(survivorId)));
+    client.offerAgain();
+    await(this::isWhole);
   }
 
   private View next(int primaryId, List<Member> members) {
@@ -196,7 +209,7 @@ public final class NodeRehearsal implements AutoCloseable {
 
   private void turn(int id) {
     Node node = nodes.get(id);
-    parts.viewHearing().tell(node, id, DirectNetwork.INCARNATION, view);
+    hearing.tell(node, member(id), view);
     beat(id, node);
     node.onDuty(nowNs);
     client.speakTo(id, node);

@@ -2,6 +2,8 @@ package io.hotpair.engine.internal.snapshot;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
+import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
@@ -70,7 +72,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
 
   @Override
   public long partialSequence() {
-    return partial == null ? 0 : partial.sequence();
+    return partial == null ? 0 : partial.sequence;
   }
 
   @Override
@@ -121,15 +123,15 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   }
 
   private void report() {
-    long tenths = partial.length() * REPORTS / partial.totalLength();
+    long tenths = partial.length() * REPORTS / partial.totalLength;
     if (tenths != reportedTenths) {
       reportedTenths = tenths;
-      events.onReceiving(partial.sequence(), partial.length(), partial.totalLength());
+      events.onReceiving(partial.sequence, partial.length(), partial.totalLength);
     }
   }
 
   private void completeIfWhole() {
-    if (partial != null && partial.length() == partial.totalLength()) {
+    if (partial != null && partial.length() == partial.totalLength) {
       complete = partial;
     }
   }
@@ -147,11 +149,6 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   @Override
   public void restore(Runnable work) {
     restoring = work;
-  }
-
-  /** Whether {@link #work} would do something. Its thread, or one that waits for it. */
-  public boolean hasWork() {
-    return restoring != null || complete != null || wantedSequence != Long.MIN_VALUE;
   }
 
   /**
@@ -184,19 +181,19 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
     SnapshotFile file = null;
     try {
       whole.force();
-      SnapshotFile verified = SnapshotFile.verify(whole.path(), pacer);
+      SnapshotFile verified = SnapshotFile.verify(whole.path, pacer);
       requireOwn(verified.header());
       whole.close();
-      store.add(whole.path(), whole.sequence(), whole.epoch());
-      file = verified.movedTo(store.path(whole.sequence(), whole.epoch()));
-      events.onReceived(whole.sequence(), whole.totalLength());
+      store.add(whole.path, whole.sequence, whole.epoch);
+      file = verified.movedTo(store.path(whole.sequence, whole.epoch));
+      events.onReceived(whole.sequence, whole.totalLength);
     } catch (NewerSnapshotException e) {
       throw e;
     } catch (SnapshotException e) {
-      events.onSkipped(whole.path(), e.getMessage());
+      events.onSkipped(whole.path, e.getMessage());
       deleteQuietly(whole);
     } catch (IOException | UncheckedIOException e) {
-      events.onSkipped(whole.path(), "it cannot be kept now: " + e.getMessage());
+      events.onSkipped(whole.path, "it cannot be kept now: " + e.getMessage());
       return;
     }
     isPartialVoid = true;
@@ -230,7 +227,9 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   /** Opens the snapshot that a follower has a part of, or the newest. */
   private boolean serve(long preferredSequence) {
     ServedFile now = served;
-    for (SnapshotStore.Entry entry : SnapshotStore.preferring(preferredSequence, store.list())) {
+    List<SnapshotStore.Entry> entries = store.list();
+    entries.sort(Comparator.comparing(entry -> entry.sequence() != preferredSequence));
+    for (SnapshotStore.Entry entry : entries) {
       if (now != null && now.sequence() == entry.sequence()) {
         return false;
       }

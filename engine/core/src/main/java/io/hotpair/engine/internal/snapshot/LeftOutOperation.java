@@ -9,28 +9,15 @@ import java.util.function.Supplier;
  * Has a node that does not run go on behind an operation on which its service throws. It writes the
  * state that all operations but this one make as a snapshot, from which the node starts next. Each
  * node makes the same, so the nodes agree as always. One thread.
+ *
+ * @param services gives new, empty instances of what the node carries.
  */
-public final class LeftOutOperation {
-  private final Path directory;
-  private final String cluster;
-  private final Supplier<ReplicatedService> services;
-  private final int sessionWindow;
-  private final Journal journal;
-
-  /** The supplier gives new, empty instances of what the node carries. */
-  public LeftOutOperation(
-      Journal journal,
-      Path directory,
-      String cluster,
-      Supplier<ReplicatedService> services,
-      int sessionWindow) {
-    this.journal = journal;
-    this.directory = directory;
-    this.cluster = cluster;
-    this.services = services;
-    this.sessionWindow = sessionWindow;
-  }
-
+public record LeftOutOperation(
+    Journal journal,
+    Path directory,
+    String cluster,
+    Supplier<ReplicatedService> services,
+    int sessionWindow) {
   /**
    * Leaves an operation out; returns what the service throws on it.
    *
@@ -75,8 +62,8 @@ public final class LeftOutOperation {
     ReplicatedService service = services.get();
     ShadowState state = new ShadowState(service, sessionWindow);
     SnapshotFile base =
-        new SnapshotRecovery(store, cluster, service.name(), (path, why) -> {})
-            .find(journal.firstSequence(), journal.epochs());
+        store.baseOf(
+            journal.firstSequence(), journal.epochs(), cluster, service.name(), (path, why) -> {});
     if (base != null) {
       if (base.sequence() >= sequence) {
         throw new SnapshotException(

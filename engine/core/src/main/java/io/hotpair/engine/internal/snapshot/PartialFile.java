@@ -19,10 +19,10 @@ final class PartialFile implements AutoCloseable {
   private static final Pattern NAME =
       Pattern.compile("\\.part-s(\\d{1,18})-e(\\d{1,18})-l(\\d{1,18})");
 
-  private final Path path;
-  private final long sequence;
-  private final long epoch;
-  private final long totalLength;
+  final Path path;
+  final long sequence;
+  final long epoch;
+  final long totalLength;
   private final FileChannel file;
   private ByteBuffer bytes = ByteBuffer.allocate(0);
   private long length;
@@ -96,24 +96,8 @@ final class PartialFile implements AutoCloseable {
     }
   }
 
-  Path path() {
-    return path;
-  }
-
-  long sequence() {
-    return sequence;
-  }
-
-  long epoch() {
-    return epoch;
-  }
-
   long length() {
     return length;
-  }
-
-  long totalLength() {
-    return totalLength;
   }
 
   void delete() throws IOException {

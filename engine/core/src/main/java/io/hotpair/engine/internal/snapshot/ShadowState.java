@@ -9,6 +9,7 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.function.LongConsumer;
 
 /**
  * A second instance of the replicated state, brought on by the same records out of the journal. One
@@ -24,12 +25,6 @@ final class ShadowState {
   private long sequence;
   private long timestampNs;
 
-  /** Called where a digest of the live node may be known; throws if it differs. */
-  @FunctionalInterface
-  interface DigestCheck {
-    void onRecord(long sequence);
-  }
-
   ShadowState(ReplicatedService service, int sessionWindow) {
     state = new ReplicatedState(service, AnswerOutput.NONE, sessionWindow);
   }
@@ -41,8 +36,11 @@ final class ShadowState {
     timestampNs = snapshot.header().timestampNs();
   }
 
-  /** Applies the records up to one; they must be in the journal. */
-  void replay(Journal journal, long toSequence, Pacer pacer, DigestCheck check) {
+  /**
+   * Applies the records up to one; they must be in the journal. The check is told each sequence,
+   * and throws if the live node had another digest there.
+   */
+  void replay(Journal journal, long toSequence, Pacer pacer, LongConsumer check) {
     if (toSequence == sequence) {
       return;
     }
@@ -56,8 +54,10 @@ final class ShadowState {
                   + toSequence
                   + " was applied");
         }
-        apply(cursor);
-        check.onRecord(sequence);
+        record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+        player.apply(state);
+        onApplied();
+        check.accept(sequence);
         if (sequence % BATCH == 0) {
           pacer.onWork();
           if (Thread.currentThread().isInterrupted()) {
@@ -81,12 +81,6 @@ final class ShadowState {
       state.leaveOut(player.operation());
       onApplied();
     }
-  }
-
-  private void apply(JournalCursor cursor) {
-    record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-    player.apply(state);
-    onApplied();
   }
 
   private void onApplied() {

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.IntSupplier;
-import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -22,11 +21,10 @@ public final class SnapshotKeeper {
 
   private final SnapshotStore store;
   private final Snapshotter snapshotter;
-  private final JournalSource journal;
+  private final JournalSource source;
   private final Retention retention;
   private final SnapshotSchedule schedule;
   private final long digestInterval;
-  private final LongSupplier journalBytes;
   private final IntSupplier factor;
   private final SnapshotEvents events;
   private final NanoClock clock;
@@ -41,40 +39,29 @@ public final class SnapshotKeeper {
   private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isPressing) {}
 
   /**
-   * {@code journalBytes} gives how many were appended, from any beginning; {@code factor} stretches
-   * the intervals by the node's role, and with 0 no snapshots are taken.
+   * {@code factor} stretches the intervals by the node's role, and with 0 no snapshots are taken.
    */
   public SnapshotKeeper(
-      SnapshotStore store,
       Snapshotter snapshotter,
-      JournalSource journal,
       Retention retention,
       SnapshotSchedule schedule,
       long digestInterval,
-      LongSupplier journalBytes,
       IntSupplier factor,
       SnapshotEvents events,
       NanoClock clock) {
-    this.store = store;
     this.snapshotter = snapshotter;
-    this.journal = journal;
+    store = snapshotter.store;
+    source = snapshotter.source;
     this.retention = retention;
     this.schedule = schedule;
     this.digestInterval = digestInterval;
-    this.journalBytes = journalBytes;
     this.factor = factor;
     this.events = events;
     this.clock = clock;
     request = store.directory().resolve(REQUEST_NAME);
-    lastSequence =
-        store.list().stream().mapToLong(SnapshotStore.Entry::sequence).findFirst().orElse(0);
-    lastBytes = journalBytes.getAsLong();
+    lastSequence = store.newest().sequence();
+    lastBytes = source.journal().appendedBytes();
     lastNs = clock.nanoTime();
-  }
-
-  /** Whether anything is due, so that {@link #work} would do something. */
-  public boolean hasWork() {
-    return isRetentionDue || goal != null || isDue() || Files.exists(request);
   }
 
   /** Does a part of what is due: to be called again until it returns 0. */
@@ -114,14 +101,14 @@ public final class SnapshotKeeper {
    * replay behind it comes to this in the end, so the journal stays bounded.
    */
   private boolean isPressing() {
-    long bytes = journalBytes.getAsLong() - lastBytes;
+    long bytes = source.journal().appendedBytes() - lastBytes;
     long elapsedNs = clock.nanoTime() - lastNs;
     return schedule.isDue(target() - lastSequence, bytes, elapsedNs, factor.getAsInt());
   }
 
   /** The last record after which the live node has taken a digest, if there is one. */
   private long target() {
-    long committed = journal.committed();
+    long committed = source.committed();
     return committed < digestInterval ? committed : committed / digestInterval * digestInterval;
   }
 
@@ -130,10 +117,10 @@ public final class SnapshotKeeper {
     long sequence = target();
     if (sequence > lastSequence && (isRequested || isDue())) {
       boolean isPressing = isRequested || isPressing();
-      lastBytes = journalBytes.getAsLong();
+      lastBytes = source.journal().appendedBytes();
       lastNs = clock.nanoTime();
       lastSequence = sequence;
-      goal = new Goal(sequence, journal.digest(sequence), isRequested, isPressing);
+      goal = new Goal(sequence, source.digest(sequence), isRequested, isPressing);
     } else if (isRequested) {
       deleteRequest();
     }

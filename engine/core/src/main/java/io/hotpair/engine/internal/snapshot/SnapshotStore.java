@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.EpochTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -109,12 +111,53 @@ public final class SnapshotStore {
     look();
   }
 
-  /** The entry of a sequence first, then the others as they are. */
-  static List<Entry> preferring(long sequence, List<Entry> entries) {
-    List<Entry> ordered = new ArrayList<>();
-    entries.stream().filter(entry -> entry.sequence() == sequence).forEach(ordered::add);
-    entries.stream().filter(entry -> entry.sequence() != sequence).forEach(ordered::add);
-    return ordered;
+  /**
+   * The newest whole snapshot from which a journal goes on; null if there is none, and none is
+   * needed. {@code onSkipped} is told of each that cannot be used, and why.
+   *
+   * @throws SnapshotException if one is needed and there is none, or if one is of a newer format,
+   *     or of another pair, service or history.
+   */
+  public SnapshotFile baseOf(
+      long firstSequence,
+      EpochTable epochs,
+      String cluster,
+      String service,
+      BiConsumer<Path, String> onSkipped) {
+    for (Entry entry : list()) {
+      if (entry.sequence() > epochs.lastSequence()) {
+        onSkipped.accept(
+            entry.path(), "it is ahead of the journal, which ends at " + epochs.lastSequence());
+      } else if (entry.sequence() + 1 >= firstSequence) {
+        SnapshotFile file = SnapshotFile.ifWhole(entry.path(), onSkipped);
+        if (file != null) {
+          file.requireOf(cluster, service);
+          requireHistory(file, epochs);
+          return file;
+        }
+      }
+    }
+    if (firstSequence > 1) {
+      throw new SnapshotException(
+          "the journal begins with record "
+              + firstSequence
+              + ", and "
+              + directory
+              + " has no whole snapshot from which to go on there: restore one, or let the node"
+              + " begin anew with an empty directory");
+    }
+    return null;
+  }
+
+  private static void requireHistory(SnapshotFile file, EpochTable epochs) {
+    SnapshotHeader header = file.header();
+    if (!header.epochs().isSameAs(epochs.upTo(header.sequence()))) {
+      throw new SnapshotException(
+          "snapshot "
+              + file.path()
+              + " continues another history than the journal beside it: one of them was put there"
+              + " by hand; let the node begin anew with an empty directory");
+    }
   }
 
   /** Makes the directory, and deletes what a crash left half written. */

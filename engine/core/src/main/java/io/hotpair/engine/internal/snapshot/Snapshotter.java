@@ -11,8 +11,8 @@ import org.agrona.concurrent.NanoClock;
  * which may be slow.
  */
 public final class Snapshotter {
-  private final SnapshotStore store;
-  private final JournalSource source;
+  final SnapshotStore store;
+  final JournalSource source;
   private final Supplier<ReplicatedService> services;
   private final String cluster;
   private final int sessionWindow;
@@ -67,7 +67,6 @@ public final class Snapshotter {
    * @throws io.hotpair.journal.JournalException if the journal cannot be read.
    */
   public long follow(long sequence, long most, boolean isPressing) {
-    boolean isDone = false;
     try {
       long startNs = clock.nanoTime();
       ShadowState at = shadowBefore(sequence);
@@ -76,10 +75,10 @@ public final class Snapshotter {
       at.replay(source.journal(), from + Math.min(sequence - from, most), pace, this::check);
       replayed += at.sequence() - from;
       replayNs += clock.nanoTime() - startNs;
-      isDone = true;
       return at.sequence();
-    } finally {
-      forgetUnless(isDone);
+    } catch (RuntimeException | Error e) {
+      forget();
+      throw e;
     }
   }
 
@@ -100,7 +99,6 @@ public final class Snapshotter {
    * after that record, or {@link JournalSource#NO_DIGEST}.
    */
   Taken take(long sequence, long liveDigest) {
-    boolean isDone = false;
     try {
       follow(sequence, Long.MAX_VALUE, true);
       check(sequence, liveDigest);
@@ -112,16 +110,10 @@ public final class Snapshotter {
       Taken taken = new Taken(sequence, header.epoch(), bytes, replayed, replayNs, writeNs);
       replayed = 0;
       replayNs = 0;
-      isDone = true;
       return taken;
-    } finally {
-      forgetUnless(isDone);
-    }
-  }
-
-  private void forgetUnless(boolean isDone) {
-    if (!isDone) {
+    } catch (RuntimeException | Error e) {
       forget();
+      throw e;
     }
   }
 

@@ -28,19 +28,6 @@ public final class ViewFrame {
 
   private ViewFrame() {}
 
-  /** Fills a frame with a view and nothing beside it. */
-  public static void encode(
-      ViewEncoder encoder,
-      long registerId,
-      View view,
-      int targetId,
-      long targetIncarnation,
-      long timestampNs,
-      long hostTimeNs) {
-    KeptView kept = new KeptView(registerId, view, List.of(), List.of(), -1, 0);
-    encode(encoder, kept, new Member(targetId, targetIncarnation), 0, timestampNs, hostTimeNs);
-  }
-
   /**
    * Fills a frame with all that nodes are to keep, and the edition of what is beside the view. The
    * times are by the sender's monotonic clock, and by its wall clock since 1970.

@@ -67,15 +67,13 @@ class NodeRehearsalTest {
   }
 
   private NodeRehearsal rehearsal(Path stage, EpochNanoClock epochClock) {
-    RealParts parts =
-        new RealParts(
-            epochClock,
-            new QuietEvents(),
-            (node, nodeId, incarnation, view) -> {
-              if (node.isViewNews(nodeId, incarnation, view.version(), System.nanoTime())) {
-                node.onView(view);
-              }
-            });
-    return new NodeRehearsal(stage, parts, Pacer.none());
+    NodeRehearsal.ViewHearing hearing =
+        (node, member, view) -> {
+          if (node.isViewNews(
+              member.nodeId(), member.incarnation(), view.version(), System.nanoTime())) {
+            node.onView(view);
+          }
+        };
+    return new NodeRehearsal(stage, epochClock, new QuietEvents(), hearing, Pacer.none());
   }
 }

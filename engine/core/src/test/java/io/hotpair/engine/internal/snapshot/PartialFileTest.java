@@ -19,6 +19,6 @@ class PartialFileTest {
     file.append(new UnsafeBuffer(new byte[8]));
     file.close();
     String message = assertThrows(SnapshotException.class, file::force).getMessage();
-    assertTrue(message.contains(file.path().toString()), message);
+    assertTrue(message.contains(file.path.toString()), message);
   }
 }

@@ -93,12 +93,12 @@ class SnapshotFileTest {
     Files.write(newest, bytes);
     List<String> skipped = new ArrayList<>();
     SnapshotFile used =
-        new SnapshotRecovery(
-                node.store,
-                "test",
-                node.services().get().name(),
-                (path, why) -> skipped.add(path + why))
-            .find(1, node.journal().epochs());
+        node.store.baseOf(
+            1,
+            node.journal().epochs(),
+            "test",
+            node.services().get().name(),
+            (path, why) -> skipped.add(path + why));
     assertEquals(3, used.sequence(), what);
     assertEquals(1, skipped.size(), what);
     assertTrue(skipped.get(0).contains(newest.toString()), what);
@@ -133,21 +133,17 @@ class SnapshotFileTest {
       SnapshotStore store = node.store;
       assertThrows(
           SnapshotException.class,
-          () ->
-              new SnapshotRecovery(store, "other", service, (path, why) -> {})
-                  .find(1, node.journal().epochs()));
+          () -> store.baseOf(1, node.journal().epochs(), "other", service, (path, why) -> {}));
       assertThrows(
           SnapshotException.class,
-          () ->
-              new SnapshotRecovery(store, "test", "other", (path, why) -> {})
-                  .find(1, node.journal().epochs()));
+          () -> store.baseOf(1, node.journal().epochs(), "test", "other", (path, why) -> {}));
       io.hotpair.journal.EpochTable history = new io.hotpair.journal.EpochTable();
       history.restore(1, 1);
       history.restore(2, 5);
       history.restoreEnd(20);
       assertThrows(
           SnapshotException.class,
-          () -> new SnapshotRecovery(store, "test", service, (path, why) -> {}).find(1, history));
+          () -> store.baseOf(1, history, "test", service, (path, why) -> {}));
     }
   }
 
@@ -254,13 +250,10 @@ class SnapshotFileTest {
       SnapshotEvents events,
       NanoClock clock) {
     return new SnapshotKeeper(
-        node.store,
         node.snapshotter(),
-        node,
         new Retention(node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),
         schedule,
         100,
-        () -> 0,
         factor,
         events,
         clock);
@@ -335,8 +328,7 @@ class SnapshotFileTest {
       keeper.work();
       assertEquals(List.of(160_000L), replayed);
       assertTrue(Files.exists(request), "what was asked for later is not in it");
-      assertTrue(keeper.hasWork());
-      keeper.work();
+      assertTrue(keeper.work() > 0);
       assertEquals(List.of(160_000L, 1_000L), replayed);
       assertTrue(Files.notExists(request));
     }
@@ -350,14 +342,11 @@ class SnapshotFileTest {
       long[] held = {500};
       SnapshotKeeper keeper =
           new SnapshotKeeper(
-              node.store,
               node.snapshotter(),
-              node,
               new Retention(
                   node.store, node.journal(), 1, () -> held[0], Pacer.none(), SnapshotEvents.NONE),
               new SnapshotSchedule(0, 0, 0, 0),
               100,
-              () -> 0,
               () -> 1,
               SnapshotEvents.NONE,
               () -> 0);

@@ -77,8 +77,8 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   }
 
   SnapshotFile newest() {
-    return new SnapshotRecovery(store, "test", services().get().name(), (path, why) -> {})
-        .find(firstSequence(), journal().epochs());
+    return store.baseOf(
+        firstSequence(), journal().epochs(), "test", services().get().name(), (path, why) -> {});
   }
 
   long firstSequence() {

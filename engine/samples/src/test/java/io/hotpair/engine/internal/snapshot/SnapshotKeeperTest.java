@@ -50,14 +50,11 @@ class SnapshotKeeperTest {
             SystemNanoClock.INSTANCE);
     keeper =
         new SnapshotKeeper(
-            node.store,
             snapshotter,
-            node,
             new Retention(
                 node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),
             new SnapshotSchedule(OPERATIONS, 0, 0, REPLAY_RECORDS),
             1,
-            node.journal()::appendedBytes,
             () -> 1,
             SnapshotEvents.NONE,
             SystemNanoClock.INSTANCE);

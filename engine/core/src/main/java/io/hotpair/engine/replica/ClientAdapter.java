@@ -1,0 +1,120 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.output.FollowRequest;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.sbe.FollowDecoder;
+import org.agrona.DirectBuffer;
+
+/**
+ * What clients say, given to the node. While that waits for a role they are only told why; what
+ * else they say is dropped, and comes again. Sequencing thread.
+ */
+final class ClientAdapter implements IngressHandler {
+  private final Node node;
+  private final UnservedClients unserved;
+
+  ClientAdapter(Node node, UnservedClients unserved) {
+    this.node = node;
+    this.unserved = unserved;
+  }
+
+  /** Ids up to 0 are of links, and of clients in a node's process: nobody speaks for them here. */
+  private boolean isIgnored(long sessionId) {
+    return unserved.isWaiting() || sessionId <= 0;
+  }
+
+  @Override
+  public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    return onSessionOpen(sessionId, responseStreamId, responseChannel, "");
+  }
+
+  @Override
+  public boolean onSessionOpen(long sessionId, int streamId, String channel, String wantedName) {
+    return unserved.turnsAway(sessionId, streamId, channel, wantedName, System.nanoTime())
+        || node.ingress().onSessionOpen(sessionId, streamId, channel);
+  }
+
+  @Override
+  public boolean onOffer(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return isIgnored(sessionId)
+        || node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
+  }
+
+  @Override
+  public boolean onQuery(
+      long sessionId,
+      long number,
+      long atLeast,
+      boolean isAgain,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (isIgnored(sessionId)) {
+      return true;
+    }
+    if (atLeast == SEQUENCED) {
+      return node.ingress().onSequencedQuery(sessionId, number, isAgain, buffer, offset, length);
+    }
+    node.ingress().onQuery(sessionId, number, atLeast, isAgain, buffer, offset, length);
+    return true;
+  }
+
+  @Override
+  public boolean onKeepAlive(long sessionId) {
+    if (!unserved.isWaiting()) {
+      node.ingress().onKeepAlive(sessionId);
+    }
+    return true;
+  }
+
+  @Override
+  public boolean onAnswered(long sessionId, long clientSequence, int byNodeId) {
+    if (!unserved.isWaiting()) {
+      node.onAnswered(sessionId, clientSequence, byNodeId);
+    }
+    return true;
+  }
+
+  @Override
+  public boolean onSessionClose(long sessionId) {
+    return isIgnored(sessionId) || node.ingress().onSessionClose(sessionId);
+  }
+
+  @Override
+  public boolean onFollow(FollowDecoder follow) {
+    // The variable-length fields are read in their order.
+    String channel = follow.responseChannel();
+    String streamName = follow.streamName();
+    String wantedName = follow.clusterName();
+    long id = follow.followerId();
+    if (!unserved.turnsAway(
+        id, follow.responseStreamId(), channel, wantedName, System.nanoTime())) {
+      node.outputs()
+          .onFollow(
+              new FollowRequest(
+                  id,
+                  follow.startedNs(),
+                  follow.ask(),
+                  follow.streamId(),
+                  streamName,
+                  follow.number(),
+                  follow.numberEpoch(),
+                  follow.responseStreamId(),
+                  channel));
+    }
+    return true;
+  }
+
+  @Override
+  public boolean onForbidden(FollowDecoder follow, String why) {
+    unserved.onAsking(
+        follow.followerId(),
+        follow.responseStreamId(),
+        follow.responseChannel(),
+        why,
+        System.nanoTime());
+    return true;
+  }
+}

@@ -1,0 +1,173 @@
+package io.hotpair.engine.replica;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.internal.host.HeartbeatInterval;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.PinnedAgent;
+import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.internal.node.PipelineSettings;
+import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.transport.Topology;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
+
+/** What the settings say about a replica: read and checked once, before anything is started. */
+final class ReplicaSettings {
+  private static final int PENDING_CAPACITY = 1 << 21;
+  private static final int MAX_SESSIONS = 1024;
+  private static final long SEND_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+  /** A duty cycle has some stages, and a heartbeat is due behind it. */
+  private static final int STAGES_IN_HEARTBEAT = 2;
+
+  private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  /** Nobody waits for an observer, and all nodes hear its heartbeats. */
+  private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** What the media driver, the journal and the rest take beside the heap, where the ring is. */
+  private static final long REST_MIB = 256;
+
+  private static final int LEAST_SLOTS = 64;
+
+  /** For what only one part reads. */
+  final Settings all;
+
+  final Host host;
+  final int nodeId;
+  final String clusterName;
+  final Path directory;
+
+  /** Whether the node only watches the others (P12). */
+  final boolean isObserver;
+
+  final PipelineSettings pipeline;
+  final SnapshotSettings snapshots;
+  final int sequencingCore;
+  final int applyCore;
+  final long heartbeatIntervalNs;
+
+  /** After how many records, and how long, the journal is forced in the background; 0: never. */
+  final long forceRecords;
+
+  final long forceIntervalNs;
+
+  /** So many are written to the disk at a time where nothing forces the journal; 0: none. */
+  final long writeBehindBytes;
+
+  ReplicaSettings(Settings settings, Host host) {
+    all = settings;
+    this.host = host;
+    pipeline = readPipeline();
+    if (ringBytes() > roomBesideHeap()) {
+      throw refuseRing("may use " + (roomBesideHeap() >> 20) + " MiB there");
+    }
+    snapshots = SnapshotSettings.of(settings);
+    nodeId = settings.getInt(Setting.NODE_ID, 0, Topology.MAX_NODE_ID);
+    isObserver = host.topology().observerIds().contains(nodeId);
+    if (!host.topology().nodeIds().contains(nodeId) && !isObserver) {
+      throw settings.refuse(
+          Setting.NODE_ID, "must be one of " + host.topology().nodeIds() + " (hotpair.nodes)");
+    }
+    sequencingCore = PinnedAgent.coreOf(settings, Setting.CPU_SEQUENCER);
+    applyCore = PinnedAgent.coreOf(settings, Setting.CPU_APPLY);
+    long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
+    heartbeatIntervalNs = isObserver ? Math.max(intervalNs, OBSERVER_HEARTBEAT_NS) : intervalNs;
+    forceRecords = readForce(Setting.FORCE_RECORDS, Long.MAX_VALUE >> 1);
+    forceIntervalNs =
+        TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US, Integer.MAX_VALUE));
+    writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB, 0, 1 << 20) << 10;
+    clusterName = settings.get(Setting.CLUSTER);
+    directory = Path.of(settings.get(Setting.DIR));
+  }
+
+  private PipelineSettings readPipeline() {
+    int maxLength = all.getInt(Setting.OPERATION_MAX_LENGTH, 512, Topology.MAX_PAYLOAD_LENGTH);
+    return new PipelineSettings(
+        readRingSize(maxLength),
+        Math.max(PENDING_CAPACITY, 16 * BitUtil.findNextPositivePowerOfTwo(maxLength)),
+        new Terms(
+            maxLength,
+            readPowerOfTwo(Setting.SESSION_WINDOW, 1),
+            all.getLong(Setting.DIGEST_INTERVAL, 1, Integer.MAX_VALUE)),
+        MAX_SESSIONS,
+        TimeUnit.MILLISECONDS.toNanos(
+            all.getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE)),
+        all.getEnum(Setting.DURABILITY, Durability.class),
+        new PipelineSettings.Waits(
+            SEND_PATIENCE_NS,
+            TimeUnit.MICROSECONDS.toNanos(all.getLong(Setting.ACK_HOLD_US, 0, 100_000)),
+            TimeUnit.MICROSECONDS.toNanos(all.getLong(Setting.SECOND_ANSWER_US, 0, 100_000)),
+            Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT)));
+  }
+
+  /** Where nobody set it, the ring takes half the room at most. */
+  private int readRingSize(int maxLength) {
+    int slots = readPowerOfTwo(Setting.RING_SIZE, LEAST_SLOTS);
+    if (!all.isGiven(Setting.RING_SIZE)) {
+      while (slots > LEAST_SLOTS && (long) slots * maxLength > roomBesideHeap() / 2) {
+        slots /= 2;
+      }
+    }
+    return slots;
+  }
+
+  private int readPowerOfTwo(Setting setting, int least) {
+    int value = all.getInt(setting, least, 1 << 20);
+    if (!BitUtil.isPowerOfTwo(value)) {
+      throw all.refuse(
+          setting, "must be a power of two, such as " + BitUtil.findNextPositivePowerOfTwo(value));
+    }
+    return value;
+  }
+
+  private long readForce(Setting setting, long most) {
+    long value = all.getLong(setting, 0, most);
+    if (value > 0 && pipeline.durability() == Durability.FORCED) {
+      throw all.refuse(
+          setting,
+          "must be 0, as hotpair.durability = forced forces every record before its answer");
+    }
+    return value;
+  }
+
+  /** The ring is the one part of a node's memory that two settings multiply. */
+  SettingsException refuseRing(String found) {
+    long needed = (ringBytes() >> 20) + 1;
+    return all.refuse(
+        Setting.OPERATION_MAX_LENGTH,
+        Setting.RING_SIZE.key()
+            + " = "
+            + pipeline.ringSize()
+            + " slots of this length need "
+            + needed
+            + " MiB beside the heap, and this JVM "
+            + found
+            + ": make one of the two smaller, or start Java with -XX:MaxDirectMemorySize="
+            + (needed + REST_MIB)
+            + "m");
+  }
+
+  private long ringBytes() {
+    return (long) pipeline.ringSize() * pipeline.terms().operationMaxLength();
+  }
+
+  private static long roomBesideHeap() {
+    HotSpotDiagnosticMXBean options =
+        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    long given =
+        options == null ? 0 : Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
+    return given > 0 ? given : Runtime.getRuntime().maxMemory();
+  }
+
+  /** For a journal of this node, wherever it is kept. */
+  ChronicleJournal.Context journalIn(Path place) {
+    return new ChronicleJournal.Context().directory(place).clusterName(clusterName).nodeId(nodeId);
+  }
+}

@@ -1,0 +1,109 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.operator.RulesRequests;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.journal.ChronicleJournal;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * What a replica needs every tenth of a second whatever else goes on, a snapshot of minutes
+ * included: a look at the disk, the journal's next segment, and an operator's word.
+ */
+final class Upkeep {
+  private static final String NOTICE = "disk";
+
+  private final Path directory;
+  private final FileStore disk;
+  private final long lowBytes;
+  private final RulesRequests rulesRequests;
+  private final ChronicleJournal journal;
+  private final Node node;
+  private final EventLog log;
+  private volatile boolean isDiskLow;
+  private volatile long freeBytes;
+
+  Upkeep(ReplicaSettings settings, ChronicleJournal journal, Node node, EventLog log) {
+    directory = settings.directory;
+    lowBytes = settings.snapshots.diskLowBytes();
+    rulesRequests = new RulesRequests(directory);
+    this.journal = journal;
+    this.node = node;
+    this.log = log;
+    try {
+      disk = Files.getFileStore(directory);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot find the disk of " + directory + ": " + e, e);
+    }
+    lookAtDisk();
+  }
+
+  int doWork() {
+    lookAtDisk();
+    journal.maintain();
+    rulesRequests.serve(this::raiseRules, log);
+    return 0;
+  }
+
+  /** Stops intake while it is nearly full, so that what is in flight can still be committed. */
+  private void lookAtDisk() {
+    try {
+      freeBytes = disk.getUsableSpace();
+    } catch (IOException e) {
+      return; // the journal meets the same trouble, and names it
+    }
+    boolean isLow = freeBytes < lowBytes;
+    if (isLow == isDiskLow) {
+      return;
+    }
+    isDiskLow = isLow;
+    String why =
+        (freeBytes >> 20)
+            + " MiB are free on the disk of "
+            + directory
+            + ", "
+            + (lowBytes >> 20)
+            + " are needed (hotpair.disk.low.bytes): nothing is taken from clients until some is"
+            + " freed";
+    node.sharedRole().stopIntake(isLow ? why : null);
+    log.event(
+        isLow ? "diskLow" : "diskEnough",
+        "directory",
+        directory.toString(),
+        "freeBytes",
+        freeBytes,
+        "lowBytes",
+        lowBytes,
+        "message",
+        isLow ? "nothing more is taken from clients until some is freed" : "");
+    if (isLow) {
+      log.notices().raise(NOTICE, why);
+    } else {
+      log.notices().clear(NOTICE);
+    }
+  }
+
+  /** An operator says that newer rules need not wait for nodes that are gone for good. */
+  private String raiseRules(RuleVersions next, long without) {
+    if (node.sharedRole().role() != NodeRole.PRIMARY) {
+      return "not raised: this node is not the primary; say it on the host of the one that is";
+    }
+    if (!next.equals(node.applicable())) {
+      return "not raised: the rules of this build are " + node.applicable() + ", not " + next;
+    }
+    node.protocol().peers().giveUp(next, without);
+    log.event("rulesWithout", "rules", next, "nodes", Long.toBinaryString(without));
+    return "the rules " + next + " need not wait for the nodes that you named";
+  }
+
+  /** Shows what is on the disk. Sequencing thread. */
+  void show(NodeCounters counters, long newestSnapshot) {
+    counters.storage(journal.firstSequence(), newestSnapshot, freeBytes, isDiskLow);
+  }
+}
