@@ -4,8 +4,10 @@ import io.hotpair.transport.KeyRing;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -88,7 +90,7 @@ public final class Lifelines implements AutoCloseable {
       }
       channel.configureBlocking(false);
       keepAlive(channel);
-      visitors.add(new Visitor(channel, clusterId, keys));
+      visitors.add(new Visitor(channel));
       handler.onConnection(channel);
     } catch (IOException e) {
       // It has gone again, or this process has no file left for it: patience does without.
@@ -100,7 +102,7 @@ public final class Lifelines implements AutoCloseable {
   private void leaveOne() {
     int leaving = 0;
     for (int i = visitors.size() - 1; i >= 0; i--) {
-      leaving = visitors.get(i).isKnown() ? leaving : i;
+      leaving = visitors.get(i).isKnown ? leaving : i;
     }
     visitors.remove(leaving).close();
   }
@@ -116,18 +118,18 @@ public final class Lifelines implements AutoCloseable {
 
   private void look(int index) {
     Visitor visitor = visitors.get(index);
-    boolean wasKnown = visitor.isKnown();
+    boolean wasKnown = visitor.isKnown;
     boolean isThere = visitor.look();
     if (!isThere) {
       visitors.remove(index);
       visitor.close();
     }
-    if (visitor.isLost()) {
+    if (visitor.isLost) {
       // Its host or the link is gone, which says nothing of the process: its silence does.
       return;
     }
-    if (visitor.isKnown() && (!wasKnown || !isThere) && isNewest(visitor, index)) {
-      handler.onLifeline(visitor.nodeId(), visitor.incarnation(), isThere);
+    if (visitor.isKnown && (!wasKnown || !isThere) && isNewest(visitor, index)) {
+      handler.onLifeline(visitor.nodeId(), Hello.incarnation(visitor.said), isThere);
     }
   }
 
@@ -135,7 +137,7 @@ public final class Lifelines implements AutoCloseable {
   private boolean isNewest(Visitor visitor, int index) {
     for (int i = index; i < visitors.size(); i++) {
       Visitor other = visitors.get(i);
-      if (other != visitor && other.isKnown() && other.nodeId() == visitor.nodeId()) {
+      if (other != visitor && other.isKnown && other.nodeId() == visitor.nodeId()) {
         return false;
       }
     }
@@ -147,5 +149,54 @@ public final class Lifelines implements AutoCloseable {
     CloseHelper.quietCloseAll(visitors);
     visitors.clear();
     CloseHelper.quietClose(listener);
+  }
+
+  /** Somebody who has connected to the watchdog, and is known once he has said who he is. */
+  private final class Visitor implements AutoCloseable {
+    private final SocketChannel channel;
+    private final ByteBuffer said;
+    private final ByteBuffer number = ByteBuffer.allocate(Hello.NUMBER_LENGTH);
+    private final int length;
+    private boolean isKnown;
+
+    /** Whether the connection broke, instead of being closed by his system. */
+    private boolean isLost;
+
+    /** With keys he is told at once for what number to sign. */
+    Visitor(SocketChannel channel) throws IOException {
+      this.channel = channel;
+      length = keys == null ? Hello.LENGTH : Hello.SIGNED_LENGTH;
+      said = ByteBuffer.allocateDirect(length + 1);
+      if (keys != null) {
+        new SecureRandom().nextBytes(number.array());
+        channel.write(number.duplicate());
+      }
+    }
+
+    /** Reads what there is; false once he has gone, or says what no node says. */
+    boolean look() {
+      try {
+        boolean isThere = channel.read(said) >= 0;
+        boolean isSilent = said.position() < length;
+        isKnown =
+            said.position() == length
+                && (isKnown
+                    || (Hello.isSound(said, clusterId)
+                        && (keys == null || Hello.isSigned(said, number, keys))));
+        return isThere && (isSilent || isKnown);
+      } catch (IOException e) {
+        isLost = true;
+        return false;
+      }
+    }
+
+    int nodeId() {
+      return Hello.nodeId(said);
+    }
+
+    @Override
+    public void close() {
+      CloseHelper.quietClose(channel);
+    }
   }
 }

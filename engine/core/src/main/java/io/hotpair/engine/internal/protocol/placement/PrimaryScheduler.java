@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.protocol.placement;
 
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import io.hotpair.engine.protocol.PlacementPolicy.Candidate;
 import io.hotpair.engine.protocol.View;
@@ -58,7 +59,7 @@ public final class PrimaryScheduler {
         underWay != null
             && underWay.component().equals(component)
             && underWay.nodeId() == view.primaryId();
-    placed.view(view, isOwnMove, nowNs);
+    placed.onView(view, isOwnMove, nowNs);
     if (isOwnMove) {
       underWay = null;
     }
@@ -79,11 +80,11 @@ public final class PrimaryScheduler {
     }
     underWay = null;
     for (PlacedComponent component : components.values()) {
-      if (component.view().version() == 0) {
+      if (component.view.version() == 0) {
         continue;
       }
       boolean isFleeing = drained.containsKey(component.primaryHost());
-      if (isFleeing || (!component.isPinned() && component.isWholeFor(returnAfterNs, nowNs))) {
+      if (isFleeing || (!component.isPinned && component.isWholeFor(returnAfterNs, nowNs))) {
         List<Candidate> candidates = candidates(component);
         String host = candidates.isEmpty() ? "" : policy.choose(component.name, candidates).host();
         if (!host.isEmpty() && !host.equals(component.primaryHost())) {
@@ -120,8 +121,8 @@ public final class PrimaryScheduler {
     return new SuccessorPreference() {
       @Override
       public boolean isPreferred(int nodeId, int otherId) {
-        Candidate one = candidate(placed, placed.host(nodeId));
-        Candidate other = candidate(placed, placed.host(otherId));
+        Candidate one = candidate(placed, placed.hosts.get(nodeId));
+        Candidate other = candidate(placed, placed.hosts.get(otherId));
         boolean isOtherDrained = drained.containsKey(other.host());
         return drained.containsKey(one.host()) == isOtherDrained
             ? policy.choose(component, List.of(other, one)) == one
@@ -130,7 +131,7 @@ public final class PrimaryScheduler {
 
       @Override
       public String objection(int nodeId) {
-        String host = placed.host(nodeId);
+        String host = placed.hosts.get(nodeId);
         return drained.containsKey(host)
             ? "host %1$s is drained: start its node anew, or say 'drain %1$s --end'".formatted(host)
             : "";
@@ -182,5 +183,67 @@ public final class PrimaryScheduler {
         .filter(component -> host.equals(component.primaryHost()))
         .map(component -> component.name)
         .toList();
+  }
+
+  /** A component, where it may live, and where it does. */
+  private static final class PlacedComponent {
+    private final String name;
+    private final Map<Integer, String> hosts;
+    private final List<String> preferred;
+    private View view = View.NONE;
+    private long changedNs;
+
+    /** An operator moved it: it stays there until one of its nodes comes or goes. */
+    private boolean isPinned;
+
+    /** Hosts by node id; preferred is empty if any will do. */
+    PlacedComponent(String name, Map<Integer, String> hosts, List<String> preferred) {
+      this.name = name;
+      this.hosts = hosts;
+      this.preferred = preferred;
+    }
+
+    void onView(View next, boolean isOwnMove, long nowNs) {
+      if (next.version() != view.version()) {
+        boolean isMove = next.members().equals(view.members()) && next.epoch() > view.epoch();
+        isPinned = isMove && !isOwnMove;
+        view = next;
+        changedNs = nowNs;
+      }
+    }
+
+    String primaryHost() {
+      return hosts.get(view.primaryId());
+    }
+
+    boolean isWholeFor(long ns, long nowNs) {
+      return view.members().size() == hosts.size() && nowNs - changedNs >= ns;
+    }
+
+    /** Hosts of its members, the primary's first. */
+    List<String> hotHosts() {
+      return view.members().stream()
+          .map(Member::nodeId)
+          .sorted((a, b) -> Boolean.compare(b == view.primaryId(), a == view.primaryId()))
+          .map(hosts::get)
+          .toList();
+    }
+
+    int nodeId(String host) {
+      for (Map.Entry<Integer, String> each : hosts.entrySet()) {
+        if (each.getValue().equals(host)) {
+          return each.getKey();
+        }
+      }
+      return View.NO_PRIMARY;
+    }
+
+    long incarnationOn(String host) {
+      return view.incarnationOf(nodeId(host));
+    }
+
+    int rank(String host) {
+      return Math.max(0, preferred.indexOf(host));
+    }
   }
 }

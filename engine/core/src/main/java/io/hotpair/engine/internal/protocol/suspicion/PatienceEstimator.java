@@ -23,18 +23,20 @@ import org.HdrHistogram.Histogram;
 final class PatienceEstimator {
   private static final long LEAST_NS = 1_000;
   private static final int REFRESHES_PER_WINDOW = 500;
-  private static final long RECENT_NS = 500_000_000;
+  private static final long SPAN_NS = 500_000_000;
 
   private final WatchdogTimings timings;
   private final long refreshNs;
   private final Histogram sum;
-  private final RecentGaps recent = new RecentGaps(RECENT_NS);
   private Histogram current;
   private Histogram previous;
   private long windowNs;
   private long learnedNs;
   private long refreshedNs;
   private long patienceNs;
+  private long spanStartNs;
+  private long longestOfSpanNs;
+  private long longestBeforeNs;
 
   PatienceEstimator(WatchdogTimings timings) {
     this.timings = timings;
@@ -50,7 +52,9 @@ final class PatienceEstimator {
   void restart(long nowNs) {
     current.reset();
     previous.reset();
-    recent.restart(nowNs);
+    spanStartNs = nowNs;
+    longestOfSpanNs = 0;
+    longestBeforeNs = 0;
     windowNs = 0;
     learnedNs = 0;
     refreshedNs = nowNs;
@@ -63,7 +67,7 @@ final class PatienceEstimator {
    */
   void onGap(long gapNs, long nowNs, boolean isSettled) {
     long boundedNs = Math.max(0, Math.min(gapNs, timings.patienceCeilingNs()));
-    recent.onGap(boundedNs, nowNs);
+    noteRecent(boundedNs, nowNs);
     if (isSettled) {
       learn(boundedNs);
     }
@@ -71,6 +75,17 @@ final class PatienceEstimator {
     if (isDue && learnedNs >= timings.learningNs()) {
       refresh(nowNs);
     }
+  }
+
+  /** The longest of the last gaps: one counts for one to two spans, and is then forgotten. */
+  private void noteRecent(long gapNs, long nowNs) {
+    long sinceNs = nowNs - spanStartNs;
+    if (sinceNs >= SPAN_NS) {
+      longestBeforeNs = sinceNs < 2 * SPAN_NS ? longestOfSpanNs : 0;
+      longestOfSpanNs = 0;
+      spanStartNs = nowNs;
+    }
+    longestOfSpanNs = Math.max(longestOfSpanNs, gapNs);
   }
 
   /** The windows stand still while nothing is learned, so that nothing is forgotten then. */
@@ -93,7 +108,7 @@ final class PatienceEstimator {
     sum.add(current);
     sum.add(previous);
     long ordinaryNs = sum.getValueAtPercentile(100.0 * timings.patienceQuantile());
-    long learnedNs = interval(Math.max(ordinaryNs, recent.longestNs()));
+    long learnedNs = interval(Math.max(ordinaryNs, Math.max(longestOfSpanNs, longestBeforeNs)));
     patienceNs =
         Math.max(timings.patienceFloorNs(), Math.min(learnedNs, timings.patienceCeilingNs()));
   }
