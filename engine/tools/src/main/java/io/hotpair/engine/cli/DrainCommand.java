@@ -5,11 +5,8 @@ import io.hotpair.engine.process.CommandException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Frees a host of primaries, before a reboot or an upgrade. */
 @Command(
@@ -20,25 +17,15 @@ import picocli.CommandLine.Spec;
       "Run it where the watchdog runs, with --system. Nothing is lost, whatever happens meanwhile."
     },
     mixinStandardHelpOptions = true)
-final class DrainCommand implements Runnable {
-  @Spec private CommandSpec spec;
-  @Mixin private SettingsOptions options;
-
+final class DrainCommand extends WatchdogRequestCommand {
   @Parameters(paramLabel = "HOST", description = "One of the system's hosts.")
   private String drained;
 
   @Option(names = "--end", description = "The host may carry primaries again, without a new start.")
   private boolean isEnd;
 
-  @Option(
-      names = "--wait",
-      paramLabel = "SECONDS",
-      description = "How long to wait for the watchdog, ${DEFAULT-VALUE} by default.",
-      defaultValue = "10")
-  private int seconds;
-
   @Override
-  public void run() {
+  String ask(int seconds) {
     options.system().componentsOn(drained);
     Path directory = options.watchdogDirectory();
     if (!Files.isDirectory(directory)) {
@@ -46,7 +33,6 @@ final class DrainCommand implements Runnable {
           "no watchdog has run with " + directory + ": drain where the watchdog runs");
     }
     String text = isEnd ? OperatorRequests.END + drained : drained;
-    String answer = OperatorRequests.ofDrains(directory).ask("drained", text, seconds);
-    spec.commandLine().getOut().println(answer);
+    return OperatorRequests.ofDrains(directory).ask("drained", text, seconds);
   }
 }

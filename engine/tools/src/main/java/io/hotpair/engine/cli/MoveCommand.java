@@ -1,18 +1,13 @@
 package io.hotpair.engine.cli;
 
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.process.CommandException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Has another node be primary while both live. */
 @Command(
@@ -21,10 +16,7 @@ import picocli.CommandLine.Spec;
         "Makes another node primary while all live, as before a reboot of a host. Run it where the"
             + " watchdog runs, with its settings. Nothing is lost, whatever happens meanwhile.",
     mixinStandardHelpOptions = true)
-final class MoveCommand implements Runnable {
-  @Spec private CommandSpec spec;
-  @Mixin private SettingsOptions options;
-
+final class MoveCommand extends WatchdogRequestCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "COMPONENT",
@@ -33,13 +25,6 @@ final class MoveCommand implements Runnable {
 
   @ArgGroup(multiplicity = "1")
   private Which which;
-
-  @Option(
-      names = "--wait",
-      paramLabel = "SECONDS",
-      description = "How long to wait for the watchdog, ${DEFAULT-VALUE} by default.",
-      defaultValue = "10")
-  private int seconds;
 
   /** Which node. */
   private static final class Which {
@@ -57,18 +42,13 @@ final class MoveCommand implements Runnable {
   }
 
   @Override
-  public void run() {
-    Path directory = Path.of(options.watchdogSettings(moved).get(Setting.DIR));
-    if (!Files.exists(directory.resolve("register"))) {
-      throw new CommandException(
-          directory + " has no register: give the settings of the watchdog, on its host");
-    }
+  String ask(int seconds) {
+    Path directory = directoryOf(moved);
     int from = nodeId(which.from);
     int to = nodeId(which.to);
     NodeNames names = options.nodeNames();
     try {
-      String answer = new MoveRequests(directory).ask(from, to, seconds);
-      spec.commandLine().getOut().println(names.in(answer));
+      return names.in(new MoveRequests(directory).ask(from, to, seconds));
     } catch (NotDoneException e) {
       throw new CommandException(names.in(e.getMessage()), e);
     }

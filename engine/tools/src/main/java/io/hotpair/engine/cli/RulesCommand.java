@@ -1,7 +1,6 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.internal.operator.RulesRequests;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.process.CommandException;
@@ -67,10 +66,6 @@ final class RulesCommand implements Runnable {
     for (String node : gone) {
       without |= 1L << options.nodeId(node);
     }
-    try {
-      spec.commandLine().getOut().println(new RulesRequests(directory).ask(next, without, seconds));
-    } catch (NotDoneException e) {
-      throw new CommandException(e.getMessage(), e);
-    }
+    spec.commandLine().getOut().println(new RulesRequests(directory).ask(next, without, seconds));
   }
 }

@@ -5,19 +5,23 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.SharedWatch;
+import io.hotpair.engine.internal.watchdog.WatchdogErrors;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
+import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /** Runs the watchdog. */
 @Command(
@@ -28,6 +32,8 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 final class WatchdogCommand implements Callable<Integer> {
+  private static final String NAME = "watchdog";
+
   @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private OperatorDecisions decisions;
@@ -53,24 +59,17 @@ final class WatchdogCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    PrintWriter out = spec.commandLine().getOut();
     if (options.isOfWholeSystem()) {
-      watchSystem(out);
+      watchSystem();
       return 0;
     }
     WatchdogSettings settings = read(options.watchdogSettings(null));
     Servers.serveAlone(
-        new ServingWatchdog(
-            "the watchdog",
-            settings,
-            RunningWatchdog::launch,
-            decisions,
-            new Lifetime(isTied),
-            out));
+        new Serving("the watchdog", settings, RunningWatchdog::launch, new Lifetime(isTied)));
     return 0;
   }
 
-  private void watchSystem(PrintWriter out) throws InterruptedException {
+  private void watchSystem() throws InterruptedException {
     if (decisions.areAny() || lostClusterId != 0) {
       throw new CommandException(
           "an operator's decision is about one component: start the watchdog without it, and see"
@@ -86,9 +85,7 @@ final class WatchdogCommand implements Callable<Integer> {
       for (String name : system.components()) {
         WatchdogSettings each = read(system.watchdog(name));
         String title = "the watchdog of " + each.all().get(Setting.CLUSTER);
-        servers.add(
-            new ServingWatchdog(
-                title, each, watch.launcher(name), decisions, lifetime.part(), out));
+        servers.add(new Serving(title, each, watch.launcher(name), lifetime.part()));
       }
       watch.serveOperators();
       new Servers(spec.commandLine().getErr()).serve(servers);
@@ -98,5 +95,62 @@ final class WatchdogCommand implements Callable<Integer> {
   private WatchdogSettings read(Settings settings) {
     return WatchdogSettings.read(
         isCreating ? settings.with(Setting.REGISTER_CREATE, true) : settings, lostClusterId);
+  }
+
+  /** The watchdog of one pair, or of one component, from its start to its end. */
+  private final class Serving implements Server {
+    private final String title;
+    private final WatchdogSettings settings;
+    private final RunningWatchdog.Launcher launcher;
+    private final Lifetime lifetime;
+
+    Serving(
+        String title,
+        WatchdogSettings settings,
+        RunningWatchdog.Launcher launcher,
+        Lifetime lifetime) {
+      this.title = title;
+      this.settings = settings;
+      this.launcher = launcher;
+      this.lifetime = lifetime;
+    }
+
+    @Override
+    public String title() {
+      return title;
+    }
+
+    @Override
+    public Throwable serve() throws Exception {
+      try (ProcessLog log = ProcessLog.open(settings.all(), NAME)) {
+        Throwable failure = serve(log);
+        log.end(failure == null ? null : OneLineErrors.describe(failure));
+        return failure;
+      }
+    }
+
+    private Throwable serve(ProcessLog log) throws Exception {
+      PrintWriter out = spec.commandLine().getOut();
+      WatchdogErrors errors = new WatchdogErrors(log.events(), lifetime::fail);
+      try (RunningWatchdog watchdog = launcher.launch(settings, log.events(), errors)) {
+        log.events().event("serving", "counters", watchdog.driverDirectory());
+        StartLine.print(out, NAME, settings.all(), "view " + watchdog.view().version());
+        decisions.carryOut(watchdog, lifetime, out);
+        return lifetime.await();
+      }
+    }
+  }
+
+  /** Reads a pair's id as notices and events write it. */
+  static final class ClusterIdConverter implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String value) {
+      try {
+        return Long.parseUnsignedLong(value, 16);
+      } catch (NumberFormatException e) {
+        throw new TypeConversionException(
+            "'" + value + "' must be a pair's id, 16 hexadecimal digits as 'otherCluster' says it");
+      }
+    }
   }
 }

@@ -1,20 +1,13 @@
 package io.hotpair.engine.cli;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.internal.operator.WireRequests;
 import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.transport.Topology;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Raises the pair's version of the wire though processes are away. */
 @Command(
@@ -26,10 +19,7 @@ import picocli.CommandLine.Spec;
       "Once the pair has that version it does nothing."
     },
     mixinStandardHelpOptions = true)
-final class WireCommand implements Runnable {
-  @Spec private CommandSpec spec;
-  @Mixin private SettingsOptions options;
-
+final class WireCommand extends WatchdogRequestCommand {
   @Parameters(
       index = "0",
       paramLabel = "VERSION",
@@ -51,31 +41,13 @@ final class WireCommand implements Runnable {
       description = "Who is not waited for: ids of nodes and observers, watchdogs as watchdog-1.")
   private List<String> gone;
 
-  @Option(
-      names = "--wait",
-      paramLabel = "SECONDS",
-      description = "How long to wait for the watchdog, ${DEFAULT-VALUE} by default.",
-      defaultValue = "10")
-  private int seconds;
-
   @Override
-  public void run() {
+  String ask(int seconds) {
     long without = 0;
     for (String process : gone) {
       without |= 1L << speakerId(process);
     }
-    Path directory = Path.of(options.watchdogSettings(component).get(Setting.DIR));
-    if (!Files.exists(directory.resolve("register"))) {
-      throw new CommandException(
-          directory + " has no register: give the settings of the watchdog, on its host");
-    }
-    try {
-      spec.commandLine()
-          .getOut()
-          .println(new WireRequests(directory).ask(version, without, seconds));
-    } catch (NotDoneException e) {
-      throw new CommandException(e.getMessage(), e);
-    }
+    return new WireRequests(directoryOf(component)).ask(version, without, seconds);
   }
 
   private static int speakerId(String process) {

@@ -2,12 +2,11 @@ package io.hotpair.engine.internal.operator;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.protocol.View;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /** How {@code hotpair move} asks a watchdog on the same host to make another node primary. */
-public final class MoveRequests {
+public final class MoveRequests extends OperatorRequests {
   /** Whoever is primary is meant. */
   public static final int ANY = -1;
 
@@ -18,10 +17,8 @@ public final class MoveRequests {
     CompletableFuture<View> move(int from, int to);
   }
 
-  private final OperatorRequests requests;
-
   public MoveRequests(Path directory) {
-    requests = new OperatorRequests(directory, "MOVE", "MOVED");
+    super(directory, "MOVE", "MOVED");
   }
 
   /**
@@ -30,21 +27,12 @@ public final class MoveRequests {
    * @throws NotDoneException if nobody was moved; it says why.
    */
   public String ask(int from, int to, int seconds) {
-    return requests.ask("moved", from + " " + to, seconds);
-  }
-
-  /**
-   * Forgets a request that nobody has served.
-   *
-   * @throws IOException if the directory cannot be written to.
-   */
-  public void takeBack() throws IOException {
-    requests.takeBack();
+    return ask("moved", from + " " + to, seconds);
   }
 
   /** Carries out what was asked, if anything was. */
   public void serve(Mover watchdog, EventLog log) {
-    requests.serveNumbers(
+    serveNumbers(
         "moved",
         nodes -> {
           View view = watchdog.move(Math.toIntExact(nodes[0]), Math.toIntExact(nodes[1])).get();

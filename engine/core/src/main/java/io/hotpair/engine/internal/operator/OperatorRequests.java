@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 
 /**
  * How a command asks a watchdog on the same host for something: by a file in its directory, which
- * it answers with another one.
+ * it answers with another one. What a request of numbers looks like, a subclass says for both
+ * sides.
  */
-public final class OperatorRequests {
+public class OperatorRequests {
   /** Before a host that is to be drained no more. */
   public static final String END = "end ";
 
@@ -32,7 +33,7 @@ public final class OperatorRequests {
   }
 
   /** With the names of the two files. */
-  public OperatorRequests(Path directory, String requestName, String answerName) {
+  OperatorRequests(Path directory, String requestName, String answerName) {
     request = directory.resolve(requestName);
     answer = directory.resolve(answerName);
   }
@@ -78,8 +79,6 @@ public final class OperatorRequests {
   /**
    * Takes a request back, or forgets one that nobody has served: it counts for the watchdog that
    * ran when it was made.
-   *
-   * @throws IOException if the directory cannot be written to.
    */
   public void takeBack() throws IOException {
     Files.deleteIfExists(request);

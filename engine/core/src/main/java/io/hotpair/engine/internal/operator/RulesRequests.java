@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /**
  * How {@code hotpair rules} tells a primary on the same host not to wait for nodes that are gone.
  */
-public final class RulesRequests {
+public final class RulesRequests extends OperatorRequests {
   /** Puts newer rules in force. */
   @FunctionalInterface
   public interface Raiser {
@@ -18,10 +18,8 @@ public final class RulesRequests {
     String raise(RuleVersions next, long without);
   }
 
-  private final OperatorRequests requests;
-
   public RulesRequests(Path directory) {
-    requests = new OperatorRequests(directory, "RULES", "RULES-ANSWER");
+    super(directory, "RULES", "RULES-ANSWER");
   }
 
   /**
@@ -30,12 +28,12 @@ public final class RulesRequests {
    * @throws NotDoneException if they were not raised; it says why.
    */
   public String ask(RuleVersions next, long without, int seconds) {
-    return requests.ask("raised", next.hotpair() + " " + next.service() + " " + without, seconds);
+    return ask("raised", next.hotpair() + " " + next.service() + " " + without, seconds);
   }
 
   /** Carries out what was asked, if anything was. */
   public void serve(Raiser node, EventLog log) {
-    requests.serveNumbers(
+    serveNumbers(
         "raised",
         said ->
             node.raise(

@@ -1,7 +1,6 @@
 package io.hotpair.engine.internal.operator;
 
 import io.hotpair.engine.events.EventLog;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
 
@@ -9,7 +8,7 @@ import java.util.concurrent.Future;
  * How {@code hotpair wire} tells a watchdog on the same host not to wait for processes that are
  * gone. Sets of them have one bit for each speaker's id.
  */
-public final class WireRequests {
+public final class WireRequests extends OperatorRequests {
   /** Raises the pair's version of the wire. */
   @FunctionalInterface
   public interface Raiser {
@@ -17,11 +16,8 @@ public final class WireRequests {
     Future<?> raise(int next, long without);
   }
 
-  private final OperatorRequests requests;
-
-  /** Of the watchdog with this directory. */
   public WireRequests(Path directory) {
-    requests = new OperatorRequests(directory, "WIRE", "WIRE-ANSWER");
+    super(directory, "WIRE", "WIRE-ANSWER");
   }
 
   /**
@@ -30,17 +26,12 @@ public final class WireRequests {
    * @throws NotDoneException if it was not raised; it says why.
    */
   public String ask(int next, long without, int seconds) {
-    return requests.ask("raised", next + " " + without, seconds);
-  }
-
-  /** Forgets a request that nobody has served. */
-  public void takeBack() throws IOException {
-    requests.takeBack();
+    return ask("raised", next + " " + without, seconds);
   }
 
   /** Carries out what was asked, if anything was. */
   public void serve(Raiser watchdog, EventLog log) {
-    requests.serveNumbers(
+    serveNumbers(
         "raised",
         said -> {
           watchdog.raise(Math.toIntExact(said[0]), said[1]).get();

@@ -1,0 +1,41 @@
+package io.hotpair.engine.cli;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.process.CommandException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A command that asks the watchdog on its host for something, and prints the answer. */
+abstract class WatchdogRequestCommand implements Runnable {
+  @Spec private CommandSpec spec;
+  @Mixin SettingsOptions options;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "How long to wait for the watchdog, ${DEFAULT-VALUE} by default.",
+      defaultValue = "10")
+  private int waitSeconds;
+
+  /** Returns the answer; what is not done, it throws. */
+  abstract String ask(int seconds);
+
+  @Override
+  public final void run() {
+    spec.commandLine().getOut().println(ask(waitSeconds));
+  }
+
+  /** The directory of the pair's watchdog, or of a component's. */
+  final Path directoryOf(String component) {
+    Path directory = Path.of(options.watchdogSettings(component).get(Setting.DIR));
+    if (!Files.exists(directory.resolve("register"))) {
+      throw new CommandException(
+          directory + " has no register: give the settings of the watchdog, on its host");
+    }
+    return directory;
+  }
+}
