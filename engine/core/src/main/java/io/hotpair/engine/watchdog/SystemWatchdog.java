@@ -84,11 +84,7 @@ public final class SystemWatchdog implements AutoCloseable {
    * @throws IllegalArgumentException if no component has a replica there.
    */
   public void drain(String host) {
-    watch.schedule(
-        scheduler -> {
-          scheduler.drain(host);
-          return null;
-        });
+    watch.tell(scheduler -> scheduler.drain(host));
   }
 
   /**
@@ -97,11 +93,7 @@ public final class SystemWatchdog implements AutoCloseable {
    * @param host of the system.
    */
   public void endDrain(String host) {
-    watch.schedule(
-        scheduler -> {
-          scheduler.endDrain(host);
-          return null;
-        });
+    watch.tell(scheduler -> scheduler.endDrain(host));
   }
 
   /**
@@ -111,7 +103,7 @@ public final class SystemWatchdog implements AutoCloseable {
    * @return names; none once it is drained.
    */
   public List<String> primariesOn(String host) {
-    return watch.schedule(scheduler -> scheduler.primariesOn(host));
+    return watch.ask(scheduler -> scheduler.primariesOn(host));
   }
 
   @Override

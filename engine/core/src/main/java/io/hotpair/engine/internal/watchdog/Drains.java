@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.internal.protocol.placement.PrimaryScheduler;
 import java.io.IOException;
 import java.io.Reader;
@@ -13,12 +15,13 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.Agent;
 
 /**
- * Keeps hosts free of primaries for an operator, also while the watchdog is started anew: which
- * ones stands in a file of its directory.
+ * Serves {@code hotpair drain}, whichever program watches the system. Hosts stay free of primaries
+ * also while the watchdog is started anew: which ones stands in a file of its directory.
  */
-public final class Drains {
+public final class Drains implements Agent {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
   private static final char SEPARATOR = '/';
@@ -26,35 +29,24 @@ public final class Drains {
 
   private final Path file;
   private final SharedWatch watch;
-  private Map<String, Map<String, Long>> kept = Map.of();
+  private final OperatorRequests requests;
+  private final EventLog log;
+  private Map<String, Map<String, Long>> kept;
 
-  public Drains(Path directory, SharedWatch watch) {
+  /** Goes on with what was drained when the watchdog ended. */
+  Drains(Path directory, SharedWatch watch, EventLog log) throws IOException {
     file = directory.resolve(FILE);
     this.watch = watch;
+    this.log = log;
+    requests = OperatorRequests.ofDrains(directory);
+    requests.takeBack();
+    kept = read(file);
+    watch.tell(scheduler -> scheduler.restore(kept));
   }
 
-  /**
-   * The hosts that the watchdog with a directory keeps free; it may be another process.
-   *
-   * @throws IOException if they cannot be read.
-   */
+  /** The hosts that the watchdog with a directory keeps free; it may be another process. */
   public static List<String> of(Path directory) throws IOException {
     return List.copyOf(read(directory.resolve(FILE)).keySet());
-  }
-
-  /**
-   * Goes on with what was drained when the watchdog ended.
-   *
-   * @throws IOException if that cannot be read.
-   */
-  public void load() throws IOException {
-    Map<String, Map<String, Long>> drained = read(file);
-    kept = drained;
-    watch.schedule(
-        scheduler -> {
-          scheduler.restore(drained);
-          return null;
-        });
   }
 
   private static Map<String, Map<String, Long>> read(Path file) throws IOException {
@@ -74,13 +66,28 @@ public final class Drains {
     return drained;
   }
 
-  /**
-   * Writes down what is drained now, if that is another than before.
-   *
-   * @throws IOException if it cannot be written.
-   */
-  public void keep() throws IOException {
-    Map<String, Map<String, Long>> drained = watch.schedule(PrimaryScheduler::drained);
+  @Override
+  public int doWork() {
+    requests.serve(this::carryOut, log);
+    try {
+      keep();
+    } catch (IOException e) {
+      log.event("drainsNotKept", "why", e.toString());
+    }
+    return 0;
+  }
+
+  private String carryOut(String text) {
+    boolean isEnd = text.startsWith(OperatorRequests.END);
+    String host = isEnd ? text.substring(OperatorRequests.END.length()) : text;
+    String outcome = isEnd ? end(host) : drain(host);
+    log.event("drain", "request", text, "outcome", outcome);
+    return outcome;
+  }
+
+  /** Writes down what is drained now, if that is another than before. */
+  private void keep() throws IOException {
+    Map<String, Map<String, Long>> drained = watch.ask(PrimaryScheduler::drained);
     if (drained.equals(kept)) {
       return;
     }
@@ -102,21 +109,17 @@ public final class Drains {
    * Frees a host of primaries, and waits for that. Returns what came of it, which begins with
    * "drained" if all is well.
    */
-  public String drain(String host) {
+  private String drain(String host) {
     try {
-      watch.schedule(
-          scheduler -> {
-            scheduler.drain(host);
-            return null;
-          });
+      watch.tell(scheduler -> scheduler.drain(host));
     } catch (IllegalArgumentException e) {
       return "not drained: " + e.getMessage();
     }
     long deadlineNs = System.nanoTime() + PATIENCE_NS;
-    List<String> left = watch.schedule(scheduler -> scheduler.primariesOn(host));
+    List<String> left = watch.ask(scheduler -> scheduler.primariesOn(host));
     while (!left.isEmpty() && System.nanoTime() - deadlineNs < 0) {
       LockSupport.parkNanos(LOOK_NS);
-      left = watch.schedule(scheduler -> scheduler.primariesOn(host));
+      left = watch.ask(scheduler -> scheduler.primariesOn(host));
     }
     if (left.isEmpty()) {
       return "drained: no primary is on host " + host + ", until its node is started anew";
@@ -128,12 +131,13 @@ public final class Drains {
         + " status)";
   }
 
-  /** Lets a host carry primaries again. */
-  public String end(String host) {
-    return watch.schedule(
-        scheduler -> {
-          scheduler.endDrain(host);
-          return "host " + host + " may carry primaries";
-        });
+  private String end(String host) {
+    watch.tell(scheduler -> scheduler.endDrain(host));
+    return "host " + host + " may carry primaries";
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-drains";
   }
 }

@@ -8,12 +8,20 @@ import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.protocol.placement.PrimaryScheduler;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.protocol.PlacementPolicy;
+import io.hotpair.engine.protocol.View;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
@@ -23,9 +31,11 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  */
 public final class SharedWatch implements AutoCloseable {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long SCHEDULE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final HostProcess process;
-  private final SchedulerAgent agent;
+  private final PrimaryScheduler scheduler;
+  private final Map<String, RunningWatchdog> watchdogs = new LinkedHashMap<>();
   private final SystemSettings system;
   private final ErrorHandler errorHandler;
   private EventLog log;
@@ -40,19 +50,28 @@ public final class SharedWatch implements AutoCloseable {
   public SharedWatch(SystemSettings system, PlacementPolicy policy, ErrorHandler errorHandler) {
     this.system = system;
     this.errorHandler = errorHandler;
-    agent = new SchedulerAgent(system, policy);
+    long seconds = system.returnAfterSeconds();
+    scheduler =
+        new PrimaryScheduler(
+            policy, seconds == 0 ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(seconds));
+    for (String component : system.components()) {
+      Map<Integer, String> hosts = new LinkedHashMap<>();
+      system.replicasOf(component).forEach(host -> hosts.put(system.nodeId(host), host));
+      boolean isPreferring = system.isPreferring(component);
+      scheduler.add(component, hosts, isPreferring ? system.replicasOf(component) : List.of());
+    }
     process = HostProcess.ofWatchdogs(system.common(), system.components().size());
-    process.start(agent, errorHandler);
+    process.start(new Scheduling(), errorHandler);
   }
 
   /** Starts a component's watchdog here, which the scheduler knows instead of the one so far. */
   public RunningWatchdog.Launcher launcher(String component) {
-    SuccessorPreference preference = agent.scheduler().successors(component);
+    SuccessorPreference preference = scheduler.successors(component);
     return (settings, events, errors) -> {
       RunningWatchdog watchdog =
           RunningWatchdog.launch(settings, events, errors, process, preference);
       try {
-        process.call(() -> agent.add(component, watchdog));
+        process.call(() -> watchdogs.put(component, watchdog));
       } catch (RuntimeException e) {
         CloseHelper.quietClose(watchdog);
         throw e;
@@ -72,22 +91,58 @@ public final class SharedWatch implements AutoCloseable {
     Path directory = Path.of(common.get(Setting.DIR)).resolve(SystemSettings.WATCHDOG);
     try {
       log = EventLog.open(directory.resolve("scheduler-events.jsonl"), "scheduler");
-      DrainAgent agentOfDrains = new DrainAgent(directory, this, log);
-      drains =
-          new AgentRunner(new SleepingIdleStrategy(LOOK_NS), errorHandler, null, agentOfDrains);
+      Drains agent = new Drains(directory, this, log);
+      drains = new AgentRunner(new SleepingIdleStrategy(LOOK_NS), errorHandler, null, agent);
     } catch (IOException e) {
       throw common.refuse(Setting.DIR, e.getMessage());
     }
     AgentRunner.startOnThread(drains);
   }
 
-  /** Does something with the scheduler, on its thread. */
-  public <T> T schedule(Function<PrimaryScheduler, T> work) {
-    return process.call(() -> work.apply(agent.scheduler()));
+  /** Asks the scheduler, on its thread. */
+  public <T> T ask(Function<PrimaryScheduler, T> question) {
+    return process.call(() -> question.apply(scheduler));
+  }
+
+  /** Tells it something there, and waits for that. */
+  public void tell(Consumer<PrimaryScheduler> order) {
+    process.call(Executors.callable(() -> order.accept(scheduler)));
   }
 
   @Override
   public void close() {
     CloseHelper.quietCloseAll(drains, log, process);
+  }
+
+  /** Carries out what the scheduler proposes, on the thread on which all components are watched. */
+  private final class Scheduling implements Agent {
+    private final Map<String, View> seen = new HashMap<>();
+    private long nextNs = System.nanoTime();
+
+    @Override
+    public int doWork() {
+      long nowNs = System.nanoTime();
+      if (nowNs - nextNs < 0) {
+        return 0;
+      }
+      nextNs = nowNs + SCHEDULE_NS;
+      for (Map.Entry<String, RunningWatchdog> each : watchdogs.entrySet()) {
+        View view = each.getValue().view();
+        if (seen.put(each.getKey(), view) != view) {
+          scheduler.onView(each.getKey(), view, nowNs);
+        }
+      }
+      PrimaryScheduler.Move move = scheduler.next(nowNs);
+      if (move != null) {
+        // Whether it can be made is the watchdog's business; if not, it is proposed again later.
+        watchdogs.get(move.component()).move(-1, move.nodeId());
+      }
+      return 0;
+    }
+
+    @Override
+    public String roleName() {
+      return "hotpair-scheduler";
+    }
   }
 }
