@@ -56,11 +56,7 @@ public final class FileRegister implements Register, AutoCloseable {
     this.finder = finder;
   }
 
-  /**
-   * Creates the file of a new cluster on a host whose address does not matter.
-   *
-   * @throws RegisterException if the file exists or cannot be written.
-   */
+  /** Creates the file of a new cluster on a host whose address does not matter. */
   public static void create(Path file, String cluster, SortedSet<Integer> nodeIds) {
     create(file, cluster, nodeIds, finder("", false));
   }
@@ -72,8 +68,8 @@ public final class FileRegister implements Register, AutoCloseable {
    * @throws RegisterException if the file exists or cannot be written.
    */
   static void create(Path file, String cluster, SortedSet<Integer> nodeIds, HomeFinder finder) {
-    Header header = RegisterLayout.header(cluster, nodeIds, RegisterIds.newClusterId());
-    create(file, header, RegisterSlot.ofNew(RegisterIds.newRegisterId()), finder);
+    Header header = RegisterLayout.header(cluster, nodeIds, RegisterLayout.newClusterId());
+    create(file, header, RegisterSlot.ofNew(RegisterLayout.newRegisterId()), finder);
   }
 
   /**
@@ -120,11 +116,7 @@ public final class FileRegister implements Register, AutoCloseable {
     }
   }
 
-  /**
-   * Opens an existing file on a host whose address does not matter.
-   *
-   * @throws RegisterException if it is missing, damaged, in use, or of another cluster.
-   */
+  /** Opens a file on a host whose address does not matter. */
   public static FileRegister open(Path file, String cluster, SortedSet<Integer> nodeIds) {
     return open(file, cluster, nodeIds, finder("", false));
   }
@@ -164,10 +156,10 @@ public final class FileRegister implements Register, AutoCloseable {
    * @throws RegisterException if it cannot be written.
    */
   static FileRegister rehearsed(Path file, SortedSet<Integer> nodeIds) {
-    Header header = RegisterLayout.header("rehearsal", nodeIds, RegisterIds.newClusterId());
+    Header header = RegisterLayout.header("rehearsal", nodeIds, RegisterLayout.newClusterId());
     FileRegister register = new FileRegister(file, null);
     try {
-      RegisterFile.makeBrief(file, header, RegisterSlot.ofNew(RegisterIds.newRegisterId()));
+      RegisterFile.makeBrief(file, header, RegisterSlot.ofNew(RegisterLayout.newRegisterId()));
       register.stored = RegisterFile.open(file);
       register.load();
       return register;
@@ -203,7 +195,7 @@ public final class FileRegister implements Register, AutoCloseable {
     boolean isEmpty = kept.registerId() == 0;
     isMoved = isEmpty || !kept.home().isTakenOverBy(finder.find(file, kept.registerId()));
     if (!stored.header().nodeIds().equals(nodeIds)) {
-      stored = NodeList.change(stored, file, nodeIds, isMoved, finder);
+      stored = stored.list(nodeIds, isMoved, finder);
     }
     load();
     Path seen = file.resolveSibling(file.getFileName() + ".seen");
@@ -228,7 +220,7 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   private void load() throws IOException {
-    pages = ForcedPages.open(file, RegisterLayout.PAGE_LENGTH);
+    pages = new ForcedPages(file, RegisterLayout.PAGE_LENGTH);
     slots = stored.slots();
     current = stored.newest();
     former = current.former();
@@ -298,6 +290,11 @@ public final class FileRegister implements Register, AutoCloseable {
     return current.kept().registerId();
   }
 
+  /** Whether nothing is in it, not even of which pair it is. */
+  boolean isBlank() {
+    return id() == 0 && clusterId() == ClusterId.UNKNOWN;
+  }
+
   @Override
   public boolean isMoved() {
     return isMoved;
@@ -335,7 +332,7 @@ public final class FileRegister implements Register, AutoCloseable {
 
   @Override
   public int draw() {
-    return RegisterIds.draw();
+    return RegisterLayout.draw();
   }
 
   @Override
@@ -422,19 +419,18 @@ public final class FileRegister implements Register, AutoCloseable {
     return damagedSlot;
   }
 
-  /** How long the last write and force took, in nanoseconds. */
+  /** How long the last write and force took. */
   public long lastForceNs() {
     return lastForceNs;
   }
 
-  /** The longest write and force, in nanoseconds. */
   public long maxForceNs() {
     return maxForceNs;
   }
 
   @Override
   public void close() {
-    boolean isNothingInIt = current != null && id() == 0 && clusterId() == ClusterId.UNKNOWN;
+    boolean isNothingInIt = current != null && isBlank();
     // Everything was forced before; there is nothing to lose.
     CloseHelper.quietCloseAll(notes, pages, stored);
     if (isNothingInIt) {

@@ -18,19 +18,10 @@ final class ForcedPages implements AutoCloseable {
   private final FileChannel channel;
   private final ByteBuffer page;
 
-  private ForcedPages(FileChannel channel, ByteBuffer page) {
-    this.channel = channel;
-    this.page = page;
-  }
-
-  /**
-   * Opens a file whose pages have a length that is a power of two.
-   *
-   * @throws IOException if the file cannot be opened for writing.
-   */
-  static ForcedPages open(Path file, int pageLength) throws IOException {
-    ByteBuffer page = ByteBuffer.allocateDirect(2 * pageLength).alignedSlice(pageLength);
-    return new ForcedPages(openChannel(file, pageLength), page.limit(pageLength).slice());
+  /** Opens a file whose pages have a length that is a power of two. */
+  ForcedPages(Path file, int pageLength) throws IOException {
+    page = ByteBuffer.allocateDirect(2 * pageLength).alignedSlice(pageLength).slice(0, pageLength);
+    channel = openChannel(file, pageLength);
   }
 
   private static FileChannel openChannel(Path file, int pageLength) throws IOException {

@@ -45,11 +45,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     written = new LastSeen[nodeIds.length];
   }
 
-  /**
-   * Opens the file, or makes it.
-   *
-   * @throws IOException if the file cannot be used.
-   */
+  /** Opens the file, or makes it. */
   static LastSeenFile open(Path file, long clusterId, SortedSet<Integer> nodeIds)
       throws IOException {
     FileChannel channel =
@@ -85,10 +81,6 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   private LastSeen read(int place, int nodeId) throws IOException {
     ByteBuffer note = RegisterLayout.buffer(NOTE_LENGTH);
     RegisterFile.readFully(channel, note, (long) place * NOTE_LENGTH);
-    return read(note, nodeId);
-  }
-
-  private LastSeen read(ByteBuffer note, int nodeId) {
     if (!RegisterLayout.isSound(note) || note.getLong() != clusterId || note.getInt() != nodeId) {
       return LastSeen.NOTHING;
     }

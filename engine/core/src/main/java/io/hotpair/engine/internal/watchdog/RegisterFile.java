@@ -2,7 +2,10 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.watchdog.NodeListRule;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
+import io.hotpair.engine.internal.watchdog.RegisterFile.HomeFinder;
 import io.hotpair.engine.internal.watchdog.RegisterLayout.Header;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.DurableFiles;
@@ -12,7 +15,11 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +46,6 @@ final class RegisterFile implements AutoCloseable {
    * Opens a file and reads it.
    *
    * @throws RegisterException if it is in use, damaged, or no register.
-   * @throws IOException if it cannot be read.
    */
   static RegisterFile open(Path path) throws IOException {
     RegisterFile file =
@@ -150,9 +156,43 @@ final class RegisterFile implements AutoCloseable {
             .orElse(0);
     Ledger ledger = new Ledger(lastIncarnation, null, List.of(), 0, -1, 0);
     Header next =
-        RegisterLayout.header(header.cluster(), header.nodeIds(), RegisterIds.newClusterId());
-    RegisterSlot content = newest.with(KeptLedger.ofNew(RegisterIds.newRegisterId(), ledger));
+        RegisterLayout.header(header.cluster(), header.nodeIds(), RegisterLayout.newClusterId());
+    RegisterSlot content = newest.with(KeptLedger.ofNew(RegisterLayout.newRegisterId(), ledger));
     return replace(next, content, finder);
+  }
+
+  /**
+   * Has it list other nodes, as they may become between two runs of the watchdog; returns the file
+   * that took its place. If it is moved it may be a copy: of its nodes, none may be overheard then.
+   *
+   * @throws RegisterException if it needs a node that would be left out.
+   */
+  RegisterFile list(SortedSet<Integer> nodeIds, boolean isMoved, HomeFinder finder)
+      throws IOException {
+    String lists = "register " + path + " lists nodes " + header.nodeIds() + ", not " + nodeIds;
+    if (isMoved) {
+      throw new RegisterException(
+          lists
+              + ", and is in another place than it was: set the former nodes until that is"
+              + " confirmed");
+    }
+    RegisterSlot newest = newest();
+    List<Integer> missing = NodeListRule.missing(nodeIds, newest.view(), newest.former());
+    if (!missing.isEmpty()) {
+      throw new RegisterException(
+          lists
+              + ", and needs node "
+              + missing.get(0)
+              + ": give the right file or the right nodes; one that is to go is stopped while the"
+              + " others serve, and then left out");
+    }
+    Header next = RegisterLayout.header(header.cluster(), nodeIds, header.clusterId());
+    Set<Integer> leftOut = new HashSet<>(header.nodeIds());
+    leftOut.removeAll(nodeIds);
+    List<Seat> seats = new ArrayList<>(newest.kept().ledger().seats());
+    seats.removeIf(seat -> leftOut.contains(seat.member().nodeId()));
+    KeptLedger kept = newest.kept().with(newest.kept().ledger().with(seats));
+    return replace(next, newest.with(kept), finder);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
@@ -28,6 +29,7 @@ final class RegisterLayout {
   private static final long MAGIC = 0x52_54_4E_50_54_4F_48_00L;
   private static final int CHECKED_FROM = 4;
   private static final int BODY = 8;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   private RegisterLayout() {}
 
@@ -57,6 +59,25 @@ final class RegisterLayout {
       throw new IllegalArgumentException("nodes " + nodeIds + " must be 1 to " + MAX_NODES);
     }
     return new Header(FORMAT, cluster, new TreeSet<>(nodeIds), clusterId);
+  }
+
+  /** By which a pair is told from all others: never 0. */
+  static long newClusterId() {
+    long id;
+    do {
+      id = RANDOM.nextLong();
+    } while (id == 0);
+    return id;
+  }
+
+  /** Of a register that has never moved: never 0. */
+  static long newRegisterId() {
+    return 1 + (long) draw();
+  }
+
+  /** A random number, not negative. */
+  static int draw() {
+    return RANDOM.nextInt(Integer.MAX_VALUE);
   }
 
   static ByteBuffer buffer(int length) {

@@ -43,31 +43,16 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   private long nowNs;
   private long failovers;
 
-  private WatchdogRehearsal(Path file, FileRegister register, WatchdogTimings timings) {
+  /** Starts two made-up nodes. */
+  private WatchdogRehearsal(Path file, WatchdogTimings timings) {
     this.file = file;
-    this.register = register;
     this.timings = timings;
+    deleteFile(); // what a watchdog that was killed in its rehearsal left behind
+    register = FileRegister.rehearsed(file, new TreeSet<>(Set.of(A, B)));
     watchdog =
         new WatchdogProtocol(
             register, Roster.alone(SpeaksFrame.OWN), this, WatchdogEvents.NONE, timings, nowNs);
     beatWhile(true, () -> watchdog.view().version() == 0);
-  }
-
-  /**
-   * Starts two made-up nodes. The file of their register is replaced if it is there, and deleted in
-   * the end.
-   *
-   * @throws RegisterException if no register can be written there.
-   */
-  private static WatchdogRehearsal open(Path file, WatchdogTimings timings) {
-    try {
-      // What a watchdog that was killed in its rehearsal left behind.
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new RegisterException("cannot delete " + file + ": " + e, e);
-    }
-    FileRegister register = FileRegister.rehearsed(file, new TreeSet<>(Set.of(A, B)));
-    return new WatchdogRehearsal(file, register, timings);
   }
 
   /**
@@ -80,7 +65,7 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   static View run(Path register, WatchdogTimings timings, long longestNs) {
     long startNs = System.nanoTime();
     Path file = register.resolveSibling(register.getFileName() + ".rehearsal");
-    try (WatchdogRehearsal rehearsal = open(file, timings)) {
+    try (WatchdogRehearsal rehearsal = new WatchdogRehearsal(file, timings)) {
       do {
         rehearsal.failOver();
       } while (rehearsal.failovers < FAILOVERS && System.nanoTime() - startNs < longestNs);
@@ -170,6 +155,10 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   @Override
   public void close() {
     register.close();
+    deleteFile();
+  }
+
+  private void deleteFile() {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {

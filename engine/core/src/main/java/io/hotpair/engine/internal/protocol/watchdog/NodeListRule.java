@@ -3,7 +3,6 @@ package io.hotpair.engine.internal.protocol.watchdog;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,13 +14,14 @@ public final class NodeListRule {
   private NodeListRule() {}
 
   /**
-   * A member, or former one, that is not listed and may hold answers that no other node has; empty
+   * Members, and former ones, that are not listed and may hold answers that no other node has; none
    * if the list may be.
    */
-  public static OptionalInt missing(Set<Integer> nodeIds, View view, List<Member> former) {
+  public static List<Integer> missing(Set<Integer> nodeIds, View view, List<Member> former) {
     return Stream.concat(view.members().stream(), former.stream())
-        .mapToInt(Member::nodeId)
+        .map(Member::nodeId)
         .filter(id -> !nodeIds.contains(id))
-        .findFirst();
+        .distinct()
+        .toList();
   }
 }

@@ -59,17 +59,13 @@ public interface Register {
    * greater id than the one that it knows, never a smaller one. It is greater after each {@link
    * #takeOver}, and 0 if nothing is in the register yet.
    */
-  default long id() {
-    return 0;
-  }
+  long id();
 
   /**
    * Whether it is not known to be the newest: it was opened in another place than the one that it
    * served in, so it may be a copy, or nothing is in it yet.
    */
-  default boolean isMoved() {
-    return false;
-  }
+  boolean isMoved();
 
   /**
    * Takes the place of every register before it, with an id above all of theirs: all that it holds
@@ -77,25 +73,20 @@ public interface Register {
    *
    * @throws RegisterException as {@link #compareAndSet}.
    */
-  default void takeOver(
-      long nextId, long clusterId, View view, List<Member> former, Ledger ledger) {}
+  void takeOver(long nextId, long clusterId, View view, List<Member> former, Ledger ledger);
 
   /** A random number, not negative: the rules have no chance of their own. */
-  default int draw() {
-    return 0;
-  }
+  int draw();
 
   /** What it keeps beside the view. */
-  default Ledger ledger() {
-    return Ledger.NEW;
-  }
+  Ledger ledger();
 
   /**
    * Replaces the ledger; the view stays. Durable when this returns.
    *
    * @throws RegisterException as {@link #compareAndSet}.
    */
-  default void keep(Ledger next) {}
+  void keep(Ledger next);
 
   /** A view, and what nodes are to keep with it (W4). */
   default KeptView kept(View view) {
@@ -105,10 +96,8 @@ public interface Register {
   }
 
   /** What was last noted of a node's directory. */
-  default LastSeen lastSeen(int nodeId) {
-    return LastSeen.NOTHING;
-  }
+  LastSeen lastSeen(int nodeId);
 
   /** Notes what a node's directory has. Waits for no disk: it is on it soon after. */
-  default void note(int nodeId, LastSeen seen) {}
+  void note(int nodeId, LastSeen seen);
 }

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A watchdog that stands by, and how it comes to decide (W3, W6). It asks the nodes now and then
@@ -169,13 +168,10 @@ final class Takeover {
    * @throws IllegalStateException if it may be that the other one has only just ended.
    */
   void checkThatNobodyElseDecides(OperatorDecision decision, long nowNs) {
-    boolean isElsewhere = false;
-    for (Answer answer : answers.values()) {
-      isElsewhere |=
-          isFresh(answer, nowNs)
-              && answer.claim().incarnation() != 0
-              && answer.promise.silentNs() < patienceNs;
-    }
+    boolean isElsewhere =
+        isAnyone(
+            nowNs,
+            answer -> answer.claim().incarnation() != 0 && answer.promise.silentNs() < patienceNs);
     if (!isStandingBy || !isElsewhere || decision.kind() == OperatorDecision.Kind.ACCEPT_REGISTER) {
       return;
     }
@@ -239,7 +235,7 @@ final class Takeover {
       verdict = Verdict.refuse(objection);
       return null;
     }
-    List<Integer> unlisted = unlisted(last);
+    List<Integer> unlisted = NodeListRule.missing(register.nodeIds(), last.view(), last.former());
     if (!unlisted.isEmpty()) {
       verdict = Verdict.waitFor(unlisted, UNLISTED);
       return null;
@@ -262,14 +258,6 @@ final class Takeover {
       ask(nowNs);
     }
     return null;
-  }
-
-  private List<Integer> unlisted(KeptView last) {
-    return Stream.concat(last.view().members().stream(), last.former().stream())
-        .map(Member::nodeId)
-        .filter(nodeId -> !register.nodeIds().contains(nodeId))
-        .distinct()
-        .toList();
   }
 
   /** The node that was last forced without a version, by what the nodes keep if they know more. */
@@ -485,8 +473,7 @@ final class Takeover {
 
   /** Whether a process of a node has answered a moment ago. */
   boolean isThere(int nodeId, long nowNs) {
-    return answers.values().stream()
-        .anyMatch(answer -> answer.claim().nodeId() == nodeId && isFresh(answer, nowNs));
+    return isAnyone(nowNs, answer -> answer.claim().nodeId() == nodeId);
   }
 
   /** For whom, or what, it waits. */
