@@ -14,12 +14,9 @@ public final class NodeTable {
     }
   }
 
-  public int size() {
-    return nodes.length;
-  }
-
-  public NodeWatch at(int index) {
-    return nodes[index];
+  /** Not to be changed; an array, as going through it allocates nothing. */
+  public NodeWatch[] all() {
+    return nodes;
   }
 
   /** The node, null if it is not configured. */

@@ -13,6 +13,12 @@ public final class NodeWatch {
   /** Heartbeats that a process may have had under way when it ended; one that lives sends more. */
   private static final int LAST_WORDS = 5;
 
+  /** How long it has been behind others without moving, as {@link Progress} keeps them. */
+  final StallTimer journalStall = new StallTimer();
+
+  final StallTimer applyStall = new StallTimer();
+  final StallTimer adoptionStall = new StallTimer();
+
   private final int nodeId;
   private final WatchdogTimings timings;
   private final NodeReport report = new NodeReport();
@@ -193,6 +199,7 @@ public final class NodeWatch {
     return stuckAtNs != NEVER;
   }
 
+  /** The start, if it was never heard. */
   public long heardAtNs() {
     return heardAtNs;
   }

@@ -13,34 +13,20 @@ public final class Progress {
   private final NodeTable nodes;
   private final SuspicionEvents events;
   private final long timeoutNs;
-  private final StallTimer[] journal;
-  private final StallTimer[] apply;
-  private final StallTimer[] adoption;
 
   public Progress(NodeTable nodes, WatchdogTimings timings, SuspicionEvents events) {
     this.nodes = nodes;
     this.events = events;
     timeoutNs = timings.progressTimeoutNs();
-    journal = timers(nodes.size());
-    apply = timers(nodes.size());
-    adoption = timers(nodes.size());
-  }
-
-  private static StallTimer[] timers(int count) {
-    StallTimer[] timers = new StallTimer[count];
-    for (int i = 0; i < count; i++) {
-      timers[i] = new StallTimer();
-    }
-    return timers;
   }
 
   /** A new view came: everyone has the whole time again. */
   public void restart(long audibleNs, long nowNs) {
-    for (int i = 0; i < nodes.size(); i++) {
-      nodes.at(i).stuck(false, nowNs);
-      journal[i].restart(audibleNs);
-      apply[i].restart(audibleNs);
-      adoption[i].restart(audibleNs);
+    for (NodeWatch node : nodes.all()) {
+      node.stuck(false, nowNs);
+      node.journalStall.restart(audibleNs);
+      node.applyStall.restart(audibleNs);
+      node.adoptionStall.restart(audibleNs);
     }
   }
 
@@ -48,15 +34,14 @@ public final class Progress {
   public boolean onTick(View view, long audibleNs, long nowNs) {
     boolean isNew = false;
     if (timeoutNs > 0 && view.members().size() > 1) {
-      for (int i = 0; i < nodes.size(); i++) {
-        isNew |= look(i, view, audibleNs, nowNs);
+      for (NodeWatch node : nodes.all()) {
+        isNew |= look(node, view, audibleNs, nowNs);
       }
     }
     return isNew;
   }
 
-  private boolean look(int index, View view, long audibleNs, long nowNs) {
-    NodeWatch node = nodes.at(index);
+  private boolean look(NodeWatch node, View view, long audibleNs, long nowNs) {
     NodeReport own = node.report();
     boolean isLiving = isLiving(node, view);
     boolean isBehindPrimary = false;
@@ -72,9 +57,10 @@ public final class Progress {
         isDeaf |= own.version() < view.version() && report.version() == view.version();
       }
     }
-    long journalNs = journal[index].look(isBehindPrimary, own.lastEpoch(), own.held(), audibleNs);
-    long applyNs = apply[index].look(hasAppliedLess, 0, own.applied(), audibleNs);
-    long adoptionNs = adoption[index].look(isDeaf, 0, own.version(), audibleNs);
+    long journalNs =
+        node.journalStall.look(isBehindPrimary, own.lastEpoch(), own.held(), audibleNs);
+    long applyNs = node.applyStall.look(hasAppliedLess, 0, own.applied(), audibleNs);
+    long adoptionNs = node.adoptionStall.look(isDeaf, 0, own.version(), audibleNs);
     long longestNs = Math.max(journalNs, Math.max(applyNs, adoptionNs));
     boolean isNew = longestNs > timeoutNs && !node.isStuck();
     node.stuck(longestNs > timeoutNs, nowNs);

@@ -40,9 +40,9 @@ public final class Suspicion {
     long audibleNs = clock.at(nowNs);
     if (node.isSuspected() && areAllSuspected(view)) {
       // All members at once: the trouble was between them and the watchdog, and ends for one first.
-      for (int i = 0; i < nodes.size(); i++) {
-        if (nodes.at(i) != node) {
-          nodes.at(i).restartPatience(audibleNs);
+      for (NodeWatch other : nodes.all()) {
+        if (other != node) {
+          other.restartPatience(audibleNs);
         }
       }
     }
@@ -95,13 +95,11 @@ public final class Suspicion {
    */
   private boolean isOrdinary(NodeWatch node, View view) {
     boolean isAlone = true;
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch other = nodes.at(i);
-      boolean isThere = other.isHeard() && !other.isSuspected();
-      if (isThere && !view.names(other.nodeId(), other.report().incarnation())) {
+    for (NodeWatch other : nodes.all()) {
+      if (other.isPresent() && !view.names(other.nodeId(), other.report().incarnation())) {
         return false;
       }
-      isAlone &= !isThere || other == node;
+      isAlone &= !other.isPresent() || other == node;
     }
     return !isAlone;
   }
@@ -135,8 +133,8 @@ public final class Suspicion {
       events.allSilent(allSilentNs, nowNs);
     }
     boolean isNew = false;
-    for (int i = 0; i < nodes.size(); i++) {
-      isNew |= judge(nodes.at(i), view, nowNs);
+    for (NodeWatch node : nodes.all()) {
+      isNew |= judge(node, view, nowNs);
     }
     return isNew;
   }
@@ -173,9 +171,8 @@ public final class Suspicion {
    * here: of one that died the last heartbeats are read late where others' work keeps a core.
    */
   private NodeWatch witnessOf(NodeWatch node, long patienceNs, long nowNs) {
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch other = nodes.at(i);
-      if (other != node && other.isHeard() && !other.isSuspected()) {
+    for (NodeWatch other : nodes.all()) {
+      if (other != node && other.isPresent()) {
         long ageNs = nowNs - other.heardAtNs();
         NodeReport report = other.report();
         boolean heardMore = report.peerBeat(node.nodeId()) > node.report().beat();
@@ -193,10 +190,8 @@ public final class Suspicion {
    */
   public boolean isCalm(long nowNs) {
     long calmNs = timings.patienceFloorNs() / 2;
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch node = nodes.at(i);
-      boolean isWatched = node.isHeard() && !node.isSuspected();
-      if (isWatched && (node.hasEnded() || nowNs - node.heardAtNs() > calmNs)) {
+    for (NodeWatch node : nodes.all()) {
+      if (node.isPresent() && (node.hasEnded() || nowNs - node.heardAtNs() > calmNs)) {
         return false;
       }
     }

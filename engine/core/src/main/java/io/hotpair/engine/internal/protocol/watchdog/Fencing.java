@@ -134,8 +134,8 @@ final class Fencing {
     int nodeId = claim.nodeId();
     long latest = Math.max(ledger.lastIncarnation(), claim.opening());
     latest = Math.max(latest, Ballot.base(register.id()));
-    for (int i = 0; i < nodes.size(); i++) {
-      latest = Math.max(latest, nodes.at(i).report().incarnation());
+    for (NodeWatch node : nodes.all()) {
+      latest = Math.max(latest, node.report().incarnation());
     }
     Member member = new Member(nodeId, latest + 1);
     List<Seat> seats = kept(ledger.seats(), nodeId, view);

@@ -22,8 +22,7 @@ final class FirstStart {
 
   Verdict judge(View view, long nowNs) {
     List<Integer> missing = new ArrayList<>();
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch node = nodes.at(i);
+    for (NodeWatch node : nodes.all()) {
       NodeReport report = node.report();
       if (report.held() > 0 || report.lastEpoch() > 0) {
         return Verdict.refuse(
@@ -44,7 +43,7 @@ final class FirstStart {
     if (!missing.isEmpty()) {
       return Verdict.waitFor(missing, "the first start needs every configured node");
     }
-    NodeWatch first = nodes.at(0);
+    NodeWatch first = nodes.all()[0];
     return NextView.firstStart(view, new Member(first.nodeId(), first.report().incarnation()));
   }
 }

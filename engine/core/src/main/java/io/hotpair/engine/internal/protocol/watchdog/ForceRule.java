@@ -20,8 +20,7 @@ final class ForceRule {
             .append(" that node ")
             .append(forced.nodeId())
             .append(" does not hold");
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch other = nodes.at(i);
+    for (NodeWatch other : nodes.all()) {
       if (other == forced) {
         continue;
       }

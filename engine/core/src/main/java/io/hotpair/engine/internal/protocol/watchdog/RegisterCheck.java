@@ -2,15 +2,45 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.View;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * Finds a register that is behind the nodes: an old copy, or a new one for an old cluster. Every
- * view is in the register before it is told, so no node can be ahead of its own register.
+ * view is in the register before it is told, so no node can be ahead of its own register. Nodes
+ * that the register does not list take part in nothing, but may show that, too.
  */
 final class RegisterCheck {
-  private RegisterCheck() {}
+  private static final int MOST_TOLD = 64;
+
+  private final NodeTable nodes;
+  private final WatchdogEvents events;
+  private final Set<Integer> toldUnlisted = new HashSet<>();
+
+  /** Of the unlisted node that has seen the latest view; version 0 if there is none. */
+  private final NodeReport unlisted = new NodeReport();
+
+  RegisterCheck(NodeTable nodes, WatchdogEvents events) {
+    this.nodes = nodes;
+    this.events = events;
+  }
+
+  void onUnlisted(int nodeId, long incarnation, long nowNs) {
+    if (toldUnlisted.size() < MOST_TOLD && toldUnlisted.add(nodeId)) {
+      events.unknownNode(nodeId, incarnation, nowNs);
+    }
+  }
+
+  /** One that follows another register knows nothing of this one. */
+  void onUnlistedHeartbeat(NodeReport report, long registerId, long nowNs) {
+    onUnlisted(report.nodeId(), report.incarnation(), nowNs);
+    if (report.registerId() == registerId && report.version() > unlisted.version()) {
+      unlisted.copyFrom(report);
+    }
+  }
 
   static boolean isAhead(NodeReport report, View view) {
     return report.version() > view.version()
@@ -19,13 +49,13 @@ final class RegisterCheck {
   }
 
   /** What a node says that is ahead of the register, null if none is. */
-  static NodeReport find(NodeTable nodes, UnlistedNodes unlistedNodes, View view) {
-    for (int i = 0; i < nodes.size(); i++) {
-      if (isAhead(nodes.at(i).report(), view)) {
-        return nodes.at(i).report();
+  NodeReport find(View view) {
+    for (NodeWatch node : nodes.all()) {
+      if (isAhead(node.report(), view)) {
+        return node.report();
       }
     }
-    return isAhead(unlistedNodes.newest(), view) ? unlistedNodes.newest() : null;
+    return isAhead(unlisted, view) ? unlisted : null;
   }
 
   static Verdict refusal(NodeReport report, View view) {

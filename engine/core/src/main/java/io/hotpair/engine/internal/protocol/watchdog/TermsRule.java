@@ -48,8 +48,7 @@ final class TermsRule {
   }
 
   private boolean isChangedByAll(Claim claim, View view, Map<Integer, Claim> refused) {
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch node = nodes.at(i);
+    for (NodeWatch node : nodes.all()) {
       Claim other = node.nodeId() == claim.nodeId() ? claim : refused.get(node.nodeId());
       boolean isSame = other != null && claim.terms().equals(other.terms());
       boolean isNeeded = view.version() == 0 || view.incarnationOf(node.nodeId()) != 0;

@@ -27,6 +27,11 @@ record Verdict(
   static final Verdict KEEP = new Verdict(Kind.KEEP, null, null, -1, List.of(), "");
   static final Verdict NOT_YET = new Verdict(Kind.NOT_YET, null, null, -1, List.of(), "");
 
+  /** Whether nothing goes on without a node that is missing, or an operator. */
+  boolean isWaiting() {
+    return kind == Kind.WAIT || kind == Kind.REFUSE;
+  }
+
   /** Why nothing is served until something else has happened; empty if it may be. */
   String whyNobodyServes() {
     return switch (kind) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
@@ -15,8 +16,8 @@ final class ViewTeller {
   private final WatchdogEvents events;
   private final long tellIntervalNs;
   private final long keepAliveIntervalNs;
-  private final long[] toldAtNs;
-  private final long[] adoptedVersions;
+  private final long[] toldAtNs = new long[NodeIds.MAX];
+  private final long[] adoptedVersions = new long[NodeIds.MAX];
 
   ViewTeller(NodeTable nodes, ViewSender sender, WatchdogEvents events, WatchdogTimings timings) {
     this.nodes = nodes;
@@ -24,35 +25,27 @@ final class ViewTeller {
     this.events = events;
     tellIntervalNs = timings.tellIntervalNs();
     keepAliveIntervalNs = timings.keepAliveIntervalNs();
-    toldAtNs = new long[nodes.size()];
-    adoptedVersions = new long[nodes.size()];
   }
 
   void tellAll(View view, long nowNs) {
-    for (int i = 0; i < nodes.size(); i++) {
-      if (nodes.at(i).isHeard()) {
-        tell(i, view, nowNs);
+    for (NodeWatch node : nodes.all()) {
+      if (node.isHeard()) {
+        tell(node, view, nowNs);
       }
     }
   }
 
   void tell(NodeWatch node, View view, long nowNs) {
-    tell(indexOf(node), view, nowNs);
-  }
-
-  private void tell(int index, View view, long nowNs) {
-    NodeWatch node = nodes.at(index);
-    toldAtNs[index] = nowNs;
+    toldAtNs[node.nodeId()] = nowNs;
     sender.tell(view, node.nodeId(), node.report().incarnation());
   }
 
   void onTick(View view, long nowNs) {
-    for (int i = 0; i < nodes.size(); i++) {
-      NodeWatch node = nodes.at(i);
+    for (NodeWatch node : nodes.all()) {
       if (node.isHeard()) {
         boolean isPatient = node.report().version() >= view.version() || node.isSuspected();
-        if (nowNs - toldAtNs[i] >= (isPatient ? keepAliveIntervalNs : tellIntervalNs)) {
-          tell(i, view, nowNs);
+        if (nowNs - toldAtNs[node.nodeId()] >= (isPatient ? keepAliveIntervalNs : tellIntervalNs)) {
+          tell(node, view, nowNs);
         }
       }
     }
@@ -60,22 +53,12 @@ final class ViewTeller {
 
   /** A heartbeat was taken over. */
   void onReport(NodeWatch node, View view, long nowNs) {
-    int index = indexOf(node);
     long version = node.report().version();
-    if (version != adoptedVersions[index]) {
-      adoptedVersions[index] = version;
+    if (version != adoptedVersions[node.nodeId()]) {
+      adoptedVersions[node.nodeId()] = version;
       if (version > 0 && version == view.version()) {
         events.adopted(node.nodeId(), node.report().incarnation(), version, nowNs);
       }
     }
-  }
-
-  private int indexOf(NodeWatch node) {
-    for (int i = 0; i < nodes.size(); i++) {
-      if (nodes.at(i) == node) {
-        return i;
-      }
-    }
-    throw new IllegalArgumentException("node " + node.nodeId() + " is not in the table");
   }
 }

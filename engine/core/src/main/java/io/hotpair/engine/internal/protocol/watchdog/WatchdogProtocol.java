@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -36,11 +37,10 @@ public final class WatchdogProtocol {
   private final Fencing fencing;
   private final Observers observers;
   private final Takeover takeover;
-  private final Reception reception;
   private final WireRule wire;
   private final Notes notes;
   private final ViewSender sender;
-  private final UnlistedNodes unlistedNodes;
+  private final RegisterCheck registerCheck;
   private View view;
   private long unchangedSince;
   private long grantedAtNs = NodeWatch.NEVER;
@@ -73,8 +73,7 @@ public final class WatchdogProtocol {
     observers = new Observers(register, fencing, this::tell, events, timings);
     takeover = new Takeover(register, roster, sender, timings);
     notes = new Notes(register, nodes, timings.noteIntervalNs(), nowNs);
-    unlistedNodes = new UnlistedNodes(events);
-    reception = new Reception(register, nodes, fencing, observers, unlistedNodes, sender, events);
+    registerCheck = new RegisterCheck(nodes, events);
     teller = new ViewTeller(nodes, this::tell, events, timings);
     view = register.read();
     unchangedSince = view.version();
@@ -108,7 +107,7 @@ public final class WatchdogProtocol {
       if (report.role() == NodeRole.OBSERVER) {
         observers.onHeartbeat(report, nowNs);
       } else {
-        unlistedNodes.onHeartbeat(report, register.id(), nowNs);
+        registerCheck.onUnlistedHeartbeat(report, register.id(), nowNs);
       }
       return;
     }
@@ -151,10 +150,40 @@ public final class WatchdogProtocol {
     }
     String why = verdict.whyNobodyServes();
     if (!takeover.isStandingBy() || claim.nodeId() == beingForcedId) {
-      reception.onClaim(claim, view, why, nowNs);
+      answer(claim, why, nowNs);
     } else if (claim.incarnation() == 0 && !why.isEmpty() && !fencing.hasLetIn(claim)) {
       sender.answer(claim, fencing.welcome(0, why));
     }
+  }
+
+  /** As the watchdog that decides; with the reason why nobody serves, if so. */
+  private void answer(Claim claim, String whyNobodyServes, long nowNs) {
+    if (claim.isObserver()) {
+      sender.answer(claim, observers.answer(claim, view, nowNs));
+    } else if (nodes.find(claim.nodeId()) == null) {
+      registerCheck.onUnlisted(claim.nodeId(), 0, nowNs);
+      if (claim.incarnation() == 0) { // who was let in once may be right, and this list wrong
+        sender.answer(claim, fencing.turnAway(claim, view, nowNs));
+      }
+    } else if (claim.incarnation() == 0) {
+      sender.answer(claim, letIn(claim, nowNs));
+    } else {
+      Welcome answer = fencing.know(claim, view, nowNs);
+      if (answer != null) {
+        sender.answer(claim, answer.whileWaiting(whyNobodyServes));
+      }
+    }
+  }
+
+  private Welcome letIn(Claim claim, long nowNs) {
+    long last = register.ledger().lastIncarnation();
+    Welcome answer = fencing.answer(claim, view, nowNs);
+    if (answer.incarnation() > last) {
+      events.letIn(claim.nodeId(), answer.incarnation(), claim.home().label(), nowNs);
+    } else if (!answer.isLetIn()) {
+      events.turnedAway(claim.nodeId(), answer.reason(), nowNs);
+    }
+    return answer;
   }
 
   /** A process says which versions of the wire it speaks; for a watchdog a node does. */
@@ -240,8 +269,8 @@ public final class WatchdogProtocol {
   /**
    * Carries out what an operator decided, which counts once.
    *
-   * @throws IllegalArgumentException if the node is not configured, or the decision counts no
-   *     longer or is not needed.
+   * @throws SpentDecisionException if it counts no longer, or nothing waits for it.
+   * @throws IllegalArgumentException if the node is not configured.
    * @throws IllegalStateException if it cannot be carried out yet: say it again in a moment.
    */
   public void carryOut(OperatorDecision decision, long nowNs) {
@@ -253,13 +282,10 @@ public final class WatchdogProtocol {
               + ": start the nodes, or give the version that this watchdog names");
     }
     boolean isServed = isServed(nowNs);
-    boolean isWaiting =
-        verdict.kind() == Verdict.Kind.WAIT || verdict.kind() == Verdict.Kind.REFUSE;
     if (decision.kind() != OperatorDecision.Kind.FORCE || decision.nodeId() != beingForcedId) {
       DecisionRule.check(
-          decision, unchangedSince, view, takeover.forcedNodeId(), isServed, isWaiting);
+          decision, unchangedSince, view, takeover.forcedNodeId(), isServed, verdict.isWaiting());
     }
-
     switch (decision.kind()) {
       case ACCEPT -> {
         if (takeover.isStandingBy()) {
@@ -362,10 +388,7 @@ public final class WatchdogProtocol {
         found.registerId(), found.clusterId(), found.view(), found.former(), found.ledger());
     takeover.end();
     fencing.startAnew();
-    view = found.view();
-    unchangedSince = view.version();
-    grantedAtNs = NodeWatch.NEVER;
-    onNewView(nowNs);
+    goBy(found.view(), nowNs);
     if (view.version() > 0) {
       events.granted(view, why, view.primaryId(), nowNs);
     }
@@ -386,12 +409,9 @@ public final class WatchdogProtocol {
     if (takeover.isStandingBy()) {
       return takeover.verdict();
     }
-    NodeReport ahead = RegisterCheck.find(nodes, unlistedNodes, view);
+    NodeReport ahead = registerCheck.find(view);
     if (ahead != null && register.read().version() > view.version()) {
-      view = register.read();
-      unchangedSince = view.version();
-      grantedAtNs = NodeWatch.NEVER;
-      onNewView(nowNs);
+      goBy(register.read(), nowNs);
       events.registerMoved(view, nowNs);
       return Verdict.NOT_YET;
     }
@@ -409,23 +429,31 @@ public final class WatchdogProtocol {
   private boolean grant(Verdict next, long nowNs) {
     List<Member> former = FormerMembers.after(view, register.former(), next.next());
     boolean isKept = register.compareAndSet(view.version(), next.next(), former);
-    view = isKept ? next.next() : register.read();
-    grantedAtNs = isKept ? nowNs : NodeWatch.NEVER;
-    boolean isSame = isKept && next.reason() == GrantReason.ROLL_CALL;
-    unchangedSince = isSame ? unchangedSince : view.version();
-    onNewView(nowNs);
     if (isKept) {
+      view = next.next();
+      grantedAtNs = nowNs;
+      unchangedSince = next.reason() == GrantReason.ROLL_CALL ? unchangedSince : view.version();
+      onNewView(nowNs);
       if (next.reason() == GrantReason.ADMITTED) {
         suspicion.onAdmitted(nowNs);
       }
       events.granted(view, next.reason(), next.nodeId(), nowNs);
       note(Verdict.KEEP, nowNs);
     } else {
+      goBy(register.read(), nowNs);
       events.registerMoved(view, nowNs);
     }
     // What else there is to decide is judged from the new view, at the next sign of life.
     verdict = Verdict.NOT_YET;
     return isKept;
+  }
+
+  /** A view that does not follow from the one before by this watchdog's own judgement. */
+  private void goBy(View found, long nowNs) {
+    view = found;
+    unchangedSince = view.version();
+    grantedAtNs = NodeWatch.NEVER;
+    onNewView(nowNs);
   }
 
   private void onNewView(long nowNs) {
@@ -436,15 +464,14 @@ public final class WatchdogProtocol {
   }
 
   private void note(Verdict next, long nowNs) {
-    boolean isToldNow = next.kind() == Verdict.Kind.WAIT || next.kind() == Verdict.Kind.REFUSE;
-    if (isToldNow && !next.equals(verdict)) {
+    if (next.isWaiting() && !next.equals(verdict)) {
       if (next.kind() == Verdict.Kind.WAIT) {
         events.waitingFor(next.waitingFor(), next.why(), nowNs);
       } else {
         events.refused(next.why(), nowNs);
       }
     }
-    boolean wasTold = verdict.kind() == Verdict.Kind.WAIT || verdict.kind() == Verdict.Kind.REFUSE;
+    boolean wasTold = verdict.isWaiting();
     if (wasTold && next.kind() == Verdict.Kind.KEEP) {
       events.resumed(nowNs);
     }
