@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.protocol.suspicion.StuckReason;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
@@ -9,51 +10,113 @@ import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WireAwaited;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
-import io.hotpair.transport.ClusterId;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.status.AtomicCounter;
 
-/** Writes the watchdog's events into the log, and counts some. */
+/**
+ * What people learn of the watchdog's events: a line in the log, a count, and a notice for as long
+ * as a node is missing, refused or unknown. One thread.
+ */
 final class LoggedEvents implements WatchdogEvents {
   /** On a shared machine shorter stalls are so many that the counter must do. */
   private static final long LOGGED_STALL_NS = 50_000_000;
 
+  /** More than it takes a node that was dropped wrongly to come back. */
+  private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A process that has not asked to be let in for so long has ended. */
+  private static final long GIVEN_UP_NS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final String DECISION = "decision";
+  private static final String SILENCE = "silence";
+  private static final String WIRE = "wire";
+  private static final String BUILD = "build";
+  private static final String LET_IN = "letIn.";
+
   private final EventLog log;
+  private final Notices notices;
   private final FileRegister register;
-  private final WatchdogCounters counters;
-  private final WatchdogNotices notices;
-  private final TurnedAway turnedAway;
+  private final Set<Integer> nodeIds;
+  private final Tallies tallies;
   private final Roster roster;
+  private final Map<Integer, Refusal> refusals = new HashMap<>();
   private int wireVersion;
 
-  LoggedEvents(EventLog log, FileRegister register, WatchdogCounters counters, Roster roster) {
-    this.roster = roster;
+  /** The counters of events. */
+  record Tallies(
+      AtomicCounter viewChanges,
+      AtomicCounter suspicions,
+      AtomicCounter falseSuspicions,
+      AtomicCounter stalls) {}
+
+  private record Refusal(String why, long atNs) {}
+
+  LoggedEvents(EventLog log, FileRegister register, Tallies tallies, Roster roster) {
     this.log = log;
     this.register = register;
-    this.counters = counters;
-    turnedAway = new TurnedAway(log);
-    notices = new WatchdogNotices(log.notices(), register.nodeIds(), register.read());
+    this.tallies = tallies;
+    this.roster = roster;
+    notices = log.notices();
+    nodeIds = register.nodeIds();
+    noteMissingNodes(register.read(), Notices.SETTLING_NS);
   }
 
   /** Time passes; to be called now and then. */
   void onTime(int pairsWireVersion, long nowNs) {
-    turnedAway.onTime(nowNs);
+    if (!refusals.isEmpty()) {
+      forgetWhoHasGivenUp(nowNs);
+    }
     if (pairsWireVersion != wireVersion) {
       wireVersion = pairsWireVersion;
-      notices.onOwnBuild(roster.objection(wireVersion));
+      noteOwnBuild(roster.objection(wireVersion));
+    }
+  }
+
+  private void forgetWhoHasGivenUp(long nowNs) {
+    for (Iterator<Integer> ids = refusals.keySet().iterator(); ids.hasNext(); ) {
+      int nodeId = ids.next();
+      if (nowNs - refusals.get(nodeId).atNs > GIVEN_UP_NS) {
+        notices.clear(LET_IN + nodeId);
+        ids.remove();
+      }
+    }
+  }
+
+  /**
+   * Told also while another watchdog decides, as this one would be no spare. Its own register may
+   * be behind, until the nodes have answered. The objection is null if it can decide with its
+   * build.
+   */
+  private void noteOwnBuild(String objection) {
+    if (objection == null) {
+      notices.clear(BUILD);
+    } else {
+      notices.raise(BUILD, "this watchdog cannot take over: " + objection, RETURN_NS);
     }
   }
 
   @Override
   public void letIn(int nodeId, long incarnation, String place, long atNs) {
     log.event("letIn", "node", nodeId, "incarnation", incarnation, "place", place);
-    turnedAway.onLetIn(nodeId);
+    if (refusals.remove(nodeId) != null) {
+      notices.clear(LET_IN + nodeId);
+    }
   }
 
+  /** Said once, though the process asks a hundred times a second. */
   @Override
   public void turnedAway(int nodeId, String why, long atNs) {
-    turnedAway.onRefused(nodeId, why, atNs);
+    Refusal before = refusals.put(nodeId, new Refusal(why, atNs));
+    if (before == null || !before.why.equals(why)) {
+      log.event("turnedAway", "node", nodeId, "why", why);
+      notices.raise(LET_IN + nodeId, "a process is not let in: " + why);
+    }
   }
 
   @Override
@@ -64,7 +127,14 @@ final class LoggedEvents implements WatchdogEvents {
   @Override
   public void unknownNode(int nodeId, long incarnation, long atNs) {
     log.event("unknownNode", "node", nodeId, "incarnation", incarnation);
-    notices.onUnknown(nodeId);
+    notices.raise(
+        "unknown." + nodeId,
+        "node "
+            + nodeId
+            + " is heard, but the register lists only "
+            + nodeIds
+            + ": start this watchdog anew with settings that list it, if it is new; else its"
+            + " hotpair.node.id is wrong, or it belongs to another pair on this network");
   }
 
   @Override
@@ -74,7 +144,7 @@ final class LoggedEvents implements WatchdogEvents {
 
   @Override
   public void suspected(int nodeId, long incarnation, long silentNs, long patienceNs, long atNs) {
-    counters.onSuspicion();
+    tallies.suspicions.incrementRelease();
     log.event(
         "suspected",
         "node",
@@ -103,7 +173,7 @@ final class LoggedEvents implements WatchdogEvents {
 
   @Override
   public void cleared(int nodeId, long incarnation, long silentNs, long nextPatienceNs, long atNs) {
-    counters.onFalseSuspicion();
+    tallies.falseSuspicions.incrementRelease();
     log.event(
         "cleared",
         "node",
@@ -118,13 +188,13 @@ final class LoggedEvents implements WatchdogEvents {
 
   @Override
   public void stuck(int nodeId, long incarnation, StuckReason why, long stuckNs, long atNs) {
-    counters.onSuspicion();
+    tallies.suspicions.incrementRelease();
     log.event("stuck", "node", nodeId, "incarnation", incarnation, "why", why, "stuckNs", stuckNs);
   }
 
   @Override
   public void granted(View view, GrantReason why, int nodeId, long atNs) {
-    counters.onViewChange();
+    tallies.viewChanges.incrementRelease();
     log.event(
         "granted",
         "why",
@@ -143,7 +213,26 @@ final class LoggedEvents implements WatchdogEvents {
         atNs,
         "forceNs",
         register.lastForceNs());
-    notices.onView(view, why);
+    // A node that fails is told soon, one that has yet to come in only if it does not.
+    boolean isFailure = why == GrantReason.MEMBER_DROPPED || why == GrantReason.PRIMARY_REPLACED;
+    noteMissingNodes(view, isFailure ? RETURN_NS : Notices.SETTLING_NS);
+  }
+
+  private void noteMissingNodes(View view, long afterNs) {
+    for (int nodeId : nodeIds) {
+      String key = "node." + nodeId;
+      if (view.version() == 0 || view.incarnationOf(nodeId) != 0) {
+        notices.clear(key);
+      } else {
+        notices.raise(
+            key,
+            "node "
+                + nodeId
+                + " takes no part, so the pair has no spare for its next failure; start it, or see"
+                + " on its host what keeps it out (standard error, 'hotpair status')",
+            afterNs);
+      }
+    }
   }
 
   @Override
@@ -152,27 +241,38 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void waitingFor(List<Integer> nodeIds, String why, long atNs) {
-    log.event("waitingFor", "nodes", nodeIds, "why", why);
-    notices.onWaiting(nodeIds, why);
+  public void waitingFor(List<Integer> missing, String why, long atNs) {
+    log.event("waitingFor", "nodes", missing, "why", why);
+    notices.raise(
+        DECISION,
+        "nothing is served before these nodes are heard: "
+            + missing
+            + ", because "
+            + why
+            + "; start them, or, if they are gone for good, see 'hotpair watchdog --help'",
+        Notices.SETTLING_NS);
   }
 
   @Override
   public void refused(String why, long atNs) {
-    boolean isEmpty = register.id() == 0 && register.clusterId() == ClusterId.UNKNOWN;
+    boolean isBlank = register.isBlank();
     // Who is not alone may wait without a register until there is something to take over.
-    if (isEmpty && roster.watchdogs() == 1) {
+    if (isBlank && roster.watchdogs() == 1) {
       // Most likely it is another directory than it should be.
       throw new RegisterException(register.path() + ": " + why);
     }
     log.event("refused", "why", why);
-    notices.onRefused(why, isEmpty);
+    // While a new pair starts, another watchdog may have it begin yet.
+    notices.raise(
+        DECISION,
+        "nothing is decided until an operator has acted: " + why,
+        isBlank ? Notices.SETTLING_NS : 0);
   }
 
   @Override
   public void resumed(long atNs) {
     log.event("resumed");
-    notices.onResumed();
+    notices.clear(DECISION);
   }
 
   @Override
@@ -182,7 +282,7 @@ final class LoggedEvents implements WatchdogEvents {
 
   @Override
   public void ownStall(long gapNs, long atNs) {
-    counters.onStall();
+    tallies.stalls.incrementRelease();
     if (gapNs >= LOGGED_STALL_NS) {
       log.event("ownStall", "gapNs", gapNs);
     }
@@ -191,13 +291,17 @@ final class LoggedEvents implements WatchdogEvents {
   @Override
   public void allSilent(long silentNs, long atNs) {
     log.event("allSilent", "silentNs", silentNs);
-    notices.onAllSilent();
+    notices.raise(
+        SILENCE,
+        "no node is heard: nobody can be replaced; start them, or see that this host reaches"
+            + " theirs",
+        Notices.SETTLING_NS);
   }
 
   @Override
   public void heardAgain(long atNs) {
     log.event("heardAgain");
-    notices.onHeardAgain();
+    notices.clear(SILENCE);
   }
 
   @Override
@@ -210,19 +314,23 @@ final class LoggedEvents implements WatchdogEvents {
         awaited.isWayBackOpen(),
         "waitsFor",
         awaited.processes());
-    notices.onWire(awaited);
+    if (awaited.isWayBackOpen()) {
+      notices.raise(WIRE, awaited.text());
+    } else {
+      notices.clear(WIRE);
+    }
   }
 
   @Override
   public void standsBy(String why, long atNs) {
-    notices.onStandingBy();
+    notices.clear(WIRE); // the watchdog that decides says what the wire waits for
     log.event(why.isEmpty() || register.id() == 0 ? "standsBy" : "refused", "why", why);
   }
 
   @Override
   public void registerMoved(View view, long atNs) {
     log.event("registerMoved", "version", view.version(), "members", members(view));
-    notices.onRegisterMoved();
+    notices.raise("register", "another watchdog writes to this register: end one of the two");
   }
 
   private static Map<Integer, Long> members(View view) {

@@ -36,6 +36,16 @@ final class OperatorQueue {
     return answer;
   }
 
+  /** Makes another member primary; -1 for any. Any thread. */
+  CompletableFuture<View> move(int fromId, int toId) {
+    return ask((protocol, nowNs) -> protocol.move(fromId, toId, nowNs));
+  }
+
+  /** Raises the pair's version of the wire without processes that are away. Any thread. */
+  CompletableFuture<View> raiseWire(int next, long without) {
+    return ask((protocol, nowNs) -> protocol.raiseWire(next, without, nowNs));
+  }
+
   /** Carries out the next one; returns how much was done. */
   int serve(WatchdogProtocol protocol, long nowNs) {
     if (done != null && nowNs - doneAtNs >= ANSWER_DELAY_NS) {

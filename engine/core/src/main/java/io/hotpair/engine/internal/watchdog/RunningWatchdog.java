@@ -6,6 +6,7 @@ import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.protocol.View;
@@ -20,13 +21,13 @@ import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
  * A running watchdog: hears the nodes' heartbeats, keeps the register and tells views. It has one
- * thread for that, or shares one with others, and one that writes its notes to the disk.
+ * thread for that, or shares one with others, and one for what waits for the disk. Any thread may
+ * call it.
  */
 public final class RunningWatchdog implements AutoCloseable {
   private static final String REGISTER = "register";
@@ -121,12 +122,10 @@ public final class RunningWatchdog implements AutoCloseable {
     return runner;
   }
 
-  /** What waits for the disk: the register's notes, and what operators ask for. */
   private static Agent background(
       Path directory, WatchdogAgent agent, FileRegister register, EventLog log) {
     register.notes().flushInBackground();
-    return new CompositeAgent(
-        new NotesFlush(register.notes(), log), new RequestAgent(directory, agent, log));
+    return new WatchdogBackground(register.notes(), directory, agent.operators(), log);
   }
 
   static FileRegister openRegister(WatchdogSettings settings) {
@@ -172,7 +171,7 @@ public final class RunningWatchdog implements AutoCloseable {
         register.damagedSlot());
   }
 
-  /** The view in the register, as of about a millisecond ago. Any thread. */
+  /** The view in the register, as of about a millisecond ago. */
   public View view() {
     return agent.view();
   }
@@ -182,38 +181,24 @@ public final class RunningWatchdog implements AutoCloseable {
     return driver.directory();
   }
 
-  /** Which pair it watches: the id that every frame of the pair carries. Any thread. */
+  /** Which pair it watches: the id that every frame of the pair carries. */
   public long clusterId() {
     return agent.clusterId();
   }
 
-  /**
-   * Makes a node primary alone because an operator says so, whatever may be lost (P9); the events
-   * say what that is. Any thread. Completes with the new view, or with an {@link
-   * IllegalArgumentException} or {@link IllegalStateException} that says what is wrong.
-   */
+  /** As {@link WatchdogProtocol#force}; completes with the new view, or with what that throws. */
   public CompletableFuture<View> force(int nodeId) {
-    return agent.ask((protocol, nowNs) -> protocol.force(nodeId, nowNs));
+    return agent.operators().ask((protocol, nowNs) -> protocol.force(nodeId, nowNs));
   }
 
-  /**
-   * Makes another member primary while all live, as {@link
-   * io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol#move} does. Completes with the
-   * new view, or with an exception that says why not.
-   */
+  /** The same for {@link WatchdogProtocol#move}. */
   public CompletableFuture<View> move(int fromId, int toId) {
-    return agent.move(fromId, toId);
+    return agent.operators().move(fromId, toId);
   }
 
-  /**
-   * Carries out what an operator decided, once. Any thread. Completes with the view that is in
-   * force then, or with a {@link
-   * io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException} if it counts no longer or
-   * nothing waits for it, an {@link IllegalStateException} if it cannot be carried out yet, or an
-   * {@link IllegalArgumentException} that says what is wrong.
-   */
+  /** The same for {@link WatchdogProtocol#carryOut}. */
   public CompletableFuture<View> carryOut(OperatorDecision decision) {
-    return agent.ask((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
+    return agent.operators().ask((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
   }
 
   /** Whether it still runs: it stops by itself when the register or the driver fails. */

@@ -34,8 +34,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.ObjLongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -112,10 +110,11 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
             new FrameRejections(new OtherVersions(log.notices())),
             cluster);
     try {
-      counters = new WatchdogCounters(driver.aeron(), register.nodeIds(), group);
-      counters.observers(topology.observerIds(), log.notices());
+      counters =
+          new WatchdogCounters(
+              driver.aeron(), group, register.nodeIds(), topology.observerIds(), log.notices());
       Roster roster = settings.roster();
-      events = new LoggedEvents(log, register, counters, roster);
+      events = new LoggedEvents(log, register, counters.tallies(), roster);
       writer = new ViewWriter(transport.control(), register, roster, cluster, clocks, this::flush);
       protocol =
           new WatchdogProtocol(
@@ -295,19 +294,9 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
     protocol.onProcess(nodeId, incarnation, !isHeld, System.nanoTime());
   }
 
-  /** Asks the duty thread to do what an operator wants; any thread. */
-  CompletableFuture<View> ask(ObjLongConsumer<WatchdogProtocol> action) {
-    return operators.ask(action);
-  }
-
-  /** Makes another member primary; -1 for any. Any thread. */
-  CompletableFuture<View> move(int fromId, int toId) {
-    return ask((protocol, nowNs) -> protocol.move(fromId, toId, nowNs));
-  }
-
-  /** Raises the pair's version of the wire without processes that are away. Any thread. */
-  CompletableFuture<View> raiseWire(int next, long without) {
-    return ask((protocol, nowNs) -> protocol.raiseWire(next, without, nowNs));
+  /** By which other threads have the duty thread do what an operator wants. */
+  OperatorQueue operators() {
+    return operators;
   }
 
   long clusterId() {

@@ -6,103 +6,61 @@ import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.counters.CounterSet;
 import io.hotpair.engine.internal.counters.CounterTypes;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** The watchdog's counters. One thread; allocates nothing once it is open. */
+/** The watchdog's counters. One thread; allocates only when an observer comes or goes. */
 final class WatchdogCounters implements AutoCloseable {
+  private static final long MISSED_NS = TimeUnit.SECONDS.toNanos(1);
+
   private final CounterSet counters;
+  private final Notices notices;
   private final Counter version;
   private final Counter epoch;
   private final Counter primary;
-  private final Counter viewChanges;
-  private final Counter suspicions;
-  private final Counter falseSuspicions;
-  private final Counter stalls;
+  private final LoggedEvents.Tallies tallies;
   private final Counter maxForceNs;
   private final Counter standsBy;
   private final Counter wireVersion;
   private final Counter turnedAtNs;
   private final Counter diskWaitsSinceNs;
-  private final int[] nodeIds;
-  private final NodeRow[] rows;
-  private final List<ShownObserver> observers = new ArrayList<>();
+  private final List<Row> rows = new ArrayList<>();
 
-  private record NodeRow(
-      Counter role,
-      Counter incarnation,
-      Counter version,
-      Counter epoch,
-      Counter held,
-      Counter applied,
-      Counter silentNs,
-      Counter patienceNs,
-      Counter maxGapNs,
-      Counter suspected,
-      Counter member) {}
-
-  WatchdogCounters(Aeron aeron, SortedSet<Integer> ids, String group) {
+  WatchdogCounters(
+      Aeron aeron,
+      String group,
+      SortedSet<Integer> nodeIds,
+      SortedSet<Integer> observerIds,
+      Notices notices) {
+    this.notices = notices;
     counters = new CounterSet(aeron, "hotpair watchdog", group);
     int type = CounterTypes.WATCHDOG;
     version = counters.add(type, "version");
     epoch = counters.add(type + 1, "epoch");
     primary = counters.add(type + 2, "primary node (-1 none)");
-    viewChanges = counters.add(type + 3, "view changes");
-    suspicions = counters.add(type + 4, "suspicions");
-    falseSuspicions = counters.add(type + 5, "false suspicions");
-    stalls = counters.add(type + 6, "own stalls");
+    tallies =
+        new LoggedEvents.Tallies(
+            counters.add(type + 3, "view changes"),
+            counters.add(type + 4, "suspicions"),
+            counters.add(type + 5, "false suspicions"),
+            counters.add(type + 6, "own stalls"));
     maxForceNs = counters.add(type + 7, "register force max ns");
     standsBy = counters.add(type + 10, "stands by (0: it decides)");
     wireVersion = counters.add(type + 11, "wire version (of the pair; 0: it has not begun)");
     turnedAtNs = counters.add(type + 8, "turned at ns (monotonic)");
     diskWaitsSinceNs = counters.add(type + 9, "disk waits since ns (monotonic; 0: it does not)");
-    nodeIds = ids.stream().mapToInt(Integer::intValue).toArray();
-    rows = new NodeRow[nodeIds.length];
-    for (int i = 0; i < rows.length; i++) {
-      rows[i] = row("node " + nodeIds[i]);
-    }
+    nodeIds.forEach(id -> rows.add(new NodeRow(id)));
+    observerIds.forEach(id -> rows.add(new ObserverRow(id)));
   }
 
-  private NodeRow row(String node) {
-    int type = CounterTypes.WATCHDOG_NODE;
-    return new NodeRow(
-        counters.add(
-            type, node + " role (0 unknown, 1 recovering, 2 catching up, 3 hot, 4 primary)"),
-        counters.add(type + 1, node + " incarnation"),
-        counters.add(type + 2, node + " version"),
-        counters.add(type + 3, node + " epoch"),
-        counters.add(type + 4, node + " held"),
-        counters.add(type + 5, node + " applied"),
-        counters.add(type + 6, node + " silent ns"),
-        counters.add(type + 7, node + " patience ns"),
-        counters.add(type + 8, node + " silence max ns"),
-        counters.add(type + 9, node + " suspected"),
-        counters.add(type + 10, node + " member (1: of the view, as this process)"));
-  }
-
-  /** Shows those that only watch, too. */
-  void observers(SortedSet<Integer> ids, Notices notices) {
-    ids.forEach(id -> observers.add(new ShownObserver(id, counters, notices)));
-  }
-
-  void onViewChange() {
-    viewChanges.incrementRelease();
-  }
-
-  void onSuspicion() {
-    suspicions.incrementRelease();
-  }
-
-  void onFalseSuspicion() {
-    falseSuspicions.incrementRelease();
-  }
-
-  void onStall() {
-    stalls.incrementRelease();
+  LoggedEvents.Tallies tallies() {
+    return tallies;
   }
 
   void update(WatchdogProtocol protocol, FileRegister register, long nowNs) {
@@ -114,27 +72,9 @@ final class WatchdogCounters implements AutoCloseable {
     standsBy.setRelease(protocol.isStandingBy() ? 1 : 0);
     wireVersion.setRelease(protocol.wireVersion());
     turnedAtNs.setRelease(nowNs);
-    for (int i = 0; i < rows.length; i++) {
-      update(rows[i], nodeIds[i], protocol, nowNs);
+    for (int i = 0; i < rows.size(); i++) {
+      rows.get(i).update(protocol, nowNs);
     }
-    for (int i = 0; i < observers.size(); i++) {
-      observers.get(i).update(protocol.observers(), nowNs);
-    }
-  }
-
-  private static void update(NodeRow row, int nodeId, WatchdogProtocol protocol, long nowNs) {
-    NodeReport report = protocol.report(nodeId);
-    row.role.setRelease(report.incarnation() == 0 ? 0 : report.role().ordinal() + 1);
-    row.incarnation.setRelease(report.incarnation());
-    row.version.setRelease(report.version());
-    row.epoch.setRelease(report.epoch());
-    row.held.setRelease(report.held());
-    row.applied.setRelease(report.applied());
-    row.silentNs.setRelease(protocol.silentNs(nodeId, nowNs));
-    row.patienceNs.setRelease(protocol.patienceNs(nodeId, nowNs));
-    row.maxGapNs.setRelease(protocol.maxGapNs(nodeId));
-    row.suspected.setRelease(protocol.isSuspected(nodeId) ? 1 : 0);
-    row.member.setRelease(protocol.view().names(nodeId, report.incarnation()) ? 1 : 0);
   }
 
   /** Shows since when the watchdog waits for its disk; for the thread that does. */
@@ -145,5 +85,101 @@ final class WatchdogCounters implements AutoCloseable {
   @Override
   public void close() {
     counters.close();
+  }
+
+  /** What is shown of each process that is heard. */
+  private abstract class Row {
+    final int nodeId;
+    private final Counter role;
+    private final Counter incarnation;
+    private final Counter adopted;
+    private final Counter itsEpoch;
+    private final Counter held;
+    private final Counter applied;
+    private final Counter silentNs;
+
+    Row(int nodeId, String roles) {
+      this.nodeId = nodeId;
+      role = add(0, "role (0 unknown, " + roles + ")");
+      incarnation = add(1, "incarnation");
+      adopted = add(2, "version");
+      itsEpoch = add(3, "epoch");
+      held = add(4, "held");
+      applied = add(5, "applied");
+      silentNs = add(6, "silent ns");
+    }
+
+    final Counter add(int index, String label) {
+      return counters.add(CounterTypes.WATCHDOG_NODE + index, "node " + nodeId + " " + label);
+    }
+
+    abstract void update(WatchdogProtocol protocol, long nowNs);
+
+    final void show(NodeReport report, long ofEpoch, long silenceNs) {
+      role.setRelease(report.incarnation() == 0 ? 0 : report.role().ordinal() + 1);
+      incarnation.setRelease(report.incarnation());
+      adopted.setRelease(report.version());
+      itsEpoch.setRelease(ofEpoch);
+      held.setRelease(report.held());
+      applied.setRelease(report.applied());
+      silentNs.setRelease(silenceNs);
+    }
+  }
+
+  private final class NodeRow extends Row {
+    private final Counter patienceNs = add(7, "patience ns");
+    private final Counter maxGapNs = add(8, "silence max ns");
+    private final Counter suspected = add(9, "suspected");
+    private final Counter member = add(10, "member (1: of the view, as this process)");
+
+    NodeRow(int nodeId) {
+      super(nodeId, "1 recovering, 2 catching up, 3 hot, 4 primary");
+    }
+
+    @Override
+    void update(WatchdogProtocol protocol, long nowNs) {
+      NodeWatch node = protocol.node(nodeId);
+      NodeReport report = node.report();
+      show(report, report.epoch(), nowNs - node.heardAtNs());
+      patienceNs.setRelease(node.patienceNs(nowNs));
+      maxGapNs.setRelease(node.maxGapNs());
+      suspected.setRelease(protocol.isSuspected(nodeId) ? 1 : 0);
+      member.setRelease(protocol.view().names(nodeId, report.incarnation()) ? 1 : 0);
+    }
+  }
+
+  /** With a notice while the observer is away: nobody else would miss it. */
+  private final class ObserverRow extends Row {
+    private boolean isMissed;
+
+    ObserverRow(int nodeId) {
+      super(nodeId, "5 observer");
+    }
+
+    @Override
+    void update(WatchdogProtocol protocol, long nowNs) {
+      NodeReport report = protocol.observers().report(nodeId);
+      long silenceNs = protocol.observers().silentNs(nodeId, nowNs);
+      show(report, report.lastEpoch(), silenceNs);
+      if (isMissed != silenceNs > MISSED_NS) {
+        isMissed = !isMissed;
+        tell();
+      }
+    }
+
+    private void tell() {
+      String key = "observer." + nodeId;
+      if (isMissed) {
+        notices.raise(
+            key,
+            "observer "
+                + nodeId
+                + " is not heard: the pair serves without it, and misses a backup; start it, or see"
+                + " on its host what keeps it out (standard error, 'hotpair status')",
+            Notices.SETTLING_NS);
+      } else {
+        notices.clear(key);
+      }
+    }
   }
 }

@@ -523,17 +523,8 @@ public final class WatchdogProtocol {
     return node.isSuspected() || node.isStuck();
   }
 
-  /** For how long a node has been silent; since the start, if it was never heard. */
-  public long silentNs(int nodeId, long nowNs) {
-    return nowNs - nodes.get(nodeId).heardAtNs();
-  }
-
-  public long patienceNs(int nodeId, long nowNs) {
-    return nodes.get(nodeId).patienceNs(nowNs);
-  }
-
-  /** The longest gap between two heartbeats of a node's present incarnation. */
-  public long maxGapNs(int nodeId) {
-    return nodes.get(nodeId).maxGapNs();
+  /** All that is known of a node, to be read only. */
+  public NodeWatch node(int nodeId) {
+    return nodes.get(nodeId);
   }
 }

@@ -174,9 +174,9 @@ class DropTest {
     }
     assertEquals(after, cluster.view());
     assertEquals(2, cluster.watchdog.report(1).incarnation());
-    long silentNs = cluster.watchdog.silentNs(1, cluster.nowNs + MS);
+    long heardAtNs = cluster.watchdog.node(1).heardAtNs();
     cluster.watchdog.onHeartbeat(late, cluster.nowNs + MS);
-    assertEquals(silentNs, cluster.watchdog.silentNs(1, cluster.nowNs + MS));
+    assertEquals(heardAtNs, cluster.watchdog.node(1).heardAtNs());
   }
 
   @Test

@@ -27,7 +27,7 @@ class OrdinaryGapsTest {
   }
 
   private long patienceNs() {
-    return cluster.watchdog.patienceNs(0, cluster.nowNs);
+    return cluster.watchdog.node(0).patienceNs(cluster.nowNs);
   }
 
   @Test

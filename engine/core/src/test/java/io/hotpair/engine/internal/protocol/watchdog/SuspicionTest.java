@@ -150,22 +150,22 @@ class SuspicionTest {
   void shouldBeMorePatientAfterAFalseSuspicionForAWhile() {
     FakeCluster cluster = FakeCluster.allHot(3);
     FakeNode node = cluster.node(2);
-    assertEquals(2 * MS, cluster.watchdog.patienceNs(2, cluster.nowNs));
+    assertEquals(2 * MS, cluster.watchdog.node(2).patienceNs(cluster.nowNs));
     node.isRunning = false;
     cluster.run(5 * MS);
     assertEquals(4, cluster.view().version());
     node.isRunning = true;
     cluster.run(MS);
     assertTrue(cluster.hasEvent("cleared 2.1"));
-    long raisedNs = cluster.watchdog.patienceNs(2, cluster.nowNs);
+    long raisedNs = cluster.watchdog.node(2).patienceNs(cluster.nowNs);
     assertTrue(raisedNs > 20 * MS, "twice the learned patience, not " + raisedNs);
-    assertEquals(2 * MS, cluster.watchdog.patienceNs(1, cluster.nowNs));
+    assertEquals(2 * MS, cluster.watchdog.node(1).patienceNs(cluster.nowNs));
     cluster.run(cluster.timings.penaltyDecayNs());
     long laterNs = cluster.nowNs + 2 * cluster.timings.patienceWindowNs();
-    assertTrue(cluster.watchdog.patienceNs(2, laterNs) < 12 * MS);
+    assertTrue(cluster.watchdog.node(2).patienceNs(laterNs) < 12 * MS);
     cluster.admit(2);
     cluster.run(3 * cluster.timings.patienceWindowNs());
-    assertEquals(2 * MS, cluster.watchdog.patienceNs(2, cluster.nowNs));
+    assertEquals(2 * MS, cluster.watchdog.node(2).patienceNs(cluster.nowNs));
   }
 
   @Test
@@ -179,9 +179,10 @@ class SuspicionTest {
     cluster.admit(1);
     cluster.run(settlingNs + learningNs - 20 * MS);
     assertEquals(
-        cluster.timings.patienceCeilingNs(), cluster.watchdog.patienceNs(0, cluster.nowNs));
+        cluster.timings.patienceCeilingNs(), cluster.watchdog.node(0).patienceNs(cluster.nowNs));
     cluster.run(50 * MS);
-    assertEquals(cluster.timings.patienceFloorNs(), cluster.watchdog.patienceNs(0, cluster.nowNs));
+    assertEquals(
+        cluster.timings.patienceFloorNs(), cluster.watchdog.node(0).patienceNs(cluster.nowNs));
   }
 
   @Test
@@ -245,7 +246,7 @@ class SuspicionTest {
     cluster.node(1).kill();
     cluster.run(MS);
     cluster.watchdog.onHeartbeat(late, cluster.nowNs);
-    assertEquals(MS, cluster.watchdog.silentNs(1, cluster.nowNs));
+    assertEquals(MS, cluster.nowNs - cluster.watchdog.node(1).heardAtNs());
   }
 
   @Test

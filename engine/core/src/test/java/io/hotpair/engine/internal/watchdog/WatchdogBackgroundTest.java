@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class NotesFlushTest {
+class WatchdogBackgroundTest {
   @TempDir private Path directory;
 
   @Test
@@ -20,14 +20,16 @@ class NotesFlushTest {
     Path events = directory.resolve("events.jsonl");
     List<Integer> flushes = new ArrayList<>();
     try (EventLog log = EventLog.open(events, "watchdog")) {
-      NotesFlush notes =
-          new NotesFlush(
+      WatchdogBackground notes =
+          new WatchdogBackground(
               () -> {
                 flushes.add(flushes.size());
                 if (flushes.size() == 2 || flushes.size() == 3 || flushes.size() == 5) {
                   throw new IOException("no answer from the disk");
                 }
               },
+              directory,
+              new OperatorQueue(),
               log);
       for (int i = 0; i < 6; i++) {
         notes.doWork();

@@ -1,0 +1,66 @@
+package io.hotpair.engine.internal.watchdog;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.operator.MoveRequests;
+import io.hotpair.engine.internal.operator.WireRequests;
+import java.io.Flushable;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.agrona.concurrent.Agent;
+
+/**
+ * What waits for the disk, on a thread of its own: takes to it what the register notes of nodes'
+ * directories, and serves {@code hotpair move} and {@code wire}, whichever program the watchdog
+ * runs in.
+ */
+final class WatchdogBackground implements Agent {
+  private final Flushable notes;
+  private final MoveRequests moves;
+  private final WireRequests rises;
+  private final OperatorQueue operators;
+  private final EventLog log;
+  private boolean isFailing;
+
+  /**
+   * Forgets what no watchdog has served: a request counts for the one that runs when it is made.
+   */
+  WatchdogBackground(Flushable notes, Path directory, OperatorQueue operators, EventLog log) {
+    this.notes = notes;
+    this.operators = operators;
+    this.log = log;
+    moves = new MoveRequests(directory);
+    rises = new WireRequests(directory);
+    try {
+      moves.takeBack();
+      rises.takeBack();
+    } catch (IOException e) {
+      log.event("requestNotTakenBack", "why", e.toString());
+    }
+  }
+
+  @Override
+  public int doWork() {
+    flushNotes();
+    moves.serve(operators::move, log);
+    rises.serve(operators::raiseWire, log);
+    return 0;
+  }
+
+  private void flushNotes() {
+    try {
+      notes.flush();
+      isFailing = false;
+    } catch (IOException e) {
+      // The next view's own write finds out whether the register can still be relied on.
+      if (!isFailing) {
+        log.event("notesNotWritten", "why", e.toString());
+      }
+      isFailing = true;
+    }
+  }
+
+  @Override
+  public String roleName() {
+    return "hotpair-notes";
+  }
+}

@@ -1,0 +1,127 @@
+package io.hotpair.engine.internal.watchdog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LoggedEventsTest {
+  private static final View ALONE = new View(3, 2, 0, List.of(new Member(0, 5)));
+  private static final View WHOLE = ALONE.nextWith(List.of(new Member(0, 5), new Member(1, 6)));
+  private static final SortedSet<Integer> NODES = new TreeSet<>(Set.of(0, 1));
+
+  @TempDir private Path directory;
+  private Path file;
+  private EventLog log;
+  private Notices notices;
+  private FileRegister register;
+
+  @BeforeEach
+  void openLog() throws IOException {
+    file = directory.resolve("register");
+    log = EventLog.open(directory.resolve("events.jsonl"), "watchdog");
+    notices = log.notices();
+  }
+
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(register, log);
+  }
+
+  private LoggedEvents startWith(View view) {
+    FileRegister.create(file, "demo", NODES);
+    if (view.version() > 0) {
+      try (FileRegister earlier = FileRegister.open(file, "demo", NODES)) {
+        earlier.compareAndSet(0, view, List.of());
+      }
+    }
+    return start();
+  }
+
+  /** As one of two watchdogs, which may wait without a register. */
+  private LoggedEvents start() {
+    register = FileRegister.open(file, "demo", NODES);
+    AtomicCounter any = new AtomicCounter(new UnsafeBuffer(ByteBuffer.allocateDirect(128)), 0);
+    return new LoggedEvents(
+        log,
+        register,
+        new LoggedEvents.Tallies(any, any, any, any),
+        new Roster(Set.of(), 2, 0, SpeaksFrame.OWN));
+  }
+
+  private List<String> keysAfter(long ns) {
+    notices.tell(System.nanoTime() + ns);
+    return notices.current().stream().map(Notice::key).toList();
+  }
+
+  @Test
+  void shouldNoteANodeThatWasDroppedUntilItIsBack() {
+    LoggedEvents watchdog = startWith(WHOLE);
+    assertEquals(List.of(), keysAfter(Notices.SETTLING_NS));
+    watchdog.granted(ALONE, GrantReason.MEMBER_DROPPED, 1, 0);
+    assertEquals(List.of("node.1"), keysAfter(Notices.SETTLING_NS / 2));
+    watchdog.granted(WHOLE, GrantReason.ADMITTED, 1, 0);
+    assertEquals(List.of(), keysAfter(0));
+  }
+
+  @Test
+  void shouldNoteANodeThatDoesNotComeAfterAStart() {
+    startWith(ALONE);
+    assertEquals(List.of(), keysAfter(Notices.SETTLING_NS / 2));
+    assertEquals(List.of("node.1"), keysAfter(Notices.SETTLING_NS));
+  }
+
+  @Test
+  void shouldNoteWhatItWaitsForOrRefuses() {
+    LoggedEvents watchdog = startWith(View.NONE);
+    watchdog.waitingFor(List.of(1), "it may hold answers", 0);
+    assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
+    watchdog.refused("this is not the newest register", 0);
+    assertEquals(List.of("decision"), keysAfter(0));
+    String text = notices.current().get(0).text();
+    assertTrue(text.endsWith("this is not the newest register"), text);
+    watchdog.resumed(0);
+    assertEquals(List.of(), keysAfter(0));
+  }
+
+  @Test
+  void shouldLeaveANewPairTimeToBeginBeforeItMissesARegister() {
+    start().refused("the register is missing", 0);
+    assertEquals(List.of(), keysAfter(0));
+    assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
+  }
+
+  @Test
+  void shouldNoteAProcessThatIsTurnedAwayForAsLongAsItAsks() {
+    LoggedEvents watchdog = startWith(WHOLE);
+    watchdog.turnedAway(0, "it has another directory", 0);
+    watchdog.turnedAway(1, "it has another directory", 0);
+    watchdog.turnedAway(1, "it has another directory", 2_000_000_000L);
+    assertEquals(List.of("letIn.0", "letIn.1"), keysAfter(0));
+    watchdog.onTime(0, 3_000_000_000L);
+    assertEquals(List.of("letIn.1"), keysAfter(0));
+    watchdog.letIn(1, 7, "here", 3_000_000_000L);
+    assertEquals(List.of(), keysAfter(0));
+  }
+}
