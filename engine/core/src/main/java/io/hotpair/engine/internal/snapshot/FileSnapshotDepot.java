@@ -193,8 +193,8 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
       events.onSkipped(whole.path, e.getMessage());
       deleteQuietly(whole);
     } catch (IOException | UncheckedIOException e) {
-      events.onSkipped(whole.path, "it cannot be kept now: " + e.getMessage());
-      return;
+      events.onSkipped(whole.path, "it cannot be kept, and is fetched again: " + e);
+      deleteQuietly(whole);
     }
     isPartialVoid = true;
     received = file;

@@ -156,6 +156,26 @@ class FileSnapshotDepotTest {
   }
 
   @Test
+  void shouldSayOnceWhyWhatCameCannotBeKeptAndBeginAnew() throws IOException {
+    SnapshotDepot.Served snapshot = served(50, 0);
+    Path inTheWay = store.path(snapshot.sequence(), snapshot.epoch());
+    try (FileSnapshotDepot to = depot(store, service())) {
+      send(snapshot, to, snapshot.length());
+      Files.createDirectory(inTheWay);
+      to.work();
+      assertEquals(0, to.work());
+      assertEquals(1, skipped.size(), skipped.toString());
+      assertTrue(skipped.get(0).contains(inTheWay.toString()), skipped.get(0));
+      assertTrue(to.isTakingPieces());
+
+      Files.delete(inTheWay);
+      send(snapshot, to, snapshot.length());
+      to.work();
+      assertEquals(200, to.received().header().sequence());
+    }
+  }
+
+  @Test
   void shouldIgnorePiecesThatDoNotContinueWhatIsThere() {
     SnapshotDepot.Served snapshot = served(50, 0);
     try (FileSnapshotDepot to = depot(store, service())) {
