@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +126,22 @@ class UnservedClientsTest {
     clients.onDuty(NodeRole.HOT, 9, WHY, 4 * SECOND_NS);
     assertFalse(clients.turnsAway(5, 1, "client", "mine", 4 * SECOND_NS));
     assertEquals(1, said.size());
+  }
+
+  /** There is no node here: whatever reached it would throw. */
+  @Test
+  void shouldDropAllElseThatClientsSayWhileItWaits() {
+    clients.onDuty(NodeRole.RECOVERING, 8, WHY, 0);
+    clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);
+    ClientAdapter adapter = new ClientAdapter(null, clients);
+    UnsafeBuffer bytes = new UnsafeBuffer(new byte[1]);
+
+    assertTrue(adapter.onSessionOpen(5, 1, "client", "mine"));
+    assertTrue(adapter.onOffer(5, 1, bytes, 0, 1));
+    assertTrue(adapter.onQuery(5, 1, 0, false, bytes, 0, 1));
+    assertTrue(adapter.onKeepAlive(5));
+    assertTrue(adapter.onAnswered(5, 1, 0));
+    assertTrue(adapter.onSessionClose(5));
   }
 
   @Test
