@@ -318,7 +318,6 @@ public final class Replica implements AutoCloseable {
                     driver.speakers()));
     output.open(transport, node.protocol());
     node.sharedRole().limitClients(driver::lackForClients);
-    node.ingress().limitClients(driver::lackForClients);
     if (!settings.isObserver) {
       for (FollowedLink.Source link : context.links) {
         node.linkTo(

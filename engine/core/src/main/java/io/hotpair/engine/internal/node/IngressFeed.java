@@ -6,7 +6,6 @@ import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -37,6 +36,7 @@ public final class IngressFeed implements LinkIngress {
   private final LongConsumer hear;
   private final LongConsumer hearInProcess;
   private final LongPredicate isLive;
+  private final SharedRole sharedRole;
   private final int maxSessions;
   private final long sessionTimeoutNs;
   private final StageObserver observer;
@@ -44,7 +44,6 @@ public final class IngressFeed implements LinkIngress {
   private final PendingOperations.Taker pendingTaker = this::sequence;
   private long nowNs;
   private Standstill standstill;
-  private Supplier<String> lackForClients = () -> null;
 
   /** The predicate says whether a session's client is in this process, and may still offer. */
   public IngressFeed(
@@ -52,11 +51,13 @@ public final class IngressFeed implements LinkIngress {
       ReplicaProtocol protocol,
       ClientSequences clientSequences,
       LongPredicate isLive,
+      SharedRole sharedRole,
       PipelineSettings settings,
       StageObserver observer) {
     this.protocol = protocol;
     this.clientSequences = clientSequences;
     this.isLive = isLive;
+    this.sharedRole = sharedRole;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
     sessionTimeoutNs = settings.sessionTimeoutNs();
@@ -170,7 +171,7 @@ public final class IngressFeed implements LinkIngress {
         || responseChannel.length() > maxOperationLength / 2) {
       return true;
     }
-    if (lackForClients.get() != null || clientSequences.remoteSessions() >= maxSessions) {
+    if (sharedRole.lackForClients() != null || clientSequences.remoteSessions() >= maxSessions) {
       publisher.refusal(sessionId, responseStreamId, responseChannel);
       return true;
     }
@@ -240,13 +241,6 @@ public final class IngressFeed implements LinkIngress {
     heardAtNs.remove(sessionId);
     clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
     return true;
-  }
-
-  /**
-   * Has newcomers refused while {@code lack} gives a sentence with the way out; null means room.
-   */
-  public void limitClients(Supplier<String> lack) {
-    lackForClients = lack;
   }
 
   /** Nothing is to be sequenced for clients now, and this tells them why; null if all is. */

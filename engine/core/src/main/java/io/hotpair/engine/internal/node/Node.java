@@ -119,7 +119,13 @@ public final class Node implements AutoCloseable {
     clock = new ReplicatedClock(clocks.wall(), nanoClock.nanoTime());
     ingress =
         new IngressFeed(
-            ring, protocol, clientSequences, inProcess::isLive, this.settings, observer);
+            ring,
+            protocol,
+            clientSequences,
+            inProcess::isLive,
+            sharedRole,
+            this.settings,
+            observer);
     links = new LinkFeeds(ingress, events::onLinkStopped, terms.operationMaxLength());
     records = new RecordFeed(ring, protocol, observer);
     replay = new ReplayFeed(ring, journal, turn);

@@ -106,7 +106,7 @@ class ClientsStopNobodyTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
-      primary.node.ingress().limitClients(() -> "no files");
+      primary.node.sharedRole().limitClients(() -> "no files");
       primary.open(5);
       primary.open(6);
       primary.offer(5, 1, SHORT);
@@ -114,7 +114,7 @@ class ClientsStopNobodyTest {
       assertEquals(
           List.of("SESSION_OPENED 5.0", "SESSION_OPENED 5.0", "OK 5.1", "SESSION_REFUSED 6.0"),
           primary.sent);
-      primary.node.ingress().limitClients(() -> null);
+      primary.node.sharedRole().limitClients(() -> null);
       primary.open(6);
       primary.pass(LonePrimary.TURN_NS);
       assertTrue(primary.sent.contains("SESSION_OPENED 6.0"), primary.sent.toString());
