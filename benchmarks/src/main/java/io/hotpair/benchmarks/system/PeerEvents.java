@@ -15,12 +15,9 @@ final class PeerEvents implements AutoCloseable {
   private boolean isSettled;
 
   PeerEvents(Path directory, int nodeId) throws IOException {
-    log = EventLog.open(file(directory, nodeId), Site.nameOf(nodeId));
+    String name = Site.nameOf(nodeId);
+    log = EventLog.open(ProcessLog.file(directory, name), name);
     log.event("processStarted", "pid", ProcessHandle.current().pid());
-  }
-
-  static Path file(Path directory, int nodeId) {
-    return ProcessLog.file(directory, Site.nameOf(nodeId));
   }
 
   void role(String role) {

@@ -3,7 +3,9 @@ package io.hotpair.benchmarks.system;
 import io.hotpair.engine.harness.EventLogs;
 import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.process.ProcessLog;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -28,9 +30,8 @@ final class RaftProcesses extends RunningSystem {
     this.connector = connector;
     events =
         new EventLogs(
-            IntStream.range(0, NODES)
-                .mapToObj(id -> PeerEvents.file(scratch.directory(), id))
-                .toList());
+            IntStream.range(0, NODES).mapToObj(Site::nameOf).toList(),
+            name -> ProcessLog.file(scratch.directory(), name));
   }
 
   /** Starts each node with the command line for its id, and waits until one of them leads. */

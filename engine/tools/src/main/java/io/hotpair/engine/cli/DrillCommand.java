@@ -180,7 +180,7 @@ final class DrillCommand implements Callable<Integer> {
     DrillPlan plan = plan();
     EndSignals.handle(Thread.currentThread()::interrupt);
     boolean isTerminal = System.getenv("HOTPAIR_TERMINAL") != null;
-    return Drill.run(plan, spec.commandLine().getOut(), isTerminal) ? 0 : 1;
+    return Drill.run(plan, spec.commandLine().getOut(), isTerminal).isOk() ? 0 : 1;
   }
 
   private boolean isOfSystem() {
@@ -272,8 +272,7 @@ final class DrillCommand implements Callable<Integer> {
   }
 
   private long defaultCount(long rate, KillTarget killed) {
-    boolean isOfSeveral = killed == KillTarget.SUCCESSION || killed == KillTarget.WATCHDOG_PRIMARY;
-    int seconds = isOfSeveral ? SECONDS_PER_SUCCESSION : SECONDS_PER_KILL;
+    int seconds = killed.isInTurn() ? SECONDS_PER_SUCCESSION : SECONDS_PER_KILL;
     return Math.min(MAX_COUNT, rate * Math.max(FLOW_SECONDS, repeat * seconds));
   }
 

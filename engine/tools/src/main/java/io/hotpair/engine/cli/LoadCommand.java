@@ -12,7 +12,6 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -36,8 +35,7 @@ import picocli.CommandLine.Spec;
     showDefaultValues = true)
 final class LoadCommand implements Callable<Integer> {
   private static final int MAX_RATE = 10_000_000;
-  private static final long STEP_MS = 50;
-  private static final long SHOW_STEPS = 20;
+  private static final long SHOW_MS = 1_000;
 
   @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
@@ -81,18 +79,13 @@ final class LoadCommand implements Callable<Integer> {
     if (count == null) {
       plan = plan.inTime();
     }
-    try (OperationSource source = service.open(file, seed, most)) {
-      return trace == null
-          ? run(new LoadRunner(settings, source, plan, LoadObserver.NONE))
-          : runTraced(settings, source, plan);
-    }
-  }
-
-  private int runTraced(Settings settings, OperationSource source, LoadPlan plan)
-      throws IOException, InterruptedException {
-    try (LoadTrace observer = LoadTrace.create(trace)) {
-      LoadRunner load = new LoadRunner(settings, source, plan, observer);
-      observer.session(load::sessionId);
+    try (OperationSource source = service.open(file, seed, most);
+        LoadTrace traced = trace == null ? null : LoadTrace.create(trace)) {
+      LoadRunner load =
+          new LoadRunner(settings, source, plan, traced == null ? LoadObserver.NONE : traced);
+      if (traced != null) {
+        traced.session(load::sessionId);
+      }
       return run(load);
     }
   }
@@ -110,25 +103,21 @@ final class LoadCommand implements Callable<Integer> {
     EndSignals.handle(() -> end(load));
     Thread thread = new Thread(load, "load-client");
     thread.start();
-    for (long step = 1; !load.isDone(); step++) {
-      Thread.sleep(STEP_MS);
-      if (step % SHOW_STEPS == 0 && load.startNs() != 0 && !isJson) {
+    for (thread.join(SHOW_MS); thread.isAlive(); thread.join(SHOW_MS)) {
+      if (load.startNs() != 0 && !isJson) {
         print(
             String.format(
                 Locale.ROOT, "offered %,d  answered %,d", load.offered(), load.answered()));
       }
     }
-    thread.join();
     if (load.trouble() != null && load.offered() == 0) {
       throw new CommandException(load.trouble());
     }
-    LoadResult result = load.result();
-    long lost = result.offered() - result.answered();
-    print(isJson ? json(load, lost) : summary(load, lost));
+    print(isJson ? json(load) : summary(load));
     if (load.trouble() != null) {
       throw new CommandException(load.trouble());
     }
-    return lost == 0 ? 0 : 1;
+    return load.result().lost() == 0 ? 0 : 1;
   }
 
   private void print(String line) {
@@ -137,7 +126,7 @@ final class LoadCommand implements Callable<Integer> {
     out.flush();
   }
 
-  private static String summary(LoadRunner load, long lost) {
+  private static String summary(LoadRunner load) {
     LoadResult result = load.result();
     return String.format(
         Locale.ROOT,
@@ -147,7 +136,7 @@ final class LoadCommand implements Callable<Integer> {
         result.offered(),
         result.measuredRate(),
         result.answered(),
-        lost,
+        result.lost(),
         load.client().secondAnswers(),
         load.client().sentAgain(),
         result.outOfOrder(),
@@ -158,7 +147,7 @@ final class LoadCommand implements Callable<Integer> {
         result.latencyMicros(100));
   }
 
-  private static String json(LoadRunner load, long lost) {
+  private static String json(LoadRunner load) {
     LoadResult result = load.result();
     Json latencies =
         new Json()
@@ -170,7 +159,7 @@ final class LoadCommand implements Callable<Integer> {
     return new Json()
         .put("offered", result.offered())
         .put("answered", result.answered())
-        .put("lost", lost)
+        .put("lost", result.lost())
         .put("secondAnswers", load.client().secondAnswers())
         .put("sentAgain", load.client().sentAgain())
         .put("outOfOrder", result.outOfOrder())

@@ -2,7 +2,6 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.matrix.Matrix;
-import io.hotpair.engine.drill.matrix.MatrixPlan;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.harness.RunDirectory;
 import io.hotpair.engine.process.EndSignals;
@@ -69,16 +68,8 @@ final class MatrixCommand implements Callable<Integer> {
     Settings settings = service.over(options.settings());
     Optional<Path> played = operations.fileFor(ServiceKind.of(settings));
     FlowSources.check(ServiceKind.of(settings).flow(), played);
-    MatrixPlan plan =
-        new MatrixPlan(
-            runs,
-            isQuick,
-            cells,
-            rate,
-            seed,
-            directory == null ? RunDirectory.fresh("matrix-") : directory,
-            settings,
-            played);
-    return Matrix.run(plan, spec.commandLine().getOut()) ? 0 : 1;
+    Path kept = directory == null ? RunDirectory.fresh("matrix-") : directory;
+    Matrix matrix = new Matrix(runs, isQuick, cells, rate, seed, kept, settings, played);
+    return matrix.run(spec.commandLine().getOut()) ? 0 : 1;
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.drill.proof.ClientHistory;
 import io.hotpair.engine.drill.proof.TakenOutputs;
 import io.hotpair.engine.flow.FlowSources;
@@ -32,8 +33,11 @@ public final class Drill {
   private final DrilledSystem system;
   private final List<DrillClient> clients = new ArrayList<>();
   private final OutputFollowers followers;
-  private final Optional<MortalClients> mortals;
-  private final DrillRun run;
+  private final MortalClients mortals;
+  private final KillDriver kills;
+  private final FaultDriver faults;
+  private final ProgressView progress;
+  private final List<String> troubles = new ArrayList<>();
 
   private Drill(DrillPlan plan, Screen screen, DrilledSystem system) {
     this.plan = plan;
@@ -43,10 +47,10 @@ public final class Drill {
       clients.add(new DrillClient(plan, i, system.site()));
     }
     followers = new OutputFollowers(listeners(), system.site());
-    mortals = plan.fault().filter(Fault::isOfClient).map(fault -> new MortalClients(plan, system));
-    Optional<FaultDriver> faults =
-        plan.fault().map(fault -> new FaultDriver(plan, system, mortals.orElse(null), screen));
-    run = new DrillRun(plan, system, screen, clients.get(0), faults);
+    mortals = new MortalClients(plan, system);
+    kills = new KillDriver(plan, system, screen, clients.get(0));
+    faults = new FaultDriver(plan, system, mortals, screen);
+    progress = new ProgressView(plan, screen, system.entry());
   }
 
   private List<TakenOutputs> listeners() {
@@ -56,16 +60,10 @@ public final class Drill {
   }
 
   /**
-   * Runs a drill; returns whether the verdict holds. Whatever happens, no process that it started
-   * is left behind. On a terminal lines are redrawn.
+   * Runs a drill. Whatever happens, no process that it started is left behind. On a terminal lines
+   * are redrawn.
    */
-  public static boolean run(DrillPlan plan, PrintWriter out, boolean isTerminal)
-      throws IOException, InterruptedException {
-    return verdict(plan, out, isTerminal).isOk();
-  }
-
-  /** The same, with the verdict and its evidence. */
-  public static Verdict verdict(DrillPlan plan, PrintWriter out, boolean isTerminal)
+  public static Verdict run(DrillPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
     FlowSources.check(plan.service().flow(), plan.orders()).ifPresent(out::println);
     Screen screen = new Screen(out, isTerminal);
@@ -86,17 +84,15 @@ public final class Drill {
       RunQueueLatency runQueue = load();
       List<ClientHistory> histories = new ArrayList<>();
       clients.forEach(client -> histories.add(client.history()));
-      if (mortals.isPresent()) {
-        histories.addAll(mortals.get().histories());
-      }
-      if (!until(() -> run.isSettled() && system.levelling().isLevel(), SETTLE_TIMEOUT_S)) {
-        run.trouble("not all was whole and level within " + SETTLE_TIMEOUT_S + " s of the load");
+      histories.addAll(mortals.histories());
+      if (!until(() -> kills.isSettled() && system.levelling().isLevel(), SETTLE_TIMEOUT_S)) {
+        trouble("not all was whole and level within " + SETTLE_TIMEOUT_S + " s of the load");
       }
       screen.status("", "");
       awaitOutputs();
       system.end();
       followers.stop();
-      followers.troubles().forEach(run::trouble);
+      followers.troubles().forEach(this::trouble);
       return judge(histories, runQueue);
     } finally {
       followers.stop();
@@ -108,14 +104,16 @@ public final class Drill {
     LoadRunner load = clients.get(0).load();
     try (RunQueueSampler sampler = RunQueueSampler.start(system.fleet()::pids, load::isCounting)) {
       followers.start();
-      if (!until(() -> run.isSettled() && followers.isReady(), START_TIMEOUT_S)) {
+      if (!until(() -> kills.isSettled() && followers.isReady(), START_TIMEOUT_S)) {
         throw new CommandException(
             "not all nodes were in their places within " + START_TIMEOUT_S + " s of the start");
       }
       clients.forEach(DrillClient::start);
-      mortals.ifPresent(MortalClients::start);
+      if (plan.fault().filter(Fault::isOfClient).isPresent()) {
+        mortals.start();
+      }
       until(() -> clients.stream().allMatch(it -> it.load().isDone()), Polling.FOR_EVER);
-      clients.forEach(it -> Optional.ofNullable(it.load().trouble()).ifPresent(run::trouble));
+      clients.forEach(it -> Optional.ofNullable(it.load().trouble()).ifPresent(this::trouble));
       return sampler.stop();
     } finally {
       for (DrillClient client : clients) {
@@ -126,14 +124,26 @@ public final class Drill {
 
   private boolean until(BooleanSupplier condition, long timeoutS)
       throws IOException, InterruptedException {
-    return Polling.until(
-        condition,
-        timeoutS,
-        STEP_MS,
-        () -> {
-          run.step();
-          clients.forEach(client -> client.load().goOn(!run.isOver()));
-        });
+    return Polling.until(condition, timeoutS, STEP_MS, this::step);
+  }
+
+  /** Does what is due, and shows what has happened. */
+  private void step() throws IOException {
+    LoadRunner load = clients.get(0).load();
+    AnswerLog answers = clients.get(0).answers();
+    system.poll();
+    kills.step();
+    if (!faults.isDone()) {
+      faults.step(load.isFlowing(), kills.isSettled(), answers);
+    }
+    progress.show(load);
+    system.entry().tellGaps(load, answers);
+    clients.forEach(client -> client.load().goOn(!kills.isDone() || !faults.isDone()));
+  }
+
+  private void trouble(String what) {
+    troubles.add(what);
+    screen.note("TROUBLE", what);
   }
 
   /** Who follows may have some of what was said yet to come. */
@@ -150,17 +160,16 @@ public final class Drill {
       throws IOException {
     screen.line("proving: all journals record by record, every answer against a reference run");
     DrillClient client = clients.get(0);
+    Proof proof = new Proof(plan, system, histories, troubles);
     Verdict verdict =
-        Verdict.of(
-            new Proof(plan, system, histories)
-                .of(run, client.load().result(), runQueue, followers.taken()));
+        proof.verdict(client.load().result(), runQueue, followers.taken(), faults.gaps());
     if (plan.json().isPresent()) {
       Files.writeString(plan.json().get(), verdict.json(plan, system.entry().site()) + "\n");
     }
     List<String> summary = verdict.summary();
     if (plan.html().isPresent()) {
       DrillPicture picture = new DrillPicture(client.answers(), client.load());
-      Files.writeString(plan.html().get(), picture.html(verdict.evidence().failovers(), summary));
+      Files.writeString(plan.html().get(), picture.html(verdict.failovers(), summary));
     }
     summary.forEach(screen::line);
     verdict.problems().forEach(problem -> screen.line("PROBLEM: " + problem));

@@ -70,18 +70,16 @@ public record DrillPlan(
     return service == ServiceKind.RISK ? TradingSystem.ACCOUNTS : Listeners.OWNERS;
   }
 
-  /** How many kills are planned. */
   int kills() {
     return target == KillTarget.NONE ? 0 : repeat * killsInTurn();
   }
 
-  /** How many faults are planned. */
   int faults() {
     return fault.isPresent() ? repeat : 0;
   }
 
   /** How many kills follow each other before the pair is whole again. */
-  private int killsInTurn() {
+  int killsInTurn() {
     return switch (target) {
       case SUCCESSION -> TopologySettings.nodesOf(settings).size();
       case WATCHDOG_PRIMARY -> 2;

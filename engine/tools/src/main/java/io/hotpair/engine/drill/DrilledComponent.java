@@ -16,7 +16,7 @@ import java.util.Set;
  * One component during a drill: what its processes' logs and counters say, what dies, and what
  * follows. It tells people of it. One thread.
  */
-public final class DrilledComponent implements AutoCloseable {
+public final class DrilledComponent {
   /** Time for the answers after a failover to be noted. */
   private static final long NOTICE_NS = 100_000_000;
 
@@ -51,7 +51,16 @@ public final class DrilledComponent implements AutoCloseable {
     return site.directoryOf(observer.primary());
   }
 
-  /** Reads the event logs on. */
+  /** The process that has a role, as a {@link Fault} names it; a client is called as its role. */
+  String processOf(String role) {
+    return switch (role) {
+      case Fault.PRIMARY -> site.processOf(observer.primary());
+      case Fault.HOT -> site.processOf(observer.otherThan(observer.primary()));
+      case Fault.WATCHDOG -> observer.decider();
+      default -> role;
+    };
+  }
+
   void poll() {
     observer.poll().forEach(timeline::onEvent);
   }
@@ -108,17 +117,11 @@ public final class DrilledComponent implements AutoCloseable {
   private static FailoverGap gap(Failover failover, AnswerLog answers) {
     boolean isOfWatchdog = failover.kill().isWatchdog() && failover.isOver();
     long toNs = isOfWatchdog ? failover.hotAtNs() : failover.settledAtNs();
-    return new FailoverGap(
-        failover, answers.longestGap(failover.killedAtNs(), toNs, answers.answered()));
+    return new FailoverGap(failover, answers.longestGap(failover.killedAtNs(), toNs));
   }
 
   /** What followed each death, and what the client saw of it. */
   List<FailoverGap> failovers(AnswerLog answers) {
     return kills.stream().map(kill -> gap(failover(kill), answers)).toList();
-  }
-
-  @Override
-  public void close() {
-    progress.close();
   }
 }

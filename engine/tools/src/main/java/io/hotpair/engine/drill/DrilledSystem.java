@@ -76,7 +76,6 @@ public final class DrilledSystem implements AutoCloseable {
     site.processes().forEach(fleet::start);
   }
 
-  /** Reads what the processes have written. */
   public void poll() {
     components.forEach(DrilledComponent::poll);
   }
@@ -126,7 +125,6 @@ public final class DrilledSystem implements AutoCloseable {
   public void close() {
     clear();
     Runtime.getRuntime().removeShutdownHook(cleaner);
-    components.forEach(DrilledComponent::close);
     screen.status("", "");
     if (isKept) {
       screen.line("logs, journals and settings are in " + site.directory());

@@ -1,6 +1,7 @@
 package io.hotpair.engine.drill;
 
 import io.hotpair.engine.harness.Testbed;
+import io.hotpair.engine.harness.lab.LinkState;
 import io.hotpair.engine.process.CommandException;
 import java.util.List;
 import java.util.Locale;
@@ -19,40 +20,45 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   /** What can be done. */
   public enum Action {
     /** SIGKILL, then a restart. */
-    KILL(false),
+    KILL,
     /** SIGSTOP, and SIGCONT after a while. */
-    STOP(false),
+    STOP,
     /** SIGKILL again and again, each soon after the restart. */
-    STORM(false),
+    STORM,
     /** Nothing arrives. */
-    CUT(true),
+    CUT,
     /** Frames are lost. */
-    LOSS(true),
+    LOSS,
     /** Frames take long. */
-    DELAY(true),
+    DELAY,
     /** Frames arrive twice. */
-    DUPLICATE(true),
+    DUPLICATE,
     /** Frames arrive in another order. */
-    REORDER(true);
+    REORDER;
 
-    private final boolean isOfLinks;
-
-    Action(boolean isOfLinks) {
-      this.isOfLinks = isOfLinks;
+    /** What it makes of a link; null if it is done to processes. */
+    LinkState linkState() {
+      return switch (this) {
+        case KILL, STOP, STORM -> null;
+        case CUT -> LinkState.CUT;
+        case LOSS -> LinkState.LOSSY;
+        case DELAY -> LinkState.SLOW;
+        case DUPLICATE -> LinkState.DUPLICATING;
+        case REORDER -> LinkState.REORDERING;
+      };
     }
   }
 
   /** Whether it is done to links, for which the drill needs network namespaces. */
   public boolean isOfLinks() {
-    return action.isOfLinks;
+    return action.linkState() != null;
   }
 
   /** Whether a client's process is killed or stopped. */
   boolean isOfClient() {
-    return !action.isOfLinks && targets.contains(CLIENT);
+    return !isOfLinks() && targets.contains(CLIENT);
   }
 
-  /** Copies the targets. */
   public Fault {
     targets = List.copyOf(targets);
   }
@@ -67,10 +73,11 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
       throw refused(text, "must be like kill:primary");
     }
     Action action = action(text, parts[0]);
-    boolean isOneWay = action.isOfLinks && parts[1].contains(">");
-    String separator = !action.isOfLinks ? "\\+" : isOneWay ? ">" : "-";
+    boolean isOfLinks = action.linkState() != null;
+    boolean isOneWay = isOfLinks && parts[1].contains(">");
+    String separator = !isOfLinks ? "\\+" : isOneWay ? ">" : "-";
     List<String> targets = List.of(parts[1].split(separator, -1));
-    if (action.isOfLinks && parts[1].equals("all")) {
+    if (isOfLinks && parts[1].equals("all")) {
       return new Fault(action, List.of(), false);
     }
     for (String target : targets) {
@@ -79,7 +86,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
       }
     }
     boolean isDouble = targets.stream().distinct().count() != targets.size();
-    if (isDouble || (action.isOfLinks && targets.size() > 2)) {
+    if (isDouble || (isOfLinks && targets.size() > 2)) {
       throw refused(text, "a link has two different ends, and no process is named twice");
     }
     return new Fault(action, targets, isOneWay);
@@ -101,7 +108,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
 
   @Override
   public String toString() {
-    String separator = !action.isOfLinks ? "+" : isOneWay ? ">" : "-";
+    String separator = !isOfLinks() ? "+" : isOneWay ? ">" : "-";
     String names = targets.isEmpty() ? "all" : String.join(separator, targets);
     return action.name().toLowerCase(Locale.ROOT) + ":" + names;
   }

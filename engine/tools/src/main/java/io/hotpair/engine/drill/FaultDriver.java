@@ -4,10 +4,7 @@ import io.hotpair.engine.drill.Fault.Action;
 import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.harness.ChildProcess;
-import io.hotpair.engine.harness.PairObserver;
-import io.hotpair.engine.harness.PairSite;
 import io.hotpair.engine.harness.Signals;
-import io.hotpair.engine.harness.lab.LinkState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +12,8 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * Does a fault, waits until the pair is whole again, and so on. Restarts are the drill's business.
- * One thread; {@link #step} does what is due.
+ * Does a fault, waits until the pair is whole again, and so on. What it kills the {@link
+ * KillDriver} starts again. One thread; {@link #step} does what is due.
  */
 final class FaultDriver {
   private static final long NS_PER_MS = 1_000_000;
@@ -47,10 +44,10 @@ final class FaultDriver {
     HEALING
   }
 
-  /** The clients may be null if the fault is none of theirs. */
+  /** Without a fault in the plan it is done from the start. */
   FaultDriver(DrillPlan plan, DrilledSystem system, MortalClients mortals, Screen screen) {
     this.plan = plan;
-    fault = plan.fault().orElseThrow();
+    fault = plan.fault().orElse(null);
     this.system = system;
     this.mortals = mortals;
     this.screen = screen;
@@ -59,7 +56,7 @@ final class FaultDriver {
 
   /** Whether all faults were done, and the pair was whole again after each. */
   boolean isDone() {
-    return gaps.size() == plan.repeat();
+    return gaps.size() == plan.faults();
   }
 
   /** Of each fault the longest time in which the client got no answer. */
@@ -67,14 +64,14 @@ final class FaultDriver {
     return gaps;
   }
 
-  /** Does what is due; operations may be flowing, and all processes be settled. */
+  /** Until it is done; operations may be flowing, and all processes be settled. */
   void step(boolean isFlowing, boolean isSettled, AnswerLog answers) throws IOException {
     long nowNs = System.nanoTime();
     switch (state) {
       case CALM -> {
         // A silence is counted from the answer before it.
         boolean isReady = isFlowing && isSettled && answers.answered() > 0;
-        if (isDone() || !isReady || (fault.isOfClient() && !mortals.isFlowing())) {
+        if (!isReady || (fault.isOfClient() && !mortals.isFlowing())) {
           return;
         }
         if (!isScheduled) {
@@ -89,7 +86,7 @@ final class FaultDriver {
         // Without an answer since then the gap has not ended; without operations there is none.
         boolean isAnswering = !isFlowing || answers.lastAnswerNs() > healedAtNs;
         if (isSettled && isAnswering && nowNs - healedAtNs > NOTICE_NS) {
-          AnswerGap gap = answers.longestGap(startedAtNs, nowNs, answers.answered());
+          AnswerGap gap = answers.longestGap(startedAtNs, nowNs);
           gaps.add(gap);
           screen.event(
               nowNs,
@@ -112,13 +109,13 @@ final class FaultDriver {
     startedAtNs = nowNs;
     dueNs = nowNs;
 
-    names = fault.targets().stream().map(this::nameOf).toList();
+    names = fault.targets().stream().map(system.entry()::processOf).toList();
     screen.note("fault", fault + (names.isEmpty() ? "" : " (" + String.join(", ", names) + ")"));
     killsLeft = fault.action() == Action.STORM ? STORM_KILLS : 1;
     if (fault.action() == Action.STOP) {
       Signals.stop(processes());
     } else if (fault.isOfLinks()) {
-      system.site().testbed().lab().links(this::isMeant, linkState(fault.action()));
+      system.site().testbed().lab().links(this::isMeant, fault.action().linkState());
     }
     if (fault.action() == Action.STOP || fault.isOfLinks()) {
       // Counted once it is done: starting the command that sends a signal takes milliseconds.
@@ -159,38 +156,12 @@ final class FaultDriver {
         .toList();
   }
 
-  private String nameOf(String role) {
-    PairSite site = system.entry().site();
-    PairObserver observer = system.entry().observer();
-    int primary = observer.primary();
-    return switch (role) {
-      case Fault.PRIMARY -> site.processOf(primary);
-      case Fault.HOT -> site.processOf(observer.otherThan(primary));
-      case Fault.WATCHDOG -> observer.decider();
-      default -> role;
-    };
-  }
-
-  private static LinkState linkState(Action action) {
-    return switch (action) {
-      case CUT -> LinkState.CUT;
-      case LOSS -> LinkState.LOSSY;
-      case DELAY -> LinkState.SLOW;
-      case DUPLICATE -> LinkState.DUPLICATING;
-      case REORDER -> LinkState.REORDERING;
-      case KILL, STOP, STORM -> throw new IllegalStateException(action + " is none of links");
-    };
-  }
-
   private boolean isMeant(String from, String to) {
     return switch (names.size()) {
       case 0 -> true;
       case 1 -> names.contains(from) || names.contains(to);
-      default -> isLink(from, to, 0, 1) || (!fault.isOneWay() && isLink(from, to, 1, 0));
+      default ->
+          names.equals(List.of(from, to)) || (!fault.isOneWay() && names.equals(List.of(to, from)));
     };
-  }
-
-  private boolean isLink(String from, String to, int first, int second) {
-    return from.equals(names.get(first)) && to.equals(names.get(second));
   }
 }

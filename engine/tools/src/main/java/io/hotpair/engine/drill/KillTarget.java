@@ -3,29 +3,21 @@ package io.hotpair.engine.drill;
 /** What a drill kills. */
 public enum KillTarget {
   /** The node that sequences at that moment. */
-  PRIMARY(true, false),
+  PRIMARY,
   /** Another node. */
-  HOT(true, false),
+  HOT,
   /** The primary, then whoever has succeeded it, and so on until no node is left. */
-  SUCCESSION(true, false),
+  SUCCESSION,
   /** A host of a system: all that runs on it, at once. */
-  HOST(false, true),
+  HOST,
   /** One that only watches, which the drill adds to the pair. */
-  OBSERVER(true, false),
+  OBSERVER,
   /** The watchdog that decides. */
-  WATCHDOG(true, true),
+  WATCHDOG,
   /** The same with its register, and once another one decides the primary. */
-  WATCHDOG_PRIMARY(true, true),
+  WATCHDOG_PRIMARY,
   /** None. */
-  NONE(true, true);
-
-  private final boolean isOfPair;
-  private final boolean isOfSystem;
-
-  KillTarget(boolean isOfPair, boolean isOfSystem) {
-    this.isOfPair = isOfPair;
-    this.isOfSystem = isOfSystem;
-  }
+  NONE;
 
   /** As it is said on the command line. */
   @Override
@@ -35,6 +27,15 @@ public enum KillTarget {
 
   /** Whether there is one to kill in a system, or else in a pair. */
   public boolean isIn(boolean isSystem) {
-    return isSystem ? isOfSystem : isOfPair;
+    return switch (this) {
+      case PRIMARY, HOT, SUCCESSION, OBSERVER -> !isSystem;
+      case HOST -> isSystem;
+      case WATCHDOG, WATCHDOG_PRIMARY, NONE -> true;
+    };
+  }
+
+  /** Whether several die, one after the other, before the first comes back. */
+  public boolean isInTurn() {
+    return this == SUCCESSION || this == WATCHDOG_PRIMARY;
   }
 }

@@ -51,7 +51,6 @@ final class MortalClients {
     return system.site().directory().resolve(Fault.CLIENT + "-" + index + ".trace");
   }
 
-  /** The one that runs. */
   ChildProcess current() {
     return processes.get(processes.size() - 1);
   }

@@ -91,7 +91,6 @@ record NodeEvidence(
         .findFirst();
   }
 
-  /** Each thing that is wrong, in words. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     difference.ifPresent(text -> problems.add(prefix + text));

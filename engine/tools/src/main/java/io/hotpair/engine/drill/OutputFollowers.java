@@ -36,7 +36,6 @@ final class OutputFollowers implements AnswerListener {
   private volatile boolean isStopping;
   private volatile String trouble;
 
-  /** One for each of these. */
   OutputFollowers(List<TakenOutputs> taken, Site site) {
     this.taken = taken;
     settings = site.clientSettings().with(Setting.THREADS, "shared");
@@ -114,12 +113,10 @@ final class OutputFollowers implements AnswerListener {
     thread.join();
   }
 
-  /** What was taken, of each stream and owner. */
   List<TakenOutputs> taken() {
     return taken;
   }
 
-  /** What went wrong, in words. */
   List<String> troubles() {
     List<String> troubles = new ArrayList<>();
     taken.stream().map(TakenOutputs::trouble).filter(Objects::nonNull).forEach(troubles::add);

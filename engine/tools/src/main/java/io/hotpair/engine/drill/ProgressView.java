@@ -5,42 +5,44 @@ import io.hotpair.engine.harness.load.LoadRunner;
 import java.util.List;
 import java.util.Locale;
 
-/** The status line: how far, how fast, who is what. One thread. */
+/** When the load begins, and the status line: how far, how fast, who is what. One thread. */
 final class ProgressView {
   private static final int WIDTH = 24;
   private static final double NS_PER_S = 1e9;
   private static final long INTERVAL_NS = 200_000_000;
 
+  private final DrillPlan plan;
   private final Screen screen;
   private final DrilledComponent entry;
-  private final long count;
+  private boolean hasBegun;
   private long lastOffered;
-  private long nextNs = System.nanoTime();
-  private long lastNs = System.nanoTime();
+  private long lastNs = System.nanoTime() - INTERVAL_NS;
 
-  ProgressView(Screen screen, DrilledComponent entry, long count) {
+  ProgressView(DrillPlan plan, Screen screen, DrilledComponent entry) {
+    this.plan = plan;
     this.screen = screen;
     this.entry = entry;
-    this.count = count;
   }
 
-  /** Shows it if the last time was a while ago. */
-  void showNowAndThen(LoadRunner load) {
-    if (System.nanoTime() - nextNs >= 0) {
-      nextNs = System.nanoTime() + INTERVAL_NS;
-      show(load);
+  /** The status line is shown only if the last time was a while ago. */
+  void show(LoadRunner load) {
+    if (load.startNs() != 0 && !hasBegun) {
+      hasBegun = true;
+      screen.zero(load.startNs());
+      screen.note(
+          "load", String.format(Locale.ROOT, "%,d operations at %,d/s", plan.count(), plan.rate()));
     }
-  }
-
-  private void show(LoadRunner load) {
     long nowNs = System.nanoTime();
+    if (nowNs - lastNs < INTERVAL_NS) {
+      return;
+    }
     // In this order, so that never more seem answered than offered.
     long answered = load.answered();
     long offered = load.offered();
-    double rate = (offered - lastOffered) * NS_PER_S / Math.max(1, nowNs - lastNs);
+    double rate = (offered - lastOffered) * NS_PER_S / (nowNs - lastNs);
     lastOffered = offered;
     lastNs = nowNs;
-    long percent = Math.min(100, 100 * offered / count);
+    long percent = Math.min(100, 100 * offered / Math.max(1, plan.count() / plan.clients()));
     int done = (int) (WIDTH * percent / 100);
     String bar = "[" + "#".repeat(done) + ".".repeat(WIDTH - done) + "]";
     PairSite site = entry.site();

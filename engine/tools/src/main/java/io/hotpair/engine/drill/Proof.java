@@ -3,6 +3,7 @@ package io.hotpair.engine.drill;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.drill.proof.AccountsProof;
+import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.drill.proof.ClientEvidence;
 import io.hotpair.engine.drill.proof.ClientHistory;
@@ -49,13 +50,19 @@ final class Proof {
   private final Map<String, JournalReader> journals = new HashMap<>();
   private final Optional<SystemSettings.Link> cleared;
   private final Optional<AccountsProof> accounts;
+  private final List<String> runTroubles;
   private final List<String> troubles = new ArrayList<>();
 
   /** The first history is that of the drill's own client. */
-  Proof(DrillPlan plan, DrilledSystem system, List<ClientHistory> histories) {
+  Proof(
+      DrillPlan plan,
+      DrilledSystem system,
+      List<ClientHistory> histories,
+      List<String> runTroubles) {
     this.plan = plan;
     this.system = system;
     this.histories = histories;
+    this.runTroubles = runTroubles;
     List<SystemSettings.Link> all = system.site().links();
     links = all.stream().map(link -> new LinkProof(link, system.streamOf(link))).toList();
     cleared =
@@ -71,7 +78,8 @@ final class Proof {
     return ServiceKind.of(system.component(component).site().settings());
   }
 
-  Evidence of(DrillRun run, LoadResult load, RunQueueLatency runQueue, List<TakenOutputs> taken)
+  Verdict verdict(
+      LoadResult load, RunQueueLatency runQueue, List<TakenOutputs> taken, List<AnswerGap> faults)
       throws IOException {
     PairSite entry = system.entry().site();
     List<KeptOutputs> logs = new ArrayList<>();
@@ -90,8 +98,8 @@ final class Proof {
       new HistoryWriter(plan.service().newCodec(), entry::letterOf)
           .write(plan.history().get(), histories);
     }
-    troubles.addAll(run.troubles());
-    return new Evidence(
+    troubles.addAll(runTroubles);
+    return new Verdict(
         load,
         runQueue,
         clients,
@@ -102,7 +110,7 @@ final class Proof {
         RealTimeOrder.violation(histories),
         system.entry().failovers(histories.get(0).answers()),
         plan.kills(),
-        run.faults(),
+        faults,
         plan.faults(),
         system.components().stream()
             .flatMap(component -> component.observer().events().stream())
@@ -134,50 +142,46 @@ final class Proof {
               + "; run the drill with --set hotpair.retention=keep");
     }
     journals.put(site.component(), journal.reader());
-    OutputSink said = saidBy(site.component(), component == system.entry() ? outputs : null);
+    List<OutputSink> said = saidBy(site.component(), component == system.entry() ? outputs : null);
     components.add(
         NodeEvidence.of(
             component,
             journal,
             system.levelling().levelOf(component),
-            ends ->
-                component == system.entry()
-                    ? proveClients(journal, ends, said)
-                    : run(site, journal, 0, new AnswerLog(0), ends, said)));
+            ends -> runReference(component, journal, ends, said)));
   }
 
-  private ReferenceRun.Result proveClients(
-      ProvenJournal journal, Collection<Long> ends, OutputSink said) {
-    PairSite site = system.entry().site();
+  /** One run for each client, or for nobody if clients do not talk to it; returns the first. */
+  private ReferenceRun.Result runReference(
+      DrilledComponent component,
+      ProvenJournal journal,
+      Collection<Long> ends,
+      List<OutputSink> said) {
+    PairSite site = component.site();
+    int window = site.settings().getInt(Setting.SESSION_WINDOW, 1, 1 << 20);
+    boolean isEntry = component == system.entry();
+    ClientHistory nobody = new ClientHistory(0, new AnswerLog(0), null, false);
     List<ReferenceRun.Result> runs = new ArrayList<>();
-    for (ClientHistory client : histories) {
+    for (ClientHistory client : isEntry ? histories : List.of(nobody)) {
+      ReplicatedService service = kindOf(site.component()).newService();
       // Each reference run says the same unasked: one is enough.
-      OutputSink sink = runs.isEmpty() ? said : null;
-      runs.add(run(site, journal, client.sessionId(), client.answers(), ends, sink));
-      clients.add(ClientEvidence.of(client, runs.get(runs.size() - 1)));
+      List<OutputSink> sinks = runs.isEmpty() ? said : List.of();
+      ReferenceRun.Result run =
+          ReferenceRun.of(
+              journal, service, window, client.sessionId(), client.answers(), ends, sinks);
+      runs.add(run);
+      if (isEntry) {
+        clients.add(ClientEvidence.of(client, run));
+      }
+      if (cleared.isPresent() && cleared.get().to().equals(site.component())) {
+        accounts.get().compare(service);
+      }
     }
     return runs.get(0);
   }
 
-  private ReferenceRun.Result run(
-      PairSite site,
-      ProvenJournal journal,
-      long sessionId,
-      AnswerLog answers,
-      Collection<Long> ends,
-      OutputSink said) {
-    ReplicatedService service = ServiceKind.of(site.settings()).newService();
-    int window = site.settings().getInt(Setting.SESSION_WINDOW, 1, 1 << 20);
-    ReferenceRun.Result result =
-        ReferenceRun.of(journal, service, window, sessionId, answers, ends, said);
-    if (cleared.isPresent() && cleared.get().to().equals(site.component())) {
-      accounts.get().compare(service);
-    }
-    return result;
-  }
-
   /** Whoever has to know what a component says. */
-  private OutputSink saidBy(String component, OutputProof outputs) {
+  private List<OutputSink> saidBy(String component, OutputProof outputs) {
     List<OutputSink> sinks = new ArrayList<>();
     links.stream().filter(link -> link.link().from().equals(component)).forEach(sinks::add);
     if (cleared.isPresent() && cleared.get().from().equals(component)) {
@@ -186,6 +190,6 @@ final class Proof {
     if (outputs != null) {
       sinks.add(outputs);
     }
-    return OutputSink.all(sinks);
+    return sinks;
   }
 }

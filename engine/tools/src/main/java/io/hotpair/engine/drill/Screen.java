@@ -17,7 +17,6 @@ public final class Screen {
   private String status = "";
   private long nextPlainNs = System.nanoTime();
   private long zeroNs = nextPlainNs;
-  private boolean isZeroed;
 
   public Screen(PrintWriter out, boolean isTerminal) {
     this.out = out;
@@ -27,11 +26,6 @@ public final class Screen {
   /** Times count from here. */
   synchronized void zero(long atNs) {
     zeroNs = atNs;
-    isZeroed = true;
-  }
-
-  synchronized boolean isZeroed() {
-    return isZeroed;
   }
 
   /** Something has happened. */

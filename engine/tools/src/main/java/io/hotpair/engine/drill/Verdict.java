@@ -1,7 +1,10 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.drill.proof.AccountsProof;
+import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.ClientEvidence;
 import io.hotpair.engine.drill.proof.LinkProof;
+import io.hotpair.engine.drill.proof.OutputEvidence;
 import io.hotpair.engine.harness.PairSite;
 import io.hotpair.engine.harness.load.Latencies;
 import io.hotpair.engine.harness.load.LoadPlan;
@@ -11,29 +14,50 @@ import io.hotpair.engine.report.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/** Whether a drill proved what it should: everything that is wrong with the evidence, in words. */
-public record Verdict(Evidence evidence, List<String> problems) {
+/**
+ * Whether a drill proved what it should, by all its evidence. The load and the first client are the
+ * drill's own, and talk to the first component, whose outputs these are if it says any. Misplaced
+ * is what lies in another order than clients saw. Each fault that was done has the longest silence
+ * that it caused. False suspicions are those that the watchdog took back; troubles, anything else
+ * that went wrong.
+ */
+public record Verdict(
+    LoadResult load,
+    RunQueueLatency runQueue,
+    List<ClientEvidence> clients,
+    List<NodeEvidence> components,
+    List<LinkProof> links,
+    Optional<AccountsProof> accounts,
+    Optional<OutputEvidence> outputs,
+    Optional<String> misplaced,
+    List<FailoverGap> failovers,
+    int plannedKills,
+    List<AnswerGap> faults,
+    int plannedFaults,
+    long falseSuspicions,
+    List<String> troubles) {
   private static final double MICROS_PER_S = 1e6;
   private static final double STARVED_S = 1;
 
-  static Verdict of(Evidence evidence) {
-    List<String> problems = new ArrayList<>(evidence.troubles());
-    Verdict verdict = new Verdict(evidence, problems);
-    problems.addAll(verdict.counts().problems());
-    evidence.components().forEach(component -> problems.addAll(component.problems()));
-    evidence.links().forEach(link -> problems.addAll(link.problems()));
-    evidence.accounts().ifPresent(accounts -> problems.addAll(accounts.problems()));
-    verdict.judgeFailovers();
-    verdict.judgeFaults();
-    evidence.outputs().ifPresent(outputs -> problems.addAll(outputs.problems()));
-    verdict.judgeMachine();
-    return verdict;
+  /** Everything that is wrong with the evidence, in words. */
+  public List<String> problems() {
+    List<String> problems = new ArrayList<>(troubles);
+    problems.addAll(counts().problems());
+    components.forEach(component -> problems.addAll(component.problems()));
+    links.forEach(link -> problems.addAll(link.problems()));
+    accounts.ifPresent(it -> problems.addAll(it.problems()));
+    judgeFailovers(problems);
+    judgeFaults(problems);
+    outputs.ifPresent(it -> problems.addAll(it.problems()));
+    judgeMachine(problems);
+    return problems;
   }
 
   /** Nodes and clients that stand still for want of a core explain much of what is wrong. */
-  private void judgeMachine() {
-    double longestS = evidence.runQueue().maxMicros() / MICROS_PER_S;
+  private void judgeMachine(List<String> problems) {
+    double longestS = runQueue.maxMicros() / MICROS_PER_S;
     if (!problems.isEmpty() && longestS >= STARVED_S) {
       problems.add(
           String.format(
@@ -44,64 +68,57 @@ public record Verdict(Evidence evidence, List<String> problems) {
     }
   }
 
-  private void judgeFailovers() {
+  private void judgeFailovers(List<String> problems) {
     int planned = 0;
-    for (FailoverGap each : evidence.failovers()) {
+    for (FailoverGap each : failovers) {
       Failover failover = each.failover();
       planned += failover.kill().isByHand() ? 0 : 1;
       String process = failover.kill().process();
-      unless(
-          failover.isOfNobody() || failover.grantedAtNs() != Failover.NEVER,
-          "no view was granted after " + process + " was killed");
-      unless(failover.isOver(), process + " did not come back to its place after it was killed");
+      if (!failover.isOfNobody() && failover.grantedAtNs() == Failover.NEVER) {
+        problems.add("no view was granted after " + process + " was killed");
+      }
+      if (!failover.isOver()) {
+        problems.add(process + " did not come back to its place after it was killed");
+      }
     }
-    unless(
-        planned == evidence.plannedKills(),
-        planned + " of " + evidence.plannedKills() + " kills could be done before the flow ended");
+    if (planned != plannedKills) {
+      problems.add(planned + " of " + plannedKills + " kills could be done before the flow ended");
+    }
   }
 
-  private void judgeFaults() {
-    int done = evidence.faults().size();
-    unless(
-        done == evidence.plannedFaults(),
-        done
-            + " of "
-            + evidence.plannedFaults()
-            + " faults could be done, and were got over, before the flow ended");
-    for (ClientEvidence other : evidence.clients().subList(1, evidence.clients().size())) {
-      unless(other.offered() > 0, "a client offered nothing");
-      unless(other.mismatched() == 0, "another client's answers differ: " + other.firstMismatch());
+  private void judgeFaults(List<String> problems) {
+    if (faults.size() != plannedFaults) {
+      String done = faults.size() + " of " + plannedFaults;
+      problems.add(done + " faults could be done, and were got over, before the flow ended");
     }
-    evidence
-        .misplaced()
-        .ifPresent(what -> problems.add("the history is not linearizable: " + what));
-  }
-
-  private void unless(boolean condition, String problem) {
-    if (!condition) {
-      problems.add(problem);
+    for (ClientEvidence other : clients.subList(1, clients.size())) {
+      if (other.offered() == 0) {
+        problems.add("a client offered nothing");
+      }
+      if (other.mismatched() != 0) {
+        problems.add("another client's answers differ: " + other.firstMismatch());
+      }
     }
+    misplaced.ifPresent(what -> problems.add("the history is not linearizable: " + what));
   }
 
   public boolean isOk() {
-    return problems.isEmpty();
+    return problems().isEmpty();
   }
 
   /** Of the first client what it offered and was answered, of all of them what went wrong. */
   public ClientEvidence counts() {
-    return evidence.clients().stream().reduce(ClientEvidence::with).orElseThrow();
+    return clients.stream().reduce(ClientEvidence::with).orElseThrow();
   }
 
   /** For people, line by line. */
   List<String> summary() {
     List<String> lines = new ArrayList<>(List.of(counts().text()));
-    evidence.outputs().ifPresent(outputs -> lines.add(outputs.text()));
-    List<String> links = evidence.links().stream().map(LinkProof::text).toList();
+    outputs.ifPresent(it -> lines.add(it.text()));
     if (!links.isEmpty()) {
-      lines.add("over links: " + String.join(", ", links));
+      lines.add("over links: " + String.join(", ", links.stream().map(LinkProof::text).toList()));
     }
-    evidence.accounts().ifPresent(accounts -> lines.add(accounts.text()));
-    LoadResult load = evidence.load();
+    accounts.ifPresent(it -> lines.add(it.text()));
     lines.add(
         String.format(
             Locale.ROOT,
@@ -112,9 +129,8 @@ public record Verdict(Evidence evidence, List<String> problems) {
             load.latencyMicros(99),
             load.latencyMicros(99.9),
             load.latencyMicros(100)));
-    lines.add(
-        "of it waiting for a core, which is the machine's part: " + evidence.runQueue().text());
-    evidence.components().forEach(component -> lines.add(component.text()));
+    lines.add("of it waiting for a core, which is the machine's part: " + runQueue.text());
+    components.forEach(component -> lines.add(component.text()));
     if (counts().uncompared() > 0) {
       lines.add(
           String.format(
@@ -129,23 +145,22 @@ public record Verdict(Evidence evidence, List<String> problems) {
   /** For machines; the site is that of the component that clients talk to. */
   Json json(DrillPlan plan, PairSite site) {
     Json json = counts().json();
-    evidence.outputs().ifPresent(outputs -> json.put("outputs", outputs.json()));
-    if (!evidence.links().isEmpty()) {
-      Json links = new Json();
-      evidence.links().forEach(link -> links.put(link.name(), link.count()));
-      json.put("links", links);
+    outputs.ifPresent(it -> json.put("outputs", it.json()));
+    if (!links.isEmpty()) {
+      Json counts = new Json();
+      links.forEach(link -> counts.put(link.name(), link.count()));
+      json.put("links", counts);
     }
-    evidence.accounts().ifPresent(accounts -> json.put("trades", accounts.trades()));
+    accounts.ifPresent(it -> json.put("trades", it.trades()));
     json.put("rate", plan.rate())
-        .put("measuredRate", rounded(evidence.load().measuredRate()))
-        .put("latencyMicros", Latencies.json(evidence.load().latencies()))
-        .put(
-            "runQueueMicros", evidence.runQueue().isKnown() ? json(evidence.runQueue()) : "unknown")
+        .put("measuredRate", rounded(load.measuredRate()))
+        .put("latencyMicros", Latencies.json(load.latencies()))
+        .put("runQueueMicros", runQueue.isKnown() ? json(runQueue) : "unknown")
         .put("warmUp", LoadPlan.of(plan.count(), plan.rate()).warmUpCount())
-        .put("failovers", evidence.failovers().stream().map(each -> json(each, site)).toList())
-        .put("falseSuspicions", evidence.falseSuspicions());
-    evidence.components().get(0).addTo(json);
-    return json.put("seed", plan.seed()).put("ok", isOk()).put("problems", problems);
+        .put("failovers", failovers.stream().map(each -> json(each, site)).toList())
+        .put("falseSuspicions", falseSuspicions);
+    components.get(0).addTo(json);
+    return json.put("seed", plan.seed()).put("ok", isOk()).put("problems", problems());
   }
 
   private static Json json(RunQueueLatency waits) {

@@ -35,12 +35,10 @@ public final class ChildProcess implements AutoCloseable {
     return name;
   }
 
-  /** Its process id. */
   public long pid() {
     return process.pid();
   }
 
-  /** Whether it runs. */
   public boolean isAlive() {
     return process.isAlive();
   }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The event logs of some processes, read as they grow. One thread. */
@@ -13,14 +14,9 @@ public final class EventLogs {
   private final List<EventTail> tails;
   private final List<LoggedEvent> events = new ArrayList<>();
 
-  /** None of the files need exist yet. */
-  public EventLogs(List<Path> files) {
-    tails = files.stream().map(EventTail::new).toList();
-  }
-
-  /** Those of a pair's processes, by the names that these have here. */
-  EventLogs(PairSite site) {
-    tails = site.names().stream().map(it -> new EventTail(site.eventsOf(it), it)).toList();
+  /** Of processes by the names that they have here; none of the files need exist yet. */
+  public EventLogs(List<String> names, Function<String, Path> fileOf) {
+    tails = names.stream().map(name -> new EventTail(fileOf.apply(name), name)).toList();
   }
 
   /** Reads on; returns what is new, in order of time. */

@@ -6,56 +6,30 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** How far the nodes have come, by their counters. One thread. */
-public final class NodeProgress implements AutoCloseable {
-  private final PairSite site;
-  private final Map<String, Opened> opened = new TreeMap<>();
-
-  private record Opened(long pid, CountersFile file) {}
-
+/** How far a component's nodes have come, by their counters. */
+public record NodeProgress(PairSite site) {
   /** The last sequence in a node's journal, and the last that its service applied. */
-  record Reading(long held, long applied) {}
-
-  public NodeProgress(PairSite site) {
-    this.site = site;
-  }
+  private record Reading(long held, long applied) {}
 
   /** Reads the counters of a node's running process; empty if they cannot be read now. */
-  Optional<Reading> read(int nodeId) {
+  private Optional<Reading> read(int nodeId) {
 
     try {
       for (ProcessFile.Entry entry : ProcessFile.running(site.directoryOf(nodeId))) {
-        Map<String, Long> values = open(entry).read(entry.group());
-        Long held = values.get("node " + nodeId + " held");
-        Long applied = values.get("node " + nodeId + " applied");
-        if (held != null && applied != null) {
-          return Optional.of(new Reading(held, applied));
+        try (CountersFile counters = CountersFile.open(entry.counters())) {
+          Map<String, Long> values = counters.read(entry.group());
+          Long held = values.get("node " + nodeId + " held");
+          Long applied = values.get("node " + nodeId + " applied");
+          if (held != null && applied != null) {
+            return Optional.of(new Reading(held, applied));
+          }
         }
       }
     } catch (IOException e) {
       // The process is only starting, or it has just ended: the next reading tells.
-      return Optional.empty();
     }
     return Optional.empty();
-  }
-
-  private CountersFile open(ProcessFile.Entry entry) throws IOException {
-    Opened known = opened.get(entry.name());
-    if (known == null || known.pid() != entry.pid()) {
-      close(known);
-      opened.remove(entry.name());
-      known = new Opened(entry.pid(), CountersFile.open(entry.counters()));
-      opened.put(entry.name(), known);
-    }
-    return known.file();
-  }
-
-  private static void close(Opened one) {
-    if (one != null) {
-      one.file().close();
-    }
   }
 
   /** Of those that can be read. */
@@ -90,11 +64,5 @@ public final class NodeProgress implements AutoCloseable {
     return all.size() == site.followerIds().size()
         && all.stream().distinct().count() == 1
         && all.get(0).held() == all.get(0).applied();
-  }
-
-  @Override
-  public void close() {
-    opened.values().forEach(NodeProgress::close);
-    opened.clear();
   }
 }

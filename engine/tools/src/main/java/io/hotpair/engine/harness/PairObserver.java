@@ -22,7 +22,7 @@ public final class PairObserver {
   /** Of a pair whose processes write their event logs where they should. */
   public PairObserver(PairSite site) {
     nodeIds = site.nodeIds();
-    logs = new EventLogs(site);
+    logs = new EventLogs(site.names(), site::eventsOf);
   }
 
   /** Reads on; returns what is new, in order of time. */
@@ -32,7 +32,6 @@ public final class PairObserver {
     return fresh;
   }
 
-  /** What has been read. */
   public EventLogs logs() {
     return logs;
   }
@@ -111,7 +110,6 @@ public final class PairObserver {
     return lastGrant == null ? Site.WATCHDOG : lastGrant.source();
   }
 
-  /** Another node than this one. */
   public int otherThan(int nodeId) {
     return nodeIds.stream().filter(id -> id != nodeId).findFirst().orElseThrow();
   }

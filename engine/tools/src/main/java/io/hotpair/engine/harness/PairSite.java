@@ -35,15 +35,11 @@ public final class PairSite {
             .toList();
   }
 
-  private void addWatchdog(String name, Path directory) {
-    parts.put(name, new Part(name, name, directory));
-  }
-
   /** A pair that is there alone: each node, A, B and so on, is a process with a directory. */
   public static PairSite alone(Settings settings, Path directory) {
     PairSite site = new PairSite("", settings);
     for (String name : Site.watchdogsOf(settings)) {
-      site.addWatchdog(name, directory.resolve(name));
+      site.parts.put(name, new Part(name, name, directory.resolve(name)));
     }
     for (int id : site.followerIds) {
       String name = Site.nameOf(id);
@@ -57,8 +53,8 @@ public final class PairSite {
   static PairSite of(SystemSettings system, String component) {
     PairSite site = new PairSite(component, system.component(component));
     for (String name : Site.watchdogsOf(system.common())) {
-      Path directory = Site.directoryOf(name, system.common());
-      site.addWatchdog(name, directoryIn(system.with(Setting.DIR, directory).watchdog(component)));
+      SystemSettings own = system.with(Setting.DIR, Site.directoryOf(name, system.common()));
+      site.parts.put(name, new Part(name, name, directoryIn(own.watchdog(component))));
     }
     for (int id : site.nodeIds) {
       String host = system.hosts().get(id);

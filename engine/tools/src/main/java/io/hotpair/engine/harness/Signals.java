@@ -34,7 +34,6 @@ public final class Signals {
     }
   }
 
-  /** Lets them go on. */
   public static void goOn(List<ChildProcess> processes) {
     send("-CONT", processes);
   }

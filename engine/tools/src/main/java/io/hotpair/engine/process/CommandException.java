@@ -9,7 +9,6 @@ public class CommandException extends RuntimeException {
     super(message);
   }
 
-  /** Creates it with a cause. */
   public CommandException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -18,7 +18,6 @@ public final class FrameWriter implements AutoCloseable {
     out = new DataOutputStream(new BufferedOutputStream(file));
   }
 
-  /** Adds a frame. */
   public void write(DirectBuffer buffer, int offset, int length) throws IOException {
     byte[] bytes = new byte[length];
     buffer.getBytes(offset, bytes);

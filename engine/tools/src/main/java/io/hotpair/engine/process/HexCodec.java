@@ -17,7 +17,6 @@ public final class HexCodec implements ServiceCodec {
     describeOperation(buffer, offset, length, json);
   }
 
-  /** Some bytes in hex. */
   public static String hex(DirectBuffer buffer, int offset, int length) {
     byte[] bytes = new byte[length];
     buffer.getBytes(offset, bytes);

@@ -14,7 +14,6 @@ public record SnapshotRequest(Path file) {
     return new SnapshotRequest(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
   }
 
-  /** Asks the node. */
   public void make() {
     try {
       Files.createFile(file);

@@ -44,9 +44,7 @@ class LastObserverIT {
     pair = new ProcessPair(directory.resolve("pair"), observed);
     pair.startAll();
     load("before");
-    try (NodeProgress progress = new NodeProgress(pair.site().pair())) {
-      pair.await("the observer has all", progress::isLevel, () -> {});
-    }
+    pair.await("the observer has all", new NodeProgress(pair.site().pair())::isLevel, () -> {});
     for (ChildProcess process : pair.fleet().all()) {
       process.kill();
       assertTrue(process.awaitEnd(10_000), process.name() + " is dead");

@@ -182,31 +182,30 @@ class VerdictTest {
         new LoadResult(100, answered, outOfOrder, 0, 0, 1_000, 1_000, new Histogram(1_000_000, 3));
     ReferenceRun.Result reference =
         new ReferenceRun.Result(0xff, digests, mismatched, appliedTwice, "operation 5", 0);
-    return Verdict.of(
-        new Evidence(
-            load,
-            runQueue,
-            List.of(ClientEvidence.of(client(), reference)),
-            List.of(
-                new NodeEvidence(
-                    "",
-                    journalDifference,
-                    SEQUENCE,
-                    List.of(1L, 2L),
-                    Map.of("A", "ff", "B", digestOfB),
-                    Map.of("A", SEQUENCE, "B", appliedOfB),
-                    level,
-                    List.of(1L, 2L, 3L),
-                    reference)),
-            List.of(),
-            Optional.empty(),
-            Optional.of(outputs),
-            Optional.empty(),
-            failovers,
-            plannedKills,
-            List.of(),
-            0,
-            0,
-            troubles));
+    return new Verdict(
+        load,
+        runQueue,
+        List.of(ClientEvidence.of(client(), reference)),
+        List.of(
+            new NodeEvidence(
+                "",
+                journalDifference,
+                SEQUENCE,
+                List.of(1L, 2L),
+                Map.of("A", "ff", "B", digestOfB),
+                Map.of("A", SEQUENCE, "B", appliedOfB),
+                level,
+                List.of(1L, 2L, 3L),
+                reference)),
+        List.of(),
+        Optional.empty(),
+        Optional.of(outputs),
+        Optional.empty(),
+        failovers,
+        plannedKills,
+        List.of(),
+        0,
+        0,
+        troubles);
   }
 }

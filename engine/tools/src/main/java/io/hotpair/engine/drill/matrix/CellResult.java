@@ -1,6 +1,5 @@
 package io.hotpair.engine.drill.matrix;
 
-import io.hotpair.engine.drill.Evidence;
 import io.hotpair.engine.drill.Verdict;
 import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.ClientEvidence;
@@ -16,7 +15,6 @@ final class CellResult {
   private final MatrixCell cell;
   private final List<Verdict> verdicts = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
-  private boolean isSkipped;
 
   CellResult(MatrixCell cell) {
     this.cell = cell;
@@ -30,11 +28,6 @@ final class CellResult {
   /** A run could not be carried through. */
   void fail(String problem) {
     problems.add(problem);
-  }
-
-  /** The cell cannot be run here. */
-  void skip() {
-    isSkipped = true;
   }
 
   boolean isOk() {
@@ -54,12 +47,8 @@ final class CellResult {
 
   /** The cell as a line of a Markdown table. */
   String row() {
-    if (isSkipped) {
-      return "| " + cell.name() + " | 0 | | | | | | skipped |";
-    }
-    List<Double> gapsMs =
-        verdicts.stream().flatMap(verdict -> gapsMs(verdict.evidence())).sorted().toList();
-    boolean isInOrder = verdicts.stream().allMatch(it -> it.evidence().misplaced().isEmpty());
+    List<Double> gapsMs = verdicts.stream().flatMap(CellResult::gapsMs).sorted().toList();
+    boolean isInOrder = verdicts.stream().allMatch(it -> it.misplaced().isEmpty());
     return String.format(
         Locale.ROOT,
         "| %s | %d | %d | %d | %d | %s | %s | %s |",
@@ -79,10 +68,10 @@ final class CellResult {
         isOk() ? "ok" : "NOT ok");
   }
 
-  private static Stream<Double> gapsMs(Evidence evidence) {
+  private static Stream<Double> gapsMs(Verdict verdict) {
     return Stream.concat(
-        evidence.faults().stream().map(AnswerGap::lengthMs),
-        evidence.failovers().stream()
+        verdict.faults().stream().map(AnswerGap::lengthMs),
+        verdict.failovers().stream()
             .filter(each -> !each.failover().kill().isByHand() && each.gap().isKnown())
             .map(each -> each.gap().lengthMs()));
   }

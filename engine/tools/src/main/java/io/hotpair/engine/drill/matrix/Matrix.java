@@ -1,6 +1,7 @@
 package io.hotpair.engine.drill.matrix;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.drill.Drill;
 import io.hotpair.engine.drill.DrillPlan;
 import io.hotpair.engine.drill.Fault;
@@ -8,6 +9,7 @@ import io.hotpair.engine.drill.KillTarget;
 import io.hotpair.engine.drill.Verdict;
 import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.process.CommandException;
+import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -17,8 +19,20 @@ import java.util.List;
 import java.util.Optional;
 import org.agrona.IoUtil;
 
-/** The fault matrix on real processes: a drill, or several, for every cell. One thread. */
-public final class Matrix {
+/**
+ * The fault matrix on real processes: for every cell a drill, or several, with the fault so many
+ * times, at a rate of two clients together. Cells are chosen by parts of their names, several with
+ * commas, or all by none. With operations, the user's own service gets every fault.
+ */
+public record Matrix(
+    int runs,
+    boolean isQuick,
+    String cells,
+    long rate,
+    long seed,
+    Path directory,
+    Settings settings,
+    Optional<Path> operations) {
   private static final int FAULTS_PER_DRILL = 2;
 
   /** A storm is many faults in a row, and a drill's flow ends a minute after its operations. */
@@ -36,40 +50,28 @@ public final class Matrix {
   private static final double AT = 0.5;
   private static final String TWO_WATCHDOGS = "127.0.0.1, 127.0.0.1";
 
-  private final MatrixPlan plan;
-  private final PrintWriter out;
-  private final Path directory;
-
-  private Matrix(MatrixPlan plan, PrintWriter out) {
-    this.plan = plan;
-    directory = plan.directory().toAbsolutePath().normalize();
-    this.out = out;
+  public Matrix {
+    directory = directory.toAbsolutePath().normalize();
   }
 
   /**
    * Runs the cells and prints a Markdown table; returns whether every cell holds. A run that fails
-   * keeps its directory.
+   * keeps its log and its files in the directory.
    */
-  public static boolean run(MatrixPlan plan, PrintWriter out)
-      throws IOException, InterruptedException {
-    return new Matrix(plan, out).run();
-  }
-
-  private boolean run() throws IOException, InterruptedException {
-    List<MatrixCell> cells = chosen();
+  public boolean run(PrintWriter out) throws IOException, InterruptedException {
+    List<MatrixCell> chosen = chosen();
     Optional<String> noLab = NetworkLab.whyUnavailable();
     Files.createDirectories(directory);
     CellResult.header().forEach(out::println);
     boolean isOk = true;
     boolean isSkipping = false;
-    for (MatrixCell cell : cells) {
-      CellResult result = new CellResult(cell);
+    for (MatrixCell cell : chosen) {
       if (cell.fault().filter(Fault::isOfLinks).isPresent() && noLab.isPresent()) {
-        result.skip();
+        out.println("| " + cell.name() + " | 0 | | | | | | skipped |");
         isSkipping = true;
-      } else {
-        runCell(cell, result);
+        continue;
       }
+      CellResult result = runCell(cell);
       out.println(result.row());
       result.problems().forEach(problem -> out.println("<!-- " + problem + " -->"));
       out.flush();
@@ -91,11 +93,11 @@ public final class Matrix {
   }
 
   private List<MatrixCell> chosen() {
-    List<MatrixCell> all = plan.allCells();
-    if (plan.cells().isEmpty()) {
+    List<MatrixCell> all = allCells();
+    if (cells.isEmpty()) {
       return all;
     }
-    List<String> wanted = Arrays.stream(plan.cells().split(",")).map(String::strip).toList();
+    List<String> wanted = Arrays.stream(cells.split(",")).map(String::strip).toList();
     List<MatrixCell> chosen =
         all.stream()
             .filter(cell -> wanted.stream().anyMatch(part -> cell.name().contains(part)))
@@ -103,38 +105,46 @@ public final class Matrix {
     if (chosen.isEmpty()) {
       throw new CommandException(
           "--cells "
-              + plan.cells()
+              + cells
               + ": there is no such cell; there are "
               + String.join(" ", all.stream().map(MatrixCell::name).toList()));
     }
     return chosen;
   }
 
-  private void runCell(MatrixCell cell, CellResult result)
-      throws IOException, InterruptedException {
+  private List<MatrixCell> allCells() {
+    ServiceKind service = operations.isPresent() ? ServiceKind.of(settings) : ServiceKind.KV;
+    if (isQuick) {
+      return MatrixCell.quick(service);
+    }
+    return operations.isPresent() ? MatrixCell.of(service) : MatrixCell.all();
+  }
+
+  private CellResult runCell(MatrixCell cell) throws IOException, InterruptedException {
+    CellResult result = new CellResult(cell);
     boolean isStorm =
         cell.fault().filter(fault -> fault.action() == Fault.Action.STORM).isPresent();
     int atOnce = isStorm ? STORMS_PER_DRILL : FAULTS_PER_DRILL;
-    int left = plan.runs();
+    int left = runs;
     for (int i = 0; left > 0; i++) {
       int faults = Math.min(left, atOnce);
       left -= faults;
-      String name =
-          cell.name().replace(">", "-to-").replaceAll("[^a-z]+", "-") + "-" + (plan.seed() + i);
+      String name = cell.name().replace(">", "-to-").replaceAll("[^a-z]+", "-") + "-" + (seed + i);
       Path own = directory.resolve(name);
       Path log = directory.resolve(name + ".log");
-      boolean isOk = runDrill(drill(cell, faults, plan.seed() + i, own), log, result);
+      boolean isOk = runDrill(drill(cell, faults, seed + i, own), log, result);
       if (isOk) {
         IoUtil.delete(own.toFile(), true);
         Files.delete(log);
       }
     }
+    return result;
   }
 
   private boolean runDrill(DrillPlan drill, Path log, CellResult result)
       throws IOException, InterruptedException {
     try (PrintWriter writer = new PrintWriter(Files.newBufferedWriter(log))) {
-      Verdict verdict = Drill.verdict(drill, writer, false);
+      Verdict verdict = Drill.run(drill, writer, false);
       result.add(verdict);
       return verdict.isOk();
     } catch (CommandException e) {
@@ -143,24 +153,24 @@ public final class Matrix {
     }
   }
 
-  private DrillPlan drill(MatrixCell cell, int faults, long seed, Path directory) {
+  private DrillPlan drill(MatrixCell cell, int faults, long ownSeed, Path own) {
     return new DrillPlan(
         Optional.empty(),
         cell.service(),
-        plan.operations(),
-        seed,
-        plan.rate(),
-        plan.rate() * 2,
+        operations,
+        ownSeed,
+        rate,
+        rate * 2,
         cell.kill(),
         AT,
         RESTART_AFTER_MS,
         faults,
-        Optional.of(directory),
+        Optional.of(own),
         false,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        plan.settings()
+        settings
             .with(Setting.SERVICE, cell.service().name())
             .with(Setting.WATCHDOGS, cell.kill() == KillTarget.NONE ? "" : TWO_WATCHDOGS)
             .with(Setting.SESSION_TIMEOUT_MS, SESSION_TIMEOUT_MS),

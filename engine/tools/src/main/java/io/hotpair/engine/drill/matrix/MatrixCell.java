@@ -71,30 +71,27 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
   /** All cells; the history of the key-value service can be judged, so it gets every fault. */
   public static List<MatrixCell> all() {
     List<MatrixCell> cells = of(ServiceKind.KV);
-    add(cells, WITH_ORDERS, ServiceKind.ORDERBOOK);
+    cells.addAll(of(WITH_ORDERS, ServiceKind.ORDERBOOK));
     return cells;
   }
 
   /** Every fault on one service. */
   static List<MatrixCell> of(ServiceKind service) {
-    List<MatrixCell> cells = new ArrayList<>();
-    add(cells, OF_PROCESSES, service);
+    List<MatrixCell> cells = new ArrayList<>(of(OF_PROCESSES, service));
     cells.add(new MatrixCell(Optional.empty(), KillTarget.WATCHDOG_PRIMARY, service));
-    add(cells, OF_LINKS, service);
+    cells.addAll(of(OF_LINKS, service));
     return cells;
+  }
+
+  private static List<MatrixCell> of(List<String> faults, ServiceKind service) {
+    return faults.stream()
+        .map(fault -> new MatrixCell(Optional.of(Fault.parse(fault)), KillTarget.NONE, service))
+        .toList();
   }
 
   /** A few cells, for a first look. */
   static List<MatrixCell> quick(ServiceKind service) {
-    List<MatrixCell> cells = new ArrayList<>();
-    add(cells, QUICK, service);
-    return cells;
-  }
-
-  private static void add(List<MatrixCell> cells, List<String> faults, ServiceKind service) {
-    faults.stream()
-        .map(fault -> new MatrixCell(Optional.of(Fault.parse(fault)), KillTarget.NONE, service))
-        .forEach(cells::add);
+    return of(QUICK, service);
   }
 
   /** Name for people, and for choosing: {@code kill:primary/kv}. */

@@ -86,25 +86,16 @@ public final class AccountsProof implements OutputSink {
     accounts.forEach(
         (account, traded) -> {
           Holdings cleared = ask(clearing, account);
-          if (!cleared.money.equals(traded.money)) {
-            problems.add(
-                "clearing has money "
-                    + cleared.money
-                    + " for account "
-                    + account
-                    + ", but matching traded "
-                    + traded.money);
-          }
-          if (!cleared.open().equals(traded.open())) {
-            problems.add(
-                "clearing has positions "
-                    + cleared.open()
-                    + " for account "
-                    + account
-                    + ", but matching traded "
-                    + traded.open());
-          }
+          compare(account, "money", cleared.money, traded.money);
+          compare(account, "positions", cleared.open(), traded.open());
         });
+  }
+
+  private void compare(long account, String what, Object cleared, Object traded) {
+    if (!cleared.equals(traded)) {
+      String has = what + " " + cleared + " for account " + account;
+      problems.add("clearing has " + has + ", but matching traded " + traded);
+    }
   }
 
   private static Holdings ask(ReplicatedService clearing, long account) {
@@ -129,7 +120,6 @@ public final class AccountsProof implements OutputSink {
     return holdings;
   }
 
-  /** Each thing that is wrong, in words. */
   public List<String> problems() {
     return trades == 0 ? List.of("nothing was traded") : problems;
   }

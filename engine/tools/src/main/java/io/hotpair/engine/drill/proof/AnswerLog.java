@@ -148,14 +148,12 @@ public final class AnswerLog implements LoadObserver {
     return count == 0 ? NONE : answeredAtNs[count];
   }
 
-  /**
-   * The longest time without an answer that overlaps a span, of so many operations that were
-   * answered when asked.
-   */
-  public AnswerGap longestGap(long fromNs, long toNs, long count) {
+  /** The longest time without an answer that overlaps a span. Any thread. */
+  public AnswerGap longestGap(long fromNs, long toNs) {
+    long count = Math.min(answered(), capacity());
     AnswerGap longest = AnswerGap.NONE;
     long lastNs = NONE;
-    for (int i = 1; i <= Math.min(count, capacity()); i++) {
+    for (int i = 1; i <= count; i++) {
       long atNs = answeredAtNs[i];
       if (atNs == NONE || atNs <= lastNs) {
         continue;

@@ -46,7 +46,6 @@ public record ClientEvidence(
         firstMismatch);
   }
 
-  /** Each thing that is wrong, in words. */
   public List<String> problems() {
     List<String> problems = new ArrayList<>();
     if (offered == 0) {

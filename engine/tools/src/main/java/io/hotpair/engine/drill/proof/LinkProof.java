@@ -83,7 +83,6 @@ public final class LinkProof implements OutputSink {
     return checksum.of(epoch, 0, 0, record.buffer(), offset, length);
   }
 
-  /** Each thing that is wrong, in words. */
   public List<String> problems() {
     return problems.stream().map(problem -> name() + ": " + problem).toList();
   }

@@ -14,7 +14,6 @@ import java.util.Map;
 public record OutputEvidence(
     long said, long missed, long repeated, long outOfOrder, long different, String first) {
 
-  /** Each thing that is wrong, in words. */
   public List<String> problems() {
     Map<String, Long> counts = new LinkedHashMap<>();
     counts.put(" outputs were missed, first " + first, missed);

@@ -12,20 +12,18 @@ import java.util.PriorityQueue;
  * searched for.
  */
 public final class RealTimeOrder {
-  private final PriorityQueue<Client> next =
-      new PriorityQueue<>(Comparator.comparingLong(Client::record));
-
   /** Goes through the recorded operations of one client, which lie in its order. */
   private static final class Client {
-    private final ClientHistory history;
+    private final long sessionId;
+    private final AnswerLog answers;
     private long sequence;
 
     Client(ClientHistory history) {
-      this.history = history;
+      sessionId = history.sessionId();
+      answers = history.answers();
     }
 
     boolean advance() {
-      AnswerLog answers = history.answers();
       do {
         sequence++;
       } while (sequence <= answers.capacity() && answers.recordOf(sequence) == 0);
@@ -33,27 +31,20 @@ public final class RealTimeOrder {
     }
 
     long record() {
-      return history.answers().recordOf(sequence);
+      return answers.recordOf(sequence);
     }
 
     long offeredAtNs() {
-      return history.answers().sentAtNs(sequence);
+      return answers.sentAtNs(sequence);
     }
 
     boolean isAnsweredBefore(long atNs) {
-      AnswerLog answers = history.answers();
       return answers.isAnswered(sequence) && answers.answeredAtNs(sequence) < atNs;
     }
 
     @Override
     public String toString() {
-      return "operation "
-          + sequence
-          + " of session "
-          + history.sessionId()
-          + " (record "
-          + record()
-          + ")";
+      return "operation " + sequence + " of session " + sessionId + " (record " + record() + ")";
     }
   }
 
@@ -61,10 +52,7 @@ public final class RealTimeOrder {
 
   /** What lies before an operation though it was offered after that one's answer; once recorded. */
   public static Optional<String> violation(List<ClientHistory> clients) {
-    return new RealTimeOrder().find(clients);
-  }
-
-  private Optional<String> find(List<ClientHistory> clients) {
+    PriorityQueue<Client> next = new PriorityQueue<>(Comparator.comparingLong(Client::record));
     clients.stream().map(Client::new).filter(Client::advance).forEach(next::add);
     long latestNs = Long.MIN_VALUE;
     String latest = "";

@@ -11,6 +11,7 @@ import io.hotpair.journal.RecordFlyweight;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
@@ -23,17 +24,15 @@ public final class ReferenceRun implements AnswerOutput {
 
   private final long sessionId;
   private final AnswerLog answers;
-  private final OutputSink outputs;
+  private final List<OutputSink> outputs;
   private final BitSet applied = new BitSet();
-  private final RecordFlyweight record = new RecordFlyweight();
-  private final RecordPlayer player = new RecordPlayer(record);
   private long mismatched;
   private long repeated;
   private long uncompared;
   private String firstMismatch;
   private final Map<Long, Long> digests = new HashMap<>();
 
-  private ReferenceRun(long sessionId, AnswerLog answers, OutputSink outputs) {
+  private ReferenceRun(long sessionId, AnswerLog answers, List<OutputSink> outputs) {
     this.sessionId = sessionId;
     this.answers = answers;
     this.outputs = outputs;
@@ -59,7 +58,7 @@ public final class ReferenceRun implements AnswerOutput {
    * Runs it from record 1 on, or from a snapshot where the journal begins later. The ends are the
    * last record that each node applied, 0 if that is not known: what is behind all of them never
    * counted, and if none is known the run goes to the journal's end. What the service says unasked
-   * goes to the outputs, unless they are null.
+   * goes to the outputs.
    */
   public static Result of(
       ProvenJournal journal,
@@ -68,24 +67,25 @@ public final class ReferenceRun implements AnswerOutput {
       long sessionId,
       AnswerLog answers,
       Collection<Long> ends,
-      OutputSink outputs) {
+      List<OutputSink> outputs) {
     ReferenceRun run = new ReferenceRun(sessionId, answers, outputs);
     ReplicatedState state = new ReplicatedState(service, run, sessionWindow);
     journal.snapshot().ifPresent(file -> run.begin(file, state));
     long end =
         ends.stream().mapToLong(Long::longValue).filter(last -> last > 0).max().orElse(NO_END);
+    RecordFlyweight record = new RecordFlyweight();
+    RecordPlayer player = new RecordPlayer(record);
     try (JournalCursor cursor = journal.reader().cursor(journal.begin() + 1)) {
       while (cursor.next() && cursor.sequence() <= end) {
-        run.apply(state, cursor);
+        record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
+        player.apply(state);
         if (ends.contains(cursor.sequence())) {
           run.digests.put(cursor.sequence(), state.digest());
         }
       }
     }
     run.findUnrecorded();
-    if (outputs != null) {
-      outputs.end(state.outputStreams());
-    }
+    outputs.forEach(sink -> sink.end(state.outputStreams()));
     return new Result(
         state.digest(),
         run.digests,
@@ -104,11 +104,6 @@ public final class ReferenceRun implements AnswerOutput {
             uncompared = last;
           }
         });
-  }
-
-  private void apply(ReplicatedState state, JournalCursor cursor) {
-    record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-    player.apply(state);
   }
 
   @Override
@@ -147,8 +142,6 @@ public final class ReferenceRun implements AnswerOutput {
 
   @Override
   public void onOutput(DirectBuffer said, int length) {
-    if (outputs != null) {
-      outputs.onOutput(said, length);
-    }
+    outputs.forEach(sink -> sink.onOutput(said, length));
   }
 }

@@ -129,7 +129,6 @@ public final class TakenOutputs implements OutputListener {
     return number <= checksums.size() ? checksums.getLong((int) number - 1) : NONE;
   }
 
-  /** Outputs that came once more. */
   long repeated() {
     return repeated;
   }

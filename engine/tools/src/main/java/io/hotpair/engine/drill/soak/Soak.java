@@ -224,7 +224,6 @@ public final class Soak implements LoadObserver {
   }
 
   private void requireAnswered(LoadResult load) {
-    long lost = load.offered() - load.answered();
     result.put("offered", load.offered());
     result.put("answered", load.answered());
     result.put("latencyMicros", Latencies.json(load.latencies()));
@@ -235,10 +234,10 @@ public final class Soak implements LoadObserver {
             load.offered(),
             load.measuredRate(),
             load.answered(),
-            lost,
+            load.lost(),
             load.outOfOrder()));
-    if (lost != 0) {
-      problems.add(lost + " operations were never answered");
+    if (load.lost() != 0) {
+      problems.add(load.lost() + " operations were never answered");
     }
   }
 
@@ -298,7 +297,6 @@ public final class Soak implements LoadObserver {
     return new SnapshotWindow(isWithSnapshots, taken, latencies.getIntervalHistogram());
   }
 
-  /** How many snapshots the nodes have taken so far. */
   private long snapshots() {
     return observer.events().stream().filter(event -> event.is("snapshot")).count();
   }

@@ -127,7 +127,6 @@ public final class NetworkLab implements AutoCloseable {
     return index;
   }
 
-  /** A host's IPv4 address. */
   public String address(String host) {
     return addressOf(indexOf(host));
   }
@@ -167,7 +166,6 @@ public final class NetworkLab implements AutoCloseable {
     }
   }
 
-  /** Makes all links good. */
   public void heal() {
     links((from, to) -> true, LinkState.GOOD);
   }

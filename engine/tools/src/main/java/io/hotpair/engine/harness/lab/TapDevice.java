@@ -6,20 +6,12 @@ import com.sun.jna.Pointer;
 import io.hotpair.engine.process.CommandException;
 
 /** A TAP device: what its host sends can be read, what is written its host receives. One thread. */
-final class TapDevice implements AutoCloseable {
+record TapDevice(String name, int descriptor) implements AutoCloseable {
   private static final String CLONE = "/dev/net/tun";
   private static final long SET_INTERFACE = 0x400454caL;
   private static final short TAP_WITHOUT_HEADER = 0x1002;
   private static final int REQUEST_LENGTH = 40;
   private static final int FLAGS_OFFSET = 16;
-
-  private final String name;
-  private final int descriptor;
-
-  private TapDevice(String name, int descriptor) {
-    this.name = name;
-    this.descriptor = descriptor;
-  }
 
   /** Makes a device in this thread's namespace; it goes away when it is closed. */
   static TapDevice create(String name) {
@@ -34,14 +26,6 @@ final class TapDevice implements AutoCloseable {
       throw new CommandException("cannot make the TAP device " + name + " (error " + error + ")");
     }
     return new TapDevice(name, descriptor);
-  }
-
-  String name() {
-    return name;
-  }
-
-  int descriptor() {
-    return descriptor;
   }
 
   /** Length of the next frame; 0 or less if there is none. */

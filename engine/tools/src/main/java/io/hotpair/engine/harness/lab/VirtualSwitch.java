@@ -61,7 +61,6 @@ final class VirtualSwitch implements Runnable {
     }
   }
 
-  /** Sets how frames go from one port to another. */
   void link(int from, int to, LinkState state) {
     links.set(from * ports.size() + to, state);
   }

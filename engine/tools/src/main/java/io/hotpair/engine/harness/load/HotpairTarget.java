@@ -45,7 +45,6 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
     client.awaitOpen(OPEN_TIMEOUT_MS);
   }
 
-  /** The client that it drives. */
   public HotpairClient client() {
     return client;
   }

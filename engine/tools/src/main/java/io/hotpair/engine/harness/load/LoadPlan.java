@@ -23,7 +23,6 @@ public record LoadPlan(
   private static final long ANSWER_PATIENCE_S = 30;
   private static final long MEASURED_PATIENCE_S = 10;
 
-  /** Checks it. */
   public LoadPlan {
     if (ratePerSecond < 1 || ratePerSecond > MOST_RATE || count < 1 || mostCount < count) {
       throw new IllegalArgumentException(

@@ -22,4 +22,9 @@ public record LoadResult(
   public double latencyMicros(double percentile) {
     return Latencies.micros(latencies, percentile);
   }
+
+  /** Operations that were never answered, those that were given up among them. */
+  public long lost() {
+    return offered - answered;
+  }
 }

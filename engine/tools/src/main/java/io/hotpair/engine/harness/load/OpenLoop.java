@@ -262,12 +262,10 @@ public class OpenLoop implements AutoCloseable {
     return phase == Phase.COUNTING;
   }
 
-  /** Operations sent. */
   public long offered() {
     return offered.get();
   }
 
-  /** Answers delivered. */
   public long answered() {
     return answered.get();
   }

@@ -89,8 +89,8 @@ public final class RunQueueSampler implements AutoCloseable {
     chosenAtNs = nowNs;
     CloseHelper.quietCloseAll(accounts);
     accounts.clear();
-    accounts.addAll(BusyThreads.of(proc.resolve("self")));
-    current.forEach(pid -> accounts.addAll(BusyThreads.of(proc.resolve(Long.toString(pid)))));
+    accounts.addAll(ThreadAccount.ofBusy(proc.resolve("self")));
+    current.forEach(pid -> accounts.addAll(ThreadAccount.ofBusy(proc.resolve(Long.toString(pid)))));
     isKnown |= !accounts.isEmpty();
   }
 
@@ -117,7 +117,6 @@ public final class RunQueueSampler implements AutoCloseable {
     return isKnown && measuredNs > 0 ? waits.over(measuredNs) : RunQueueLatency.UNKNOWN;
   }
 
-  /** Ends it. */
   @Override
   public void close() {
     isOver = true;

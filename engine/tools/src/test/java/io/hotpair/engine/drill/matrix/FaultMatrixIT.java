@@ -72,8 +72,8 @@ class FaultMatrixIT {
   private String run(String cell, boolean isQuick) throws IOException, InterruptedException {
     Settings settings = Settings.defaults().with(Setting.IDLE, "backoff");
     StringWriter out = new StringWriter();
-    MatrixPlan plan =
-        new MatrixPlan(
+    Matrix matrix =
+        new Matrix(
             1,
             isQuick,
             cell,
@@ -82,7 +82,7 @@ class FaultMatrixIT {
             directory.resolve("m"),
             settings,
             Optional.empty());
-    assertTrue(Matrix.run(plan, new PrintWriter(out)), out.toString());
+    assertTrue(matrix.run(new PrintWriter(out)), out.toString());
     return out.toString();
   }
 }

@@ -40,9 +40,9 @@ class AnswerLogTest {
     answer(3, 65, 0);
     answer(4, 95, 1);
     answer(5, 96, 1);
-    assertEquals(new AnswerGap(65, 95, 1), log.longestGap(70, 80, 5));
-    assertEquals(new AnswerGap(10, 60, 0), log.longestGap(50, 80, 5));
-    assertFalse(log.longestGap(97, 99, 5).isKnown());
+    assertEquals(new AnswerGap(65, 95, 1), log.longestGap(70, 80));
+    assertEquals(new AnswerGap(10, 60, 0), log.longestGap(50, 80));
+    assertFalse(log.longestGap(97, 99).isKnown());
   }
 
   @Test

@@ -128,7 +128,13 @@ class OutputProofTest {
   private void run(OutputSink proof) {
     ProvenJournal proven = new ProvenJournal(journal, Optional.empty());
     ReferenceRun.of(
-        proven, new OrderBookService(), WINDOW, 1, new AnswerLog(ORDERS), List.of(), proof);
+        proven,
+        new OrderBookService(),
+        WINDOW,
+        1,
+        new AnswerLog(ORDERS),
+        List.of(),
+        List.of(proof));
   }
 
   private OutputEvidence prove(List<Said> heard) {

@@ -106,7 +106,7 @@ class ReferenceRunTest {
         RecordedPair.SESSION_ID,
         answers,
         List.of(),
-        null);
+        List.of());
   }
 
   private void answerAll(int count) {

@@ -72,9 +72,15 @@ class SystemProofTest {
     due = linked.size();
   }
 
-  private static void run(Path journal, ReplicatedService service, OutputSink sink) {
+  private static void run(Path journal, ReplicatedService service, OutputSink... sinks) {
     ReferenceRun.of(
-        ProvenJournal.open(journal), service, WINDOW, 0, new AnswerLog(0), List.of(), sink);
+        ProvenJournal.open(journal),
+        service,
+        WINDOW,
+        0,
+        new AnswerLog(0),
+        List.of(),
+        List.of(sinks));
   }
 
   /** Journals what came over the link, and has it booked. */
@@ -90,7 +96,7 @@ class SystemProofTest {
     }
     link.compare(JournalReader.open(clearing), due);
     ClearingService service = new ClearingService();
-    run(clearing, service, null);
+    run(clearing, service);
     accounts.compare(service);
   }
 

@@ -1,23 +1,26 @@
 package io.hotpair.engine.drill;
 
-import io.hotpair.engine.drill.proof.AnswerGap;
 import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.harness.ChildProcess;
 import io.hotpair.engine.harness.PairObserver;
 import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.harness.load.LoadRunner;
+import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The course of a drill, from whole system to whole system: kills when it is time, restarts what
- * died, and shows what happens. One thread; {@link #step} does what is due.
+ * Kills when it is time, and starts again whatever has died, whoever killed it. One thread; {@link
+ * #step} does what is due.
  */
-final class DrillRun {
+final class KillDriver {
   private static final double NS_PER_MS = 1e6;
+  private static final int SIGKILL_EXIT = 137;
 
   /** How long a successor serves before it dies as well. */
   private static final long REIGN_NS = 1_000_000_000;
@@ -29,53 +32,36 @@ final class DrillRun {
   private final Screen screen;
   private final LoadRunner load;
   private final AnswerLog answers;
-  private final ProgressView progress;
-  private final Restarts restarts;
-  private final Optional<FaultDriver> faults;
-  private final Optional<Succession> succession;
-  private final List<String> troubles = new ArrayList<>();
+  private final Succession succession;
+  private final Map<String, Long> restartsAtNs = new LinkedHashMap<>();
   private int plannedKills;
 
   /** The client is the drill's first. */
-  DrillRun(
-      DrillPlan plan,
-      DrilledSystem system,
-      Screen screen,
-      DrillClient client,
-      Optional<FaultDriver> faults) {
+  KillDriver(DrillPlan plan, DrilledSystem system, Screen screen, DrillClient client) {
     this.plan = plan;
     this.system = system;
     this.screen = screen;
-    this.faults = faults;
     fleet = system.fleet();
     entry = system.entry();
     load = client.load();
     answers = client.answers();
-    progress = new ProgressView(screen, entry, Math.max(1, plan.count() / plan.clients()));
-    restarts = new Restarts(fleet, plan.restartAfterMs());
-    succession =
-        switch (plan.target()) {
-          case SUCCESSION -> Optional.of(new Succession(entry.site().nodeIds().size()));
-          case WATCHDOG_PRIMARY -> Optional.of(new Succession(2));
-          default -> Optional.empty();
-        };
+    succession = new Succession(plan.killsInTurn());
   }
 
-  /** Does what is due. */
   void step() throws IOException {
-    system.poll();
     for (ChildProcess process : fleet.all()) {
       if (!process.isAlive() && !isKnownDead(process.name())) {
-        Restarts.requireKilled(process);
+        requireKilled(process);
         onKilled(process, System.nanoTime(), true);
       }
     }
-    succession
-        .flatMap(each -> each.nextBack(this::isBack))
-        .ifPresent(node -> restarts.add(node, System.nanoTime()));
-    for (String name : restarts.due()) {
-      tellIfNobodyIsLeft();
-      screen.note("restarted", titleOf(name) + ", pid " + restarts.start(name).pid());
+    succession.nextBack(this::isBack).ifPresent(node -> restartLater(node, System.nanoTime()));
+    for (String name : List.copyOf(restartsAtNs.keySet())) {
+      if (System.nanoTime() - restartsAtNs.get(name) >= 0 && !fleet.process(name).isAlive()) {
+        restartsAtNs.remove(name);
+        tellIfNobodyIsLeft();
+        screen.note("restarted", titleOf(name) + ", pid " + fleet.start(name).pid());
+      }
     }
     if (load.isFlowing() && isKillDue()) {
       plannedKills++;
@@ -84,31 +70,33 @@ final class DrillRun {
       process.kill();
       onKilled(process, atNs, false);
     }
-    if (faults.isPresent()) {
-      faults.get().step(load.isFlowing(), isSettled(), answers);
+  }
+
+  /** A process that nobody here killed may have been killed by hand, but must not have failed. */
+  private static void requireKilled(ChildProcess process) {
+    int exitCode = process.exitCode();
+    if (exitCode != SIGKILL_EXIT && exitCode != 0) {
+      throw new CommandException(
+          process.name()
+              + " has ended by itself with exit code "
+              + exitCode
+              + ": "
+              + process.lastLine());
     }
-    if (load.startNs() != 0 && !screen.isZeroed()) {
-      screen.zero(load.startNs());
-      screen.note(
-          "load", String.format(Locale.ROOT, "%,d operations at %,d/s", plan.count(), plan.rate()));
-    }
-    entry.tellGaps(load, answers);
-    progress.showNowAndThen(load);
+  }
+
+  private void restartLater(String name, long fromNs) {
+    restartsAtNs.put(name, fromNs + TimeUnit.MILLISECONDS.toNanos(plan.restartAfterMs()));
   }
 
   private boolean isKnownDead(String name) {
-    return restarts.isAwaited(name)
-        || (succession.isPresent() && succession.get().isHeldBack(name));
+    return restartsAtNs.containsKey(name) || succession.isHeldBack(name);
   }
 
   private boolean isKillDue() {
     return plannedKills < plan.kills()
         && load.offered() >= plan.dueAt(plannedKills)
-        && (isUnderWay() ? isSucceeded() : isSettled());
-  }
-
-  private boolean isUnderWay() {
-    return succession.isPresent() && succession.get().isUnderWay();
+        && (succession.isUnderWay() ? isSucceeded() : isSettled());
   }
 
   /** Whether answers have gone on for a while since the last kill, and the next one is ready. */
@@ -125,19 +113,18 @@ final class DrillRun {
 
   /** Whether everything runs, and all is whole. */
   boolean isSettled() {
-    return restarts.areNone() && system.isWhole();
+    return restartsAtNs.isEmpty() && system.isWhole();
   }
 
   /** The host on which clients are answered first feels a death most. */
   private String target() {
-    int primary = entry.observer().primary();
     List<Integer> followers = entry.site().followerIds();
     return switch (plan.target()) {
-      case WATCHDOG -> entry.observer().decider();
+      case WATCHDOG -> entry.processOf(Fault.WATCHDOG);
       case WATCHDOG_PRIMARY ->
-          isUnderWay() ? entry.site().processOf(primary) : entry.observer().decider();
-      case PRIMARY, SUCCESSION, HOST -> entry.site().processOf(primary);
-      case HOT -> entry.site().processOf(entry.observer().otherThan(primary));
+          entry.processOf(succession.isUnderWay() ? Fault.PRIMARY : Fault.WATCHDOG);
+      case PRIMARY, SUCCESSION, HOST -> entry.processOf(Fault.PRIMARY);
+      case HOT -> entry.processOf(Fault.HOT);
       case OBSERVER -> entry.site().processOf(followers.get(followers.size() - 1));
       case NONE -> throw new IllegalStateException("nothing is to be killed");
     };
@@ -161,10 +148,10 @@ final class DrillRun {
     if (isWithRegister) {
       system.loseRegisters(name);
     }
-    if (succession.isPresent() && (isWithRegister || !isWatchdog)) {
-      succession.get().onDeath(name);
+    if (plan.target().isInTurn() && (isWithRegister || !isWatchdog)) {
+      succession.onDeath(name);
     } else {
-      restarts.add(name, atNs);
+      restartLater(name, atNs);
     }
   }
 
@@ -183,22 +170,7 @@ final class DrillRun {
     }
   }
 
-  /** Takes note of something that went wrong. */
-  void trouble(String what) {
-    troubles.add(what);
-    screen.note("TROUBLE", what);
-  }
-
-  /** Whether all that was planned was done, and all faults were got over. */
-  boolean isOver() {
-    return plannedKills >= plan.kills() && faults.map(FaultDriver::isDone).orElse(true);
-  }
-
-  List<AnswerGap> faults() {
-    return faults.map(FaultDriver::gaps).orElse(List.of());
-  }
-
-  List<String> troubles() {
-    return troubles;
+  boolean isDone() {
+    return plannedKills >= plan.kills();
   }
 }
