@@ -7,23 +7,22 @@ import io.hotpair.engine.harness.load.Latencies;
 import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.report.Plot;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-/** Which plots suit a result, as options of ECharts. */
+/** The plots of a result; those that do not suit it stay empty. */
 final class Plots {
   private static final double WHOLE = 100.0;
   private static final int MOST_POINTS = 6_000;
-  private static final Set<String> BARS =
-      Set.of("p50 µs", "p99 µs", "highest sustained/s", "gap µs", "all CPU ms/100k");
+  private static final List<String> BARS =
+      List.of("all CPU ms/100k", "gap µs", "highest sustained/s", "p50 µs", "p99 µs");
 
   /** Systems differ in what comes before it. */
   private static final String LAST_STEP = "first answer µs";
@@ -33,33 +32,21 @@ final class Plots {
 
   private Plots() {}
 
-  static List<Map<String, Object>> of(BenchResult result) {
-    List<Map<String, Object>> plots = new ArrayList<>();
-    for (String label : labels(result)) {
+  static List<Plot> of(BenchResult result) {
+    List<Plot> plots = new ArrayList<>();
+    for (String label : result.runs().stream().map(RunResult::label).distinct().toList()) {
       List<RunResult> runs = result.runs().stream().filter(r -> r.label().equals(label)).toList();
-      addIfFull(plots, curves(label, runs));
-      addIfFull(plots, gaps(label, runs));
-      addIfFull(plots, aroundFirstBlow(label, runs));
-      addIfFull(plots, overTime(label, runs));
+      plots.add(curves(label, runs));
+      plots.add(gaps(label, runs));
+      plots.add(aroundFirstBlow(label, runs));
+      plots.add(overTime(label, runs));
     }
-    addIfFull(plots, steps(result));
-    addIfFull(plots, stages(result));
-    for (String figure : BARS.stream().sorted().toList()) {
-      addIfFull(plots, bars(result, figure));
+    plots.add(steps(result));
+    plots.add(stages(result));
+    for (String figure : BARS) {
+      plots.add(bars(result, figure));
     }
     return plots;
-  }
-
-  private static void addIfFull(List<Map<String, Object>> plots, Plot plot) {
-    if (plot.hasSeries()) {
-      plots.add(plot.option());
-    }
-  }
-
-  private static Collection<String> labels(BenchResult result) {
-    Set<String> labels = new LinkedHashSet<>();
-    result.runs().forEach(run -> labels.add(run.label()));
-    return labels;
   }
 
   /** Draws a line for each system, by its runs. */
@@ -74,7 +61,7 @@ final class Plots {
   /** Percentiles on an axis on which each further nine takes the same room. */
   private static Plot curves(String label, List<RunResult> runs) {
     Plot plot =
-        Plot.of("Latency by percentile: " + label)
+        new Plot("Latency by percentile: " + label)
             .logAxis("xAxis", "1 / (1 - percentile): 10 is p90, 100 is p99, 1000 is p99.9")
             .logAxis("yAxis", "µs");
     return withLines(plot, runs, Plots::medianCurve);
@@ -99,7 +86,7 @@ final class Plots {
 
   private static Plot gaps(String label, List<RunResult> runs) {
     Plot plot =
-        Plot.of("Gap between answers, sorted: " + label)
+        new Plot("Gap between answers, sorted: " + label)
             .valueAxis("xAxis", "% of the kills")
             .logAxis("yAxis", "ms");
     return withLines(plot, runs, Plots::sortedGaps);
@@ -117,7 +104,7 @@ final class Plots {
 
   private static Plot aroundFirstBlow(String label, List<RunResult> runs) {
     Plot plot =
-        Plot.of("What operations waited, by when they were sent, first run: " + label)
+        new Plot("What operations waited, by when they were sent, first run: " + label)
             .valueAxis("xAxis", "s since the first blow")
             .valueAxis("yAxis", "ms");
     return withLines(
@@ -128,7 +115,7 @@ final class Plots {
 
   private static Plot overTime(String label, List<RunResult> runs) {
     Plot plot =
-        Plot.of("Greatest latency over time, first run: " + label)
+        new Plot("Greatest latency over time, first run: " + label)
             .valueAxis("xAxis", "s")
             .logAxis("yAxis", "µs")
             .zoom();
@@ -160,47 +147,39 @@ final class Plots {
   }
 
   private static Plot stacked(String title, List<Spread> steps) {
-    Set<String> bars = new LinkedHashSet<>();
-    Set<String> names = new LinkedHashSet<>();
-    for (Spread step : steps) {
-      bars.add(step.system() + ", " + step.label());
-      names.add(step.figure());
-    }
-    Plot plot = Plot.of(title).categories("yAxis", bars).valueAxis("xAxis", "µs");
-    for (String name : names) {
-      List<Object> values = new ArrayList<>();
-      for (String bar : bars) {
-        values.add(
-            steps.stream()
-                .filter(s -> (s.system() + ", " + s.label()).equals(bar))
-                .filter(s -> s.figure().equals(name))
-                .<Object>map(Spread::median)
-                .findFirst()
-                .orElse(0));
-      }
-      plot.bar(name, values, true);
+    Function<Spread, String> bar = step -> step.system() + ", " + step.label();
+    Plot plot = new Plot(title).categories("yAxis", distinct(steps, bar)).valueAxis("xAxis", "µs");
+    for (String name : distinct(steps, Spread::figure)) {
+      plot.bar(name, medians(steps, bar, step -> step.figure().equals(name), 0), true);
     }
     return plot;
   }
 
   private static Plot bars(BenchResult result, String figure) {
     List<Spread> own = result.spreads().stream().filter(s -> s.figure().equals(figure)).toList();
-    Set<String> labels = new LinkedHashSet<>();
-    Set<String> systems = new LinkedHashSet<>();
-    for (Spread spread : own) {
-      labels.add(spread.label());
-      systems.add(spread.system());
-    }
-    Plot plot =
-        Plot.of("Median of " + figure).categories("xAxis", labels).valueAxis("yAxis", figure);
-    for (String system : systems) {
-      List<Object> values = new ArrayList<>();
-      for (String label : labels) {
-        double median = result.median(system, label, figure);
-        values.add(Double.isNaN(median) ? "-" : (Object) median);
-      }
-      plot.bar(system, values, false);
+    Plot plot = new Plot("Median of " + figure);
+    plot.categories("xAxis", distinct(own, Spread::label)).valueAxis("yAxis", figure);
+    for (String system : distinct(own, Spread::system)) {
+      plot.bar(system, medians(own, Spread::label, s -> s.system().equals(system), "-"), false);
     }
     return plot;
+  }
+
+  private static List<String> distinct(List<Spread> spreads, Function<Spread, String> name) {
+    return spreads.stream().map(name).distinct().toList();
+  }
+
+  /**
+   * For each category of an axis the median of the spread that is meant, or what stands for none.
+   */
+  private static List<Object> medians(
+      List<Spread> spreads,
+      Function<Spread, String> category,
+      Predicate<Spread> isMeant,
+      Object none) {
+    Map<String, Object> medians = new LinkedHashMap<>();
+    spreads.forEach(spread -> medians.put(category.apply(spread), none));
+    spreads.stream().filter(isMeant).forEach(s -> medians.put(category.apply(s), s.median()));
+    return List.copyOf(medians.values());
   }
 }

@@ -106,14 +106,4 @@ public record BenchResult(
     }
     return values;
   }
-
-  /** The median of a figure; not a number if it was not measured. */
-  public double median(String system, String label, String figure) {
-    return spreads.stream()
-        .filter(
-            s -> s.system().equals(system) && s.label().equals(label) && s.figure().equals(figure))
-        .mapToDouble(Spread::median)
-        .findFirst()
-        .orElse(Double.NaN);
-  }
 }

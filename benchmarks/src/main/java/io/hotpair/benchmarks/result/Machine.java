@@ -23,7 +23,6 @@ public record Machine(
     double load1) {
   private static final long BYTES_PER_MB = 1 << 20;
 
-  /** Looks at this machine. */
   public static Machine here() {
     java.lang.management.OperatingSystemMXBean bean = ManagementFactory.getOperatingSystemMXBean();
     long memory =
@@ -50,7 +49,6 @@ public record Machine(
     }
   }
 
-  /** The machine on one line. */
   public String line() {
     return String.format(
         Locale.ROOT,

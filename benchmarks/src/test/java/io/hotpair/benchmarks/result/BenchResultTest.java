@@ -48,7 +48,8 @@ final class BenchResultTest {
                 run("hotpair", 2, 90),
                 run("hotpair", 3, 20),
                 run("peer", 3, 40)));
-    assertEquals(20, result.median("hotpair", "10,000/s", "p50 µs"));
+    assertEquals(
+        new Spread("hotpair", "10,000/s", "p50 µs", 20, 10, 90, 3), result.spreads().get(0));
     assertEquals(1, result.ratios().size());
     assertEquals(0.2, result.ratios().get(0).ratio(), 1e-9);
     assertEquals("peer", result.ratios().get(0).other());

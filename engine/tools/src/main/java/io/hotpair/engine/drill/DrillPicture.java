@@ -35,7 +35,7 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
     page.heading("The whole run");
     Plot whole = plot("How long operations took", "s since the first one");
     whole.line("latency", points(load.startNs(), 0, Double.MAX_VALUE, 1_000));
-    page.plot(whole.zoom().option());
+    page.plot(whole.zoom());
     page.lines(String.join("\n", summary));
     return page.html();
   }
@@ -59,7 +59,7 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
     plot.line("latency", points(killedNs, -MARGIN_MS, firstAnswerMs + MARGIN_MS, 1));
     if (plot.hasSeries()) { // else the client was further behind than the picture is wide
       plot.marks(marks);
-      page.plot(plot.option());
+      page.plot(plot);
     }
   }
 
@@ -70,7 +70,7 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
   }
 
   private static Plot plot(String title, String time) {
-    return Plot.of(title).valueAxis("xAxis", time).logAxis("yAxis", "ms");
+    return new Plot(title).valueAxis("xAxis", time).logAxis("yAxis", "ms");
   }
 
   /** Of operations that were to be sent in some milliseconds; x has so many ms to its unit. */

@@ -13,18 +13,13 @@ public final class Plot {
   private final Map<String, Object> option = new LinkedHashMap<>();
   private final List<Object> series = new ArrayList<>();
 
-  private Plot() {}
-
-  /** Begins one without axes or data. */
-  public static Plot of(String title) {
-    Plot plot = new Plot();
-    plot.option.put("title", Map.of("text", title, "textStyle", Map.of("fontSize", 14)));
-    plot.option.put("legend", Map.of("top", 28));
-    plot.option.put("tooltip", Map.of("trigger", "item"));
-    plot.option.put("grid", Map.of("top", 70, "containLabel", true, "left", 20, "right", 30));
-    plot.option.put("animation", false);
-    plot.option.put("series", plot.series);
-    return plot;
+  public Plot(String title) {
+    option.put("title", Map.of("text", title, "textStyle", Map.of("fontSize", 14)));
+    option.put("legend", Map.of("top", 28));
+    option.put("tooltip", Map.of("trigger", "item"));
+    option.put("grid", Map.of("top", 70, "containLabel", true, "left", 20, "right", 30));
+    option.put("animation", false);
+    option.put("series", series);
   }
 
   /** Gives it an xAxis or yAxis on which each power of ten takes the same room. */
@@ -32,7 +27,6 @@ public final class Plot {
     return axis(axis, named(axis, "log", name));
   }
 
-  /** Gives it an xAxis or yAxis for numbers. */
   public Plot valueAxis(String axis, String name) {
     return axis(axis, named(axis, "value", name));
   }
@@ -51,7 +45,6 @@ public final class Plot {
     return this;
   }
 
-  /** Gives it an xAxis or yAxis for names. */
   public Plot categories(String axis, Collection<String> names) {
     return axis(axis, Map.of("type", "category", "data", List.copyOf(names)));
   }
@@ -97,13 +90,12 @@ public final class Plot {
     series.add(bar);
   }
 
-  /** Whether there is anything to see. */
   public boolean hasSeries() {
     return !series.isEmpty();
   }
 
   /** The option object that ECharts takes. */
-  public Map<String, Object> option() {
+  Map<String, Object> option() {
     return option;
   }
 }

@@ -2,7 +2,6 @@ package io.hotpair.engine.report;
 
 import io.hotpair.engine.internal.text.JsonText;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 
 /** One HTML page with texts and plots, made from top to bottom. */
 public final class ReportPage {
@@ -26,7 +25,6 @@ public final class ReportPage {
 
   private final StringBuilder page = new StringBuilder(1 << 20);
 
-  /** Begins one. */
   public ReportPage(String title, String introduction) {
     page.append("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n");
     page.append("<meta name=\"viewport\" content=\"width=device-width\">\n");
@@ -35,20 +33,21 @@ public final class ReportPage {
     text(introduction);
   }
 
-  /** Begins a section. */
   public void heading(String text) {
     page.append("<h2>").append(escaped(text)).append("</h2>\n");
   }
 
-  /** Adds a paragraph. */
   public void text(String text) {
     page.append("<p>").append(escaped(text)).append("</p>\n");
   }
 
-  /** Adds a plot, by what {@link Plot#option} gives. */
-  public void plot(Map<String, Object> option) {
+  /** Adds a plot, if there is anything to see in it. */
+  public void plot(Plot plot) {
+    if (!plot.hasSeries()) {
+      return;
+    }
     page.append("<div class=\"plot\"></div><script type=\"application/json\">");
-    page.append(JsonText.of(option).replace("<", "\\u003c")).append("</script>\n");
+    page.append(JsonText.of(plot.option()).replace("<", "\\u003c")).append("</script>\n");
   }
 
   /** Adds lines as they are. */
@@ -67,7 +66,6 @@ public final class ReportPage {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 
-  /** The page. */
   public String html() {
     String script = new String(PageParts.plots(), StandardCharsets.UTF_8);
     page.append("<script>").append(script.replace("</script", "<\\/script")).append("</script>\n");
