@@ -16,12 +16,12 @@ import picocli.CommandLine.Command;
       RateCommand.Latency.class,
       RateCommand.Floor.class,
       RateCommand.Durability.class,
-      ThroughputCommand.class,
+      RigCommand.Throughput.class,
       RateCommand.Embedded.class,
-      FailoverCommand.class,
+      RigCommand.Failover.class,
       CompareCommand.class,
       RateCommand.Cost.class,
-      StagesCommand.class,
+      RigCommand.Stages.class,
       RateCommand.Outputs.class,
       ReportCommand.class
     })

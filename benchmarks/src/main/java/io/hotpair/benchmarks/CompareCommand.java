@@ -49,18 +49,15 @@ final class CompareCommand extends RateCommand {
   private Measure measure;
 
   @Override
-  List<BenchSystem> systems() {
-    return other.settings == null
-        ? load.hotpairAnd(other.peer)
-        : List.of(load.hotpair(), load.hotpair().variant("with " + other.settings, other.settings));
-  }
-
-  @Override
   public void run() {
     if (measure == Measure.FAILOVER && failover.needsLab()) {
       throw new CommandException("peers have no lab: use bench failover --blow cut or link");
     }
-    List<BenchSystem> systems = systems();
+    List<BenchSystem> systems =
+        other.settings == null
+            ? load.hotpairAnd(other.peer)
+            : List.of(
+                load.hotpair(), load.hotpair().variant("with " + other.settings, other.settings));
     int count = systems.size();
     switch (measure) {
       case LATENCY, COST -> latency(systems, measure == Measure.COST);

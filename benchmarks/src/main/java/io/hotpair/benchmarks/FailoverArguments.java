@@ -1,6 +1,5 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.rig.FailoverPlan;
 import io.hotpair.benchmarks.rig.FailoverRig;
 import picocli.CommandLine.Option;
 
@@ -21,7 +20,7 @@ final class FailoverArguments {
       names = "--kill",
       description = "Who is hit: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "primary")
-  private FailoverPlan.Victim victim;
+  private FailoverRig.Victim victim;
 
   @Option(
       names = "--blow",
@@ -32,15 +31,15 @@ final class FailoverArguments {
             + " is made primary on purpose."
       },
       defaultValue = "kill")
-  private FailoverPlan.Blow blow;
+  private FailoverRig.Blow blow;
 
   /** Whether links are to be cut. */
   boolean needsLab() {
-    return blow.needsLab();
+    return blow == FailoverRig.Blow.CUT || blow == FailoverRig.Blow.LINK;
   }
 
   FailoverRig rig(LoadArguments load, int systems, long rate) {
     int times = repeat != null ? repeat : load.isQuick() ? QUICK_KILLS / systems : 20;
-    return new FailoverRig(load.options(QUICK_LOADS), new FailoverPlan(rate, times, victim, blow));
+    return new FailoverRig(load.options(QUICK_LOADS), rate, times, victim, blow);
   }
 }

@@ -33,6 +33,10 @@ final class LoadArguments {
   private static final double WARM_UP_S = 40;
 
   private static final double SECONDS = 20;
+  static final double QUICK_SECONDS = 5;
+  private static final double QUICK_ALL_S = 110;
+  private static final double START_S = 4;
+  private static final double LEAST_WARM_UP_S = 2;
 
   @Option(
       names = "--size",
@@ -123,9 +127,18 @@ final class LoadArguments {
         seed,
         clients,
         runs(),
-        warmUp != null ? warmUp : isQuick ? QuickLook.warmUpSeconds(loads, WARM_UP_S) : WARM_UP_S,
-        seconds != null ? seconds : isQuick ? QuickLook.SECONDS : SECONDS,
+        warmUp != null ? warmUp : isQuick ? quickWarmUpSeconds(loads) : WARM_UP_S,
+        seconds != null ? seconds : isQuick ? QUICK_SECONDS : SECONDS,
         directory);
+  }
+
+  /**
+   * Nearly all of the two minutes go to the warm-ups: measured two seconds after the start, any
+   * system shows its compilers, 5 ms instead of 0.1.
+   */
+  static double quickWarmUpSeconds(int loads) {
+    double left = QUICK_ALL_S / loads - START_S - QUICK_SECONDS;
+    return Math.max(LEAST_WARM_UP_S, Math.min(WARM_UP_S, left));
   }
 
   HotpairSystem hotpair() {

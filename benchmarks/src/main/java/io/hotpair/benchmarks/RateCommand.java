@@ -26,19 +26,7 @@ abstract class RateCommand extends RigCommand {
       defaultValue = "10000,50000")
   List<Long> rates;
 
-  /** What is measured, the first beside each other one. */
-  abstract List<BenchSystem> systems();
-
-  /** Whether CPU, memory, wire and disk are measured as well. */
-  boolean isCosted() {
-    return false;
-  }
-
-  @Override
-  public void run() {
-    latency(systems(), isCosted());
-  }
-
+  /** The first system beside each other one; if it is costed CPU, memory, wire and disk as well. */
   final void latency(List<BenchSystem> systems, boolean isCosted) {
     LoadOptions options = load.options(systems.size() * rates.size());
     measure(systems, new LatencyRig(options, rates, isCosted));
@@ -50,8 +38,8 @@ abstract class RateCommand extends RigCommand {
       description = "Round trip of a pair's client at given rates, from intended send times.")
   static final class Latency extends RateCommand {
     @Override
-    List<BenchSystem> systems() {
-      return List.of(load.hotpair());
+    public void run() {
+      latency(List.of(load.hotpair()), false);
     }
   }
 
@@ -62,13 +50,8 @@ abstract class RateCommand extends RigCommand {
           "CPU time, memory, bytes on the wire and on disk per operation, of all processes.")
   static final class Cost extends RateCommand {
     @Override
-    List<BenchSystem> systems() {
-      return List.of(load.hotpair());
-    }
-
-    @Override
-    boolean isCosted() {
-      return true;
+    public void run() {
+      latency(List.of(load.hotpair()), true);
     }
   }
 
@@ -80,8 +63,8 @@ abstract class RateCommand extends RigCommand {
               + " Hotpair: the ratio is its overhead.")
   static final class Floor extends RateCommand {
     @Override
-    List<BenchSystem> systems() {
-      return load.hotpairAnd(LoadArguments.Peer.FLOOR);
+    public void run() {
+      latency(load.hotpairAnd(LoadArguments.Peer.FLOOR), false);
     }
   }
 
@@ -95,16 +78,19 @@ abstract class RateCommand extends RigCommand {
     private static final String DURABILITY = Setting.DURABILITY.key();
 
     @Override
-    List<BenchSystem> systems() {
+    public void run() {
       HotpairSystem pair = load.hotpair();
       HotpairSystem alone = pair.variant("alone", Map.of(Setting.NODES.key(), "0=127.0.0.1"));
-      return List.of(
-          pair.variant("mapped", Map.of()),
-          pair.variant("forced each 1 ms", Map.of(Setting.FORCE_INTERVAL_US.key(), "1000")),
-          pair.variant("forced each 1,000 records", Map.of(Setting.FORCE_RECORDS.key(), "1000")),
-          pair.variant("forced before the answer", Map.of(DURABILITY, "forced")),
-          alone.variant("alone, mapped", Map.of()),
-          alone.variant("alone, forced-when-alone", Map.of(DURABILITY, "forced-when-alone")));
+      List<BenchSystem> systems =
+          List.of(
+              pair.variant("mapped", Map.of()),
+              pair.variant("forced each 1 ms", Map.of(Setting.FORCE_INTERVAL_US.key(), "1000")),
+              pair.variant(
+                  "forced each 1,000 records", Map.of(Setting.FORCE_RECORDS.key(), "1000")),
+              pair.variant("forced before the answer", Map.of(DURABILITY, "forced")),
+              alone.variant("alone, mapped", Map.of()),
+              alone.variant("alone, forced-when-alone", Map.of(DURABILITY, "forced-when-alone")));
+      latency(systems, false);
     }
   }
 
@@ -116,19 +102,16 @@ abstract class RateCommand extends RigCommand {
               + " beside the same one that only answers.")
   static final class Outputs extends RateCommand {
     @Override
-    List<BenchSystem> systems() {
-      return List.of(
-          with("without outputs", CountingService.class),
-          with("with two outputs", SpeakingService.class));
+    public void run() {
+      List<BenchSystem> systems =
+          List.of(
+              with("without outputs", CountingService.class),
+              with("with two outputs", SpeakingService.class));
+      latency(systems, true);
     }
 
     private BenchSystem with(String variant, Class<? extends ReplicatedService> service) {
       return load.hotpair().variant(variant, Map.of(Setting.SERVICE.key(), service.getName()));
-    }
-
-    @Override
-    boolean isCosted() {
-      return true;
     }
   }
 
@@ -144,14 +127,13 @@ abstract class RateCommand extends RigCommand {
   static final class Embedded extends RateCommand {
 
     @Override
-    List<BenchSystem> systems() {
+    public void run() {
+      HotpairSystem pair = load.hotpair();
       rates = new ArrayList<>(rates);
       rates.add(LatencyRig.HIGHEST);
-      return List.of(
-          load.hotpair().embedded(false),
-          load.hotpair().embedded(true),
-          BarePart.QUEUE,
-          BarePart.RING);
+      List<BenchSystem> systems =
+          List.of(pair.embedded(false), pair.embedded(true), BarePart.QUEUE, BarePart.RING);
+      latency(systems, false);
     }
   }
 }

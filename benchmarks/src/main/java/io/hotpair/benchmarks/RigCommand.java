@@ -6,6 +6,9 @@ import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.rig.Findings;
 import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.HotpairSystem;
+import io.hotpair.benchmarks.trace.StageRig;
+import io.hotpair.benchmarks.trace.TracedNode;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,5 +50,60 @@ abstract class RigCommand implements Runnable {
       result.write(json);
     }
     findings.requireComplete();
+  }
+
+  /** The highest rate. */
+  @Command(
+      name = "throughput",
+      description = "The highest rate that a pair sustains for --seconds with p99 under a bound.")
+  static final class Throughput extends RigCommand {
+    @Mixin private SearchArguments search;
+
+    @Override
+    public void run() {
+      Rig rig = search.rig(load, 1);
+      measure(List.of(load.hotpair()), rig);
+    }
+  }
+
+  /** The gap that a death leaves. */
+  @Command(
+      name = "failover",
+      description = "Hits a node at random moments: the gap between answers, step by step.")
+  static final class Failover extends RigCommand {
+    @Mixin private FailoverArguments failover;
+
+    @Option(
+        names = "--rate",
+        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
+        defaultValue = "10000")
+    private long rate;
+
+    @Override
+    public void run() {
+      HotpairSystem hotpair = failover.needsLab() ? load.hotpair().inLab() : load.hotpair();
+      measure(List.of(hotpair), failover.rig(load, 1, rate));
+    }
+  }
+
+  /** Where the time goes. */
+  @Command(
+      name = "stages",
+      description =
+          "Where an operation's time goes: offered, ingress, sequenced, journaled, sent, received,"
+              + " acked, applied, answered by primary and by hot node, first heard. Every 16th"
+              + " operation is stamped.")
+  static final class Stages extends RigCommand {
+    @Option(
+        names = "--rate",
+        description = "Operations per second. Default: ${DEFAULT-VALUE}.",
+        defaultValue = "10000")
+    private long rate;
+
+    @Override
+    public void run() {
+      measure(
+          List.of(load.hotpair().withNodes(TracedNode.class)), new StageRig(load.options(1), rate));
+    }
   }
 }

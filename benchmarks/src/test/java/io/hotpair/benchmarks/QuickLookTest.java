@@ -12,14 +12,14 @@ class QuickLookTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 6, 8})
   void shouldAnswerWithinTwoMinutesAndWarmUpForMostOfThem(int loads) {
-    double warmUp = QuickLook.warmUpSeconds(loads, FULL);
-    assertTrue(loads * (warmUp + QuickLook.SECONDS) < 120);
+    double warmUp = LoadArguments.quickWarmUpSeconds(loads);
+    assertTrue(loads * (warmUp + LoadArguments.QUICK_SECONDS) < 120);
     assertTrue(warmUp == FULL || loads * warmUp > 30, "warm-up " + warmUp);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {12, 1000})
   void shouldWarmUpAtLeastForAMoment(int loads) {
-    assertEquals(2, QuickLook.warmUpSeconds(loads, FULL));
+    assertEquals(2, LoadArguments.quickWarmUpSeconds(loads));
   }
 }

@@ -56,7 +56,6 @@ public class CodecBenchmark extends NanosBenchmark {
         + offerDecoder.operationLength();
   }
 
-  /** An answer. */
   @Benchmark
   public long answer() {
     answer
@@ -73,7 +72,6 @@ public class CodecBenchmark extends NanosBenchmark {
         + answerDecoder.payloadLength();
   }
 
-  /** An ack. */
   @Benchmark
   public long ack() {
     ack.wrapAndApplyHeader(buffer, 0, header)

@@ -40,7 +40,6 @@ public class JournalBenchmark extends NanosBenchmark {
     sequence = 0;
   }
 
-  /** Deletes both. */
   @TearDown(Level.Trial)
   public void tearDown() {
     cursor.close();

@@ -76,13 +76,11 @@ public class OrderBookBenchmark extends NanosBenchmark {
     return order(Side.BUY, OrderType.IOC, MIDDLE, QUANTITY);
   }
 
-  /** The top of the book. */
   @Benchmark
   public int queryTop() {
     return apply(commands.queryTop(operation, 0, 1));
   }
 
-  /** The digest of the whole state. */
   @Benchmark
   public long digest() {
     return service.digest();

@@ -61,7 +61,6 @@ public class PipelineBenchmark extends NanosBenchmark {
     expected = 0;
   }
 
-  /** Ends the nodes. */
   @TearDown(Level.Trial)
   public void tearDown() {
     pair.close();

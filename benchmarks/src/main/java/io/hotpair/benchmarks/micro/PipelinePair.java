@@ -120,7 +120,6 @@ public final class PipelinePair implements AutoCloseable {
     return network.liveRecords();
   }
 
-  /** Node 0 or 1. */
   public Node node(int nodeId) {
     return nodes.get(nodeId);
   }

@@ -56,7 +56,6 @@ public class ProducersBenchmark extends NanosBenchmark {
     thread.start();
   }
 
-  /** Ends it. */
   @TearDown
   public void tearDown() throws InterruptedException {
     isEnding = true;
@@ -105,14 +104,12 @@ public class ProducersBenchmark extends NanosBenchmark {
     }
   }
 
-  /** One producer. */
   @Benchmark
   @Threads(1)
   public void oneProducer(Producer producer) {
     producer.roundTrip();
   }
 
-  /** Four producers. */
   @Benchmark
   @Threads(4)
   public void fourProducers(Producer producer) {

@@ -52,7 +52,6 @@ public class StateBenchmark extends NanosBenchmark {
     service.writeSnapshot(this::keep);
   }
 
-  /** Deletes the journal. */
   @TearDown
   public void tearDown() {
     journal.close();
@@ -83,7 +82,6 @@ public class StateBenchmark extends NanosBenchmark {
     return replayed().digest();
   }
 
-  /** The whole snapshot out. */
   @Benchmark
   public long snapshotOut() {
     long[] bytes = new long[1];
@@ -91,7 +89,6 @@ public class StateBenchmark extends NanosBenchmark {
     return bytes[0];
   }
 
-  /** The whole snapshot in. */
   @Benchmark
   public long snapshotIn() {
     OrderBookService fresh = new OrderBookService();

@@ -12,7 +12,6 @@ public final class TemporaryJournal implements AutoCloseable {
   private final Path directory;
   private final ChronicleJournal journal;
 
-  /** Opens an empty one of a node. */
   public TemporaryJournal(int nodeId) {
     try {
       directory = Files.createTempDirectory("hotpair-micro-");

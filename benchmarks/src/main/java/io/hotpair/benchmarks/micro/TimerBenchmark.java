@@ -24,7 +24,6 @@ public class TimerBenchmark extends NanosBenchmark {
   private long nowNs = BEGIN_NS;
   private long next;
 
-  /** Schedules them. */
   @Setup
   public void setUp() {
     while (timers.size() < pending) {

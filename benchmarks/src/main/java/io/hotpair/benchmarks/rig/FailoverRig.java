@@ -65,15 +65,50 @@ public final class FailoverRig implements Rig {
   private static final int DIGITS = 3;
 
   private final LoadOptions options;
-  private final FailoverPlan plan;
-
+  private final long rate;
+  private final int repeat;
+  private final Victim whom;
+  private final Blow blow;
   private final Random random;
 
-  /** Does what a plan says. */
-  public FailoverRig(LoadOptions options, FailoverPlan plan) {
-    this.options = options;
-    this.plan = plan;
+  /** Who is hit. */
+  public enum Victim {
+    /** The node that leads. */
+    PRIMARY,
+    /** A node that does not. */
+    HOT
+  }
 
+  /** How it is hit. */
+  public enum Blow {
+    /** SIGKILL; the process is started again. */
+    KILL("SIGKILL"),
+    /** SIGSTOP, and SIGCONT once the others carry on. */
+    STOP("SIGSTOP"),
+    /** Its cable is pulled, from everybody, and put back once the others carry on. */
+    CUT("cable pulled of"),
+    /** The link between the two nodes is cut, both ways; watchdog and client still reach both. */
+    LINK("link between nodes cut, of"),
+    /** Nothing is hit: another node is made primary on purpose, while all live. */
+    MOVE("move away from");
+
+    private final String label;
+
+    Blow(String label) {
+      this.label = label;
+    }
+  }
+
+  /** Hits so many times in each run. */
+  public FailoverRig(LoadOptions options, long rate, int repeat, Victim whom, Blow blow) {
+    if (rate < 1 || repeat < 1 || repeat > 10_000) {
+      throw new IllegalArgumentException("rate must be 1 or more, repeat 1 to 10,000");
+    }
+    this.options = options;
+    this.rate = rate;
+    this.repeat = repeat;
+    this.whom = whom;
+    this.blow = blow;
     random = new Random(options.seed());
   }
 
@@ -109,15 +144,14 @@ public final class FailoverRig implements Rig {
   private void hitUnderLoad(BenchSystem system, int run, Findings findings) {
     Histogram gaps = new Histogram(LONGEST_GAP_NS, DIGITS);
     try (Trial trial = new Trial(system, options, new SleepingIdleStrategy(CLIENT_SLEEP_NS))) {
-      LoadPlan load = LoadPlan.ofSeconds(plan.ratePerSecond(), 0, LONGEST_S);
+      LoadPlan load = LoadPlan.ofSeconds(rate, 0, LONGEST_S);
       Future<LoadResult> figures = start("bench-load", () -> trial.load(load));
       List<Long> blowsNs = new ArrayList<>();
       RuntimeException trouble = null;
       try {
         pause((long) (options.warmUpSeconds() * 1000));
-        for (int kill = 1; kill <= plan.repeat(); kill++) {
-          blowsNs.add(
-              hit(system, trial, (run - 1) * plan.repeat() + kill, figures, gaps, findings));
+        for (int kill = 1; kill <= repeat; kill++) {
+          blowsNs.add(hit(system, trial, (run - 1) * repeat + kill, figures, gaps, findings));
         }
       } catch (RuntimeException e) {
         trouble = e;
@@ -142,7 +176,8 @@ public final class FailoverRig implements Rig {
     RunningSystem running = trial.system();
     GapLog gaps = trial.gaps();
     int leader = awaitLeader(running, load);
-    int victim = plan.victim() == FailoverPlan.Victim.PRIMARY ? leader : other(leader);
+    int follower = leader == 0 ? 1 : 0;
+    int victim = whom == Victim.PRIMARY ? leader : follower;
     List<ChildProcess> others = new ArrayList<>(running.processes());
     others.remove(running.node(victim));
     RunQueueLatency runQueue;
@@ -152,7 +187,7 @@ public final class FailoverRig implements Rig {
       strike(running, victim);
       pause(LEAST_AFTER_MS);
       await(
-          "answers after the " + plan.blow(),
+          "answers after the " + blow,
           load,
           () -> System.nanoTime() - gaps.lastAnswerNs() < FLOWING_NS);
       runQueue = sampler.stop();
@@ -166,7 +201,7 @@ public final class FailoverRig implements Rig {
     Map<String, Double> figures = new LinkedHashMap<>();
     long gapNs = gaps.longestNs(fromNs, toNs);
     figures.put(GAP, gapNs / NS_PER_US);
-    figures.put(Figures.RUN_QUEUE_MAX, runQueue.maxMicros());
+    figures.put(Measurement.RUN_QUEUE_MAX, runQueue.maxMicros());
     steps.forEach((step, micros) -> figures.put(step + " µs", micros));
     for (String first : FIRST_STEPS) {
       if (steps.containsKey(first)) {
@@ -195,13 +230,14 @@ public final class FailoverRig implements Rig {
   private int awaitLeader(RunningSystem running, Future<LoadResult> load) {
     do {
       await("all nodes in their places", load, running::isWhole);
-      pause((plan.blow().isDetected() ? LEAST_PAUSE_MS : 0) + random.nextInt(PAUSE_MS));
+      // A move is nothing that the watchdog has to find out, so its patience does not count.
+      pause((blow == Blow.MOVE ? 0 : LEAST_PAUSE_MS) + random.nextInt(PAUSE_MS));
     } while (!running.isWhole());
     return running.leader();
   }
 
   private void strike(RunningSystem running, int victim) {
-    switch (plan.blow()) {
+    switch (blow) {
       case KILL -> running.node(victim).kill();
       case STOP -> Signals.stop(List.of(running.node(victim)));
       case CUT -> running.cut(victim, false);
@@ -210,13 +246,9 @@ public final class FailoverRig implements Rig {
     }
   }
 
-  private static int other(int leader) {
-    return leader == 0 ? 1 : 0;
-  }
-
   private long rejoin(RunningSystem running, int victim, Future<LoadResult> load) {
     long fromNs = System.nanoTime();
-    switch (plan.blow()) {
+    switch (blow) {
       case KILL -> running.start(victim);
       case STOP -> Signals.goOn(List.of(running.node(victim)));
       case CUT, LINK -> running.heal();
@@ -247,7 +279,7 @@ public final class FailoverRig implements Rig {
     figures.put("offered", (double) load.offered());
     figures.put("answered", (double) load.answered());
     figures.put("given up by the client", (double) load.givenUp());
-    figures.put("never answered", (double) (load.offered() - load.answered() - load.givenUp()));
+    figures.put("never answered", (double) (load.lost() - load.givenUp()));
     long kept = trial.system().operationsKept();
     if (kept >= 0) {
       figures.put("answered and lost", (double) Math.max(0, load.answered() - kept));
@@ -257,18 +289,8 @@ public final class FailoverRig implements Rig {
   }
 
   private String label() {
-    return String.format(
-        Locale.ROOT,
-        "%s %s at %,d/s",
-        switch (plan.blow()) {
-          case KILL -> "SIGKILL";
-          case STOP -> "SIGSTOP";
-          case CUT -> "cable pulled of";
-          case LINK -> "link between nodes cut, of";
-          case MOVE -> "move away from";
-        },
-        plan.victim() == FailoverPlan.Victim.PRIMARY ? "leader" : "follower",
-        plan.ratePerSecond());
+    String role = whom == Victim.PRIMARY ? "leader" : "follower";
+    return String.format(Locale.ROOT, "%s %s at %,d/s", blow.label, role, rate);
   }
 
   private static void await(String what, Future<LoadResult> load, BooleanSupplier condition) {

@@ -20,7 +20,6 @@ public final class Findings {
   private final List<RunResult> results = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
 
-  /** Tells them there. */
   public Findings(PrintStream out) {
     this.out = out;
   }

@@ -11,7 +11,6 @@ public final class GapLog {
 
   /** A time between two answers. */
   public record Gap(long fromNs, long toNs) {
-    /** Its length. */
     public long lengthNs() {
       return toNs - fromNs;
     }
@@ -22,7 +21,6 @@ public final class GapLog {
     this.thresholdNs = thresholdNs;
   }
 
-  /** An answer came. */
   public synchronized void onAnswer(long atNs) {
     if (lastNs != 0 && atNs - lastNs >= thresholdNs) {
       gaps.add(new Gap(lastNs, atNs));

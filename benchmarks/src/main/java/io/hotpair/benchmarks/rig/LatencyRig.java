@@ -3,11 +3,10 @@ package io.hotpair.benchmarks.rig;
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.engine.harness.load.LoadPlan;
-import io.hotpair.engine.harness.load.LoadResult;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
@@ -34,28 +33,21 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean isCosted
           before = trial.resources();
         }
         long heapBytes = trial.system().allocatedBytes().orElse(0);
-        Trial.Measurement measured = trial.measure(plan);
-        LoadResult load = measured.load();
-        Map<String, Double> figures = new LinkedHashMap<>(Figures.latency(measured));
+        Measurement measured = trial.measure(plan);
+        long count = Math.max(1, measured.load().offered());
+        Map<String, Double> figures = measured.figures();
         if (rate == HIGHEST) {
           figures.keySet().removeIf(name -> name.endsWith("µs")); // they tell of the backlog only
-          double count = Math.max(1, load.offered());
-          trial
-              .system()
-              .allocatedBytes()
-              .ifPresent(now -> figures.put("heap bytes/op", (now - heapBytes) / count));
+          OptionalLong now = trial.system().allocatedBytes();
+          now.ifPresent(
+              bytes -> figures.put("heap bytes/op", (bytes - heapBytes) / (double) count));
         }
         if (before != null) {
-          figures.putAll(Figures.cost(before, trial.resources(), Math.max(1, load.offered())));
+          figures.putAll(trial.resources().costSince(before, count));
         }
+        String label = rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate);
         findings.add(
-            new RunResult(
-                system.name(),
-                rate == HIGHEST ? "highest" : String.format(Locale.ROOT, "%,d/s", rate),
-                run,
-                figures,
-                Figures.curve(load.latencies()),
-                measured.series()));
+            new RunResult(system.name(), label, run, figures, measured.curve(), measured.series()));
       }
     }
   }

@@ -11,7 +11,6 @@ public record LoadOptions(
     int size, long seed, int clients, int runs, double warmUpSeconds, double seconds, Path parent) {
   private static final int MOST_CLIENTS = 64;
 
-  /** Checks it. */
   public LoadOptions {
     if (clients < 1 || clients > MOST_CLIENTS || runs < 1 || seconds <= 0 || warmUpSeconds < 0) {
       throw new IllegalArgumentException(

@@ -6,7 +6,9 @@ import io.hotpair.engine.tools.DiskUsage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What some processes have used, by Linux's own accounts: user and system time of the nodes, with
@@ -25,6 +27,8 @@ public record ResourceUse(
     long contextSwitches) {
   private static final Path PROC = Path.of("/proc");
   private static final long MS_PER_TICK = 10;
+  private static final double OPERATIONS = 100_000.0;
+  private static final double KB_PER_MB = 1024.0;
 
   /** What processes that run, and their directory, have used until now. */
   public static ResourceUse read(List<ChildProcess> processes, Path directory) {
@@ -34,8 +38,7 @@ public record ResourceUse(
       long largest = 0;
       for (ChildProcess child : processes) {
         cpuMs += cpuMs(Files.readString(PROC.resolve(child.pid() + "/stat")));
-        long resident =
-            number(Files.readAllLines(PROC.resolve(child.pid() + "/status")), "VmRSS:", 0);
+        long resident = number(Files.readAllLines(PROC.resolve(child.pid() + "/status")), "VmRSS:");
         residentKb += resident;
         largest = Math.max(largest, resident);
       }
@@ -45,14 +48,33 @@ public record ResourceUse(
           cpuMs(Files.readString(PROC.resolve("self/stat"))),
           residentKb,
           largest,
-          number(Files.readAllLines(PROC.resolve("net/dev")), "lo:", 0),
+          number(Files.readAllLines(PROC.resolve("net/dev")), "lo:"),
           DiskUsage.realBytes(directory),
-          number(machine, "intr", 0),
-          number(machine, "ctxt", 0));
+          number(machine, "intr"),
+          number(machine, "ctxt"));
     } catch (IOException e) {
       throw new CommandException(
           "resources cannot be read: " + e.getMessage() + "; this needs Linux's /proc", e);
     }
+  }
+
+  /** What each of so many operations has used, by name and unit. */
+  Map<String, Double> costSince(ResourceUse before, long operations) {
+    double units = operations / OPERATIONS;
+    Map<String, Double> figures = new LinkedHashMap<>();
+    double nodes = (nodesCpuMs - before.nodesCpuMs) / units;
+    double client = (clientCpuMs - before.clientCpuMs) / units;
+    figures.put("nodes CPU ms/100k", nodes);
+    figures.put("client CPU ms/100k", client);
+    figures.put("all CPU ms/100k", nodes + client);
+    figures.put("nodes RSS MiB", residentKb / KB_PER_MB);
+    figures.put("largest RSS MiB", largestResidentKb / KB_PER_MB);
+    figures.put("wire bytes/op", (wireBytes - before.wireBytes) / (double) operations);
+    figures.put("disk bytes/op", (diskBytes - before.diskBytes) / (double) operations);
+    figures.put("interrupts/op", (interrupts - before.interrupts) / (double) operations);
+    figures.put(
+        "context switches/op", (contextSwitches - before.contextSwitches) / (double) operations);
+    return figures;
   }
 
   /** User and system time out of a line of /proc/PID/stat. */
@@ -62,11 +84,11 @@ public record ResourceUse(
   }
 
   /** A number in the line that begins with a label. */
-  static long number(List<String> lines, String label, int index) {
+  static long number(List<String> lines, String label) {
     for (String line : lines) {
       String text = line.strip();
       if (text.startsWith(label)) {
-        return Long.parseLong(text.substring(label.length()).strip().split("\\s+")[index]);
+        return Long.parseLong(text.substring(label.length()).strip().split("\\s+")[0]);
       }
     }
     throw new CommandException("/proc has no line '" + label + "'");

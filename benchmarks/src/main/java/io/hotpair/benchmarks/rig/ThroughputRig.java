@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
@@ -32,7 +33,7 @@ public record ThroughputRig(
   @Override
   public void run(BenchSystem system, int run, Findings findings) {
     RateSearch search = new RateSearch(startRate, MOST, precision);
-    Trial.Measurement best = null;
+    Measurement best = null;
     Trial trial = null;
     try {
       while (!search.isDone()) {
@@ -42,12 +43,12 @@ public record ThroughputRig(
           warmUp(trial, Math.min(rate, WARM_UP_RATE));
         }
         double settlingSeconds = SHARE_WHEN_WARM * options.warmUpSeconds();
-        Trial.Measurement measured =
+        Measurement measured =
             trial.measure(LoadPlan.ofSeconds(rate, settlingSeconds, options.seconds()));
         LoadResult load = measured.load();
         double p99Us = load.latencyMicros(99);
         boolean isSustained =
-            load.answered() == load.offered()
+            load.lost() == 0
                 && load.answersPerSecond() >= LEAST_SHARE * rate
                 && p99Us <= p99BoundUs;
         findings.note(
@@ -69,9 +70,7 @@ public record ThroughputRig(
         }
       }
     } finally {
-      if (trial != null) {
-        trial.close();
-      }
+      CloseHelper.close(trial);
     }
     findings.add(result(system, run, search.best(), best));
   }
@@ -82,11 +81,11 @@ public record ThroughputRig(
     }
   }
 
-  private RunResult result(BenchSystem system, int run, long rate, Trial.Measurement best) {
+  private RunResult result(BenchSystem system, int run, long rate, Measurement best) {
     Map<String, Double> figures = new LinkedHashMap<>();
     figures.put("highest sustained/s", (double) rate);
     if (best != null) {
-      figures.putAll(Figures.latency(best));
+      figures.putAll(best.figures());
     }
     return new RunResult(
         system.name(),
@@ -98,7 +97,7 @@ public record ThroughputRig(
             p99BoundUs),
         run,
         figures,
-        best == null ? List.of() : Figures.curve(best.load().latencies()),
+        best == null ? List.of() : best.curve(),
         List.of());
   }
 }

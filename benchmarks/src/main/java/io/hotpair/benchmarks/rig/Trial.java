@@ -10,7 +10,6 @@ import io.hotpair.engine.harness.load.LoadObserver;
 import io.hotpair.engine.harness.load.LoadPlan;
 import io.hotpair.engine.harness.load.LoadResult;
 import io.hotpair.engine.harness.load.OpenLoop;
-import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import io.hotpair.engine.harness.runqueue.RunQueueSampler;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -31,12 +30,6 @@ final class Trial implements LoadObserver, AutoCloseable {
   private final IdleStrategy idle;
   private final GapLog gaps = new GapLog(GAP_NS);
   private LatencySeries series;
-
-  /**
-   * What came of a load, also as {@link LatencySeries#rows}, and how much of it the machine made.
-   */
-  record Measurement(
-      LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stoodStillNs) {}
 
   /** The clients idle so while there is nothing to do. */
   Trial(BenchSystem kind, LoadOptions options, IdleStrategy idle) {
@@ -64,7 +57,6 @@ final class Trial implements LoadObserver, AutoCloseable {
     series.record(intendedNs, latencyNs);
   }
 
-  /** Offers a load. */
   LoadResult load(LoadPlan plan) {
     series = new LatencySeries(plan.intendedNs(plan.count()));
     return loop.run(plan, idle);

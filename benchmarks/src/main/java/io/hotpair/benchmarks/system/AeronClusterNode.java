@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.system;
 
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
+import io.aeron.Counter;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
@@ -106,30 +107,20 @@ public final class AeronClusterNode {
                       .idleStrategySupplier(idle)
                       .clusteredService(new AeronClusterService(service.newService(), events))
                       .errorHandler(errors("service")))) {
-        watch(node.consensusModule().context(), events);
-        lifetime.await();
+        watch(node.consensusModule().context().electionStateCounter(), events, lifetime);
       }
     }
   }
 
   /** The counter is the only word about the end of an election that the module gives. */
-  private static void watch(ConsensusModule.Context consensus, PeerEvents events) {
-    Thread watcher =
-        new Thread(
-            () -> {
-              while (!consensus.electionStateCounter().isClosed()) {
-                events.settled(
-                    consensus.electionStateCounter().get() == ElectionState.CLOSED.code());
-                try {
-                  Thread.sleep(WATCH_MS);
-                } catch (InterruptedException e) {
-                  return;
-                }
-              }
-            },
-            "election-watcher");
-    watcher.setDaemon(true);
-    watcher.start();
+  private static void watch(Counter election, PeerEvents events, Lifetime lifetime)
+      throws InterruptedException {
+    System.gc(); // what the start left behind, as every other system's node does
+    while (!lifetime.endsWithin(WATCH_MS)) {
+      if (!election.isClosed()) {
+        events.settled(election.get() == ElectionState.CLOSED.code());
+      }
+    }
   }
 
   private static MediaDriver.Context driver(

@@ -1,8 +1,12 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.process.FreePorts;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * Aeron Cluster: three nodes, each one process with media driver, archive, consensus module and
@@ -49,8 +53,7 @@ public record AeronClusterSystem(
   @Override
   public RunningSystem start(Scratch scratch) {
     AeronClusterPorts ports = new AeronClusterPorts(FreePorts.findBase());
-    return RaftProcesses.launch(
-        scratch,
+    IntFunction<List<String>> commands =
         nodeId ->
             ChildJava.command(
                 AeronClusterNode.class,
@@ -62,7 +65,9 @@ public record AeronClusterSystem(
                 heartbeatTimeoutMs,
                 idle,
                 mtuLength,
-                cores.coreOf(nodeId)),
-        sink -> new AeronClusterTarget(ports, scratch.memory(), idle, mtuLength, sink));
+                cores.coreOf(nodeId));
+    Function<LoadTarget.AnswerSink, LoadTarget> connector =
+        sink -> new AeronClusterTarget(ports, scratch.memory(), idle, mtuLength, sink);
+    return new RaftProcesses(scratch, commands, connector).launch();
   }
 }

@@ -33,17 +33,8 @@ public record BarePart(String name, BiFunction<Scratch, AnswerSink, LoadTarget> 
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    return new RunningSystem(scratch) {
-      @Override
-      List<String> command(String name, boolean isFirst) {
-        throw new UnsupportedOperationException("it has no processes");
-      }
-
-      @Override
-      public LoadTarget connect(AnswerSink sink) {
-        return opener.apply(scratch, sink);
-      }
-    };
+    return new RunningSystem(
+        scratch, List.of(), (process, isFirst) -> List.of(), sink -> opener.apply(scratch, sink));
   }
 
   private static final class QueueTarget implements LoadTarget {

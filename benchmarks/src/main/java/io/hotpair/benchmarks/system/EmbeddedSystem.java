@@ -1,7 +1,6 @@
 package io.hotpair.benchmarks.system;
 
 import com.sun.management.ThreadMXBean;
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.load.LoadTarget;
@@ -11,23 +10,15 @@ import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 
 /** A pair of which the client embeds the primary. */
-record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boolean isAlone)
-    implements BenchSystem {
+record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSystem {
 
   /** A load collects its heap before it begins, and here the primary stands still meanwhile. */
-  private static final long PATIENCE_US = 2_000_000;
-
-  EmbeddedSystem {
-    if (!own.isGiven(Setting.PATIENCE_FLOOR_US)) {
-      own = own.with(Setting.PATIENCE_FLOOR_US, PATIENCE_US);
-    }
-  }
+  static final long PATIENCE_US = 2_000_000;
 
   @Override
   public String name() {
@@ -36,23 +27,21 @@ record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boo
 
   @Override
   public Map<String, String> settings() {
-    Map<String, String> shown = new LinkedHashMap<>(pair.settings());
+    Map<String, String> shown = pair.settings();
     shown.put("processes", "watchdog, node, client with the primary in it");
-    shown.put(Setting.PATIENCE_FLOOR_US.key(), own.get(Setting.PATIENCE_FLOOR_US));
     return shown;
   }
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    Running running = new Running(scratch, HotpairSystem.in(scratch, own), cores);
-    running.launch(running::startAll);
+    Running running = new Running(scratch, pair.site(scratch));
+    running.launch();
     if (isAlone) {
       running.leaveAlone();
     }
     return running;
   }
 
-  /** One that runs. */
   private static final class Running extends HotpairProcesses {
     private static final int OWN_ID = 0;
     private static final int OTHER_ID = 1;
@@ -60,8 +49,8 @@ record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boo
 
     private Replica replica;
 
-    Running(Scratch scratch, Settings settings, CorePlacement cores) {
-      super(scratch, settings, null, cores, null);
+    Running(Scratch scratch, Site site) {
+      super(scratch, site);
     }
 
     @Override
@@ -77,7 +66,7 @@ record EmbeddedSystem(HotpairSystem pair, Settings own, CorePlacement cores, boo
     void leaveAlone() {
       node(OTHER_ID).kill();
       try {
-        await("the other node's leaving the view", () -> members() == 1, () -> {});
+        await("the other node's leaving the view", START_TIMEOUT_S, () -> members() == 1, () -> {});
       } catch (RuntimeException e) {
         close();
         throw e;

@@ -11,6 +11,7 @@ import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.NodeHandlers;
 import io.hotpair.transport.NodeTransport;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.IdleStrategy;
 
 /** A process of the floor. */
@@ -24,17 +25,18 @@ public final class FloorNode {
   public static void main(String[] arguments) throws InterruptedException {
     Settings settings = Settings.load(Path.of(arguments[1]));
     Lifetime lifetime = new Lifetime(true);
-    Loop loop = new Loop(Integer.parseInt(arguments[0]), settings, lifetime);
+    int hops = Integer.parseInt(arguments[0]);
+    AtomicBoolean isEnding = new AtomicBoolean();
     Thread thread =
         new Thread(
             () -> {
               PinnedAgent.pin(settings.getInt(Setting.CPU_SEQUENCER, PinnedAgent.ANY_CORE, 1023));
-              loop.run();
+              relay(hops, settings, lifetime, isEnding);
             },
             "floor");
     thread.start();
     Throwable failure = lifetime.await();
-    loop.isEnding = true;
+    isEnding.set(true);
     thread.join();
     if (failure != null) {
       failure.printStackTrace();
@@ -42,55 +44,37 @@ public final class FloorNode {
     }
   }
 
-  private static final class Loop implements Runnable {
-    private final int hops;
-    private final Settings settings;
-    private final Lifetime lifetime;
-    private volatile boolean isEnding;
-
-    Loop(int hops, Settings settings, Lifetime lifetime) {
-      this.hops = hops;
-      this.settings = settings;
-      this.lifetime = lifetime;
-    }
-
-    @Override
-    public void run() {
-      Host host = Host.of(settings);
-      int nodeId = settings.getInt(Setting.NODE_ID, FloorSystem.FIRST, FloorSystem.SECOND);
-      try (ChronicleJournal journal =
-              ChronicleJournal.open(
-                  new ChronicleJournal.Context()
-                      .directory(Path.of(settings.get(Setting.DIR)))
-                      .clusterName(CLUSTER)
-                      .nodeId(nodeId));
-          MediaDriverLauncher driver = host.driver().forOther("floor-" + nodeId, lifetime::fail)) {
-        FloorRelay relay = new FloorRelay(nodeId, hops, journal);
-        try (NodeTransport transport =
-            NodeTransport.launch(
-                driver.aeron(),
-                host.topology(),
-                nodeId,
-                new NodeHandlers(relay, relay, relay, relay),
-                new FrameRejections())) {
-          relay.transport(transport);
-          drive(host, driver, transport, relay);
+  private static void relay(
+      int hops, Settings settings, Lifetime lifetime, AtomicBoolean isEnding) {
+    Host host = Host.of(settings);
+    int nodeId = settings.getInt(Setting.NODE_ID, FloorSystem.FIRST, FloorSystem.SECOND);
+    try (ChronicleJournal journal =
+            ChronicleJournal.open(
+                new ChronicleJournal.Context()
+                    .directory(Path.of(settings.get(Setting.DIR)))
+                    .clusterName(CLUSTER)
+                    .nodeId(nodeId));
+        MediaDriverLauncher driver = host.driver().forOther("floor-" + nodeId, lifetime::fail)) {
+      FloorRelay relay = new FloorRelay(nodeId, hops, journal);
+      try (NodeTransport transport =
+          NodeTransport.launch(
+              driver.aeron(),
+              host.topology(),
+              nodeId,
+              new NodeHandlers(relay, relay, relay, relay),
+              new FrameRejections())) {
+        relay.transport(transport);
+        IdleStrategy idle = host.threads().idle().newStrategy(driver);
+        boolean isShared = host.threads().isShared();
+        while (!isEnding.get()) {
+          int work = isShared ? driver.invoke() : 0;
+          work += transport.pollControl(LIMIT) + transport.pollRecords(LIMIT);
+          work += transport.pollIngress(LIMIT) + relay.onDuty();
+          idle.idle(work);
         }
-      } catch (RuntimeException e) {
-        lifetime.fail(e);
       }
-    }
-
-    private void drive(
-        Host host, MediaDriverLauncher driver, NodeTransport transport, FloorRelay relay) {
-      IdleStrategy idle = host.threads().idle().newStrategy(driver);
-      boolean isShared = host.threads().isShared();
-      while (!isEnding) {
-        int work = isShared ? driver.invoke() : 0;
-        work += transport.pollControl(LIMIT) + transport.pollRecords(LIMIT);
-        work += transport.pollIngress(LIMIT) + relay.onDuty();
-        idle.idle(work);
-      }
+    } catch (RuntimeException e) {
+      lifetime.fail(e);
     }
   }
 }

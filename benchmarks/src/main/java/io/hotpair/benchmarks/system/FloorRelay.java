@@ -35,10 +35,9 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
   private final Journal journal;
   private final RecordWriter writer = new RecordWriter();
   private final RecordFlyweight record = new RecordFlyweight();
-  private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[0]);
   private final UnsafeBuffer terms = new UnsafeBuffer(new byte[2 * Integer.BYTES]);
-  private final UnsafeBuffer[] waiting;
-  private final int[] lengths;
+  private final UnsafeBuffer[] waiting = new UnsafeBuffer[SLOTS];
+  private final int[] lengths = new int[SLOTS];
   private final Long2ObjectHashMap<AnswerPublisher> clients = new Long2ObjectHashMap<>();
   private NodeTransport transport;
   private long sent;
@@ -52,8 +51,6 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
     isFirst = nodeId == FloorSystem.FIRST;
     isAnswering = isFirst == (hops == 4);
     isAcking = !isFirst && hops == 4;
-    waiting = new UnsafeBuffer[SLOTS];
-    lengths = new int[SLOTS];
     terms.putInt(0, WINDOW);
     terms.putInt(Integer.BYTES, Topology.MAX_PAYLOAD_LENGTH);
   }
@@ -132,20 +129,20 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
     if (record.sequence() == journal.lastSequence() + 1) {
       journal.append(buffer, offset, length);
     }
-    return !isAnswering || answer(record);
+    return !isAnswering || answer();
   }
 
-  private boolean answer(RecordFlyweight answeredRecord) {
-    AnswerPublisher client = clients.get(answeredRecord.sessionId());
+  private boolean answer() {
+    AnswerPublisher client = clients.get(record.sessionId());
     return client == null
         || client.publish(
                 AnswerStatus.OK,
-                answeredRecord.sessionId(),
-                answeredRecord.clientSequence(),
-                answeredRecord.sequence(),
-                answeredRecord.buffer(),
-                answeredRecord.payloadOffset(),
-                answeredRecord.payloadLength())
+                record.sessionId(),
+                record.clientSequence(),
+                record.sequence(),
+                record.buffer(),
+                record.payloadOffset(),
+                record.payloadLength())
             != SendResult.BACK_PRESSURED;
   }
 
@@ -158,8 +155,8 @@ final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler,
     int work = sendOn();
     while (isFirst && isAnswering && answered < peerHeld) {
       int index = index(answered + 1);
-      scratch.wrap(waiting[index], 0, lengths[index]);
-      if (!answer(record.wrap(scratch, 0, lengths[index]))) {
+      record.wrap(waiting[index], 0, lengths[index]);
+      if (!answer()) {
         return work;
       }
       answered++;

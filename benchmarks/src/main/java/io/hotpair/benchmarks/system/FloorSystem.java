@@ -3,7 +3,8 @@ package io.hotpair.benchmarks.system;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.PairObserver;
-import io.hotpair.engine.harness.load.LoadTarget;
+import io.hotpair.engine.harness.ProcessFleet;
+import io.hotpair.engine.harness.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -44,25 +45,14 @@ record FloorSystem(Settings pair, CorePlacement cores, int hops) implements Benc
   @Override
   public RunningSystem start(Scratch scratch) {
     Settings shared = HotpairSystem.in(scratch, pair);
-    RunningSystem running =
-        new RunningSystem(scratch) {
-          @Override
-          List<String> command(String name, boolean isFirst) {
-            Path file = store(scratch, shared, PairObserver.nodeOf(name));
-            return ChildJava.command(FloorNode.class, hops, file);
-          }
-
-          @Override
-          public LoadTarget connect(LoadTarget.AnswerSink sink) {
-            return HotpairProcesses.connect(shared, sink);
-          }
-
-          @Override
-          public int leader() {
-            return FIRST;
-          }
-        };
-    return running.launch(() -> List.of(FIRST, SECOND).forEach(running::start));
+    ProcessFleet.Commands commands =
+        (name, isFirst) ->
+            ChildJava.command(
+                FloorNode.class, hops, store(scratch, shared, PairObserver.nodeOf(name)));
+    List<String> names = List.of(Site.nameOf(FIRST), Site.nameOf(SECOND));
+    return new RunningSystem(
+            scratch, names, commands, sink -> HotpairProcesses.connect(shared, sink))
+        .launch();
   }
 
   private Path store(Scratch scratch, Settings shared, int nodeId) {

@@ -4,84 +4,32 @@ import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.EventLogs;
-import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.harness.PairObserver;
 import io.hotpair.engine.harness.Site;
-import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.harness.lab.LinkState;
-import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.harness.load.HotpairTarget;
 import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.tools.Records;
 import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.sbe.RecordKind;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 
-/** A pair that runs, set up as a drill does it. */
+/** A pair that runs. */
 class HotpairProcesses extends RunningSystem {
-  private static final String HOME = "pair";
   private static final int MOVE_TIMEOUT_S = 10;
 
   private final Site site;
   private final PairObserver observer;
 
-  /** Starts processes with the options of all systems, and each node on its core. */
-  private record BenchTestbed(NetworkLab lab, Class<?> nodeClass, CorePlacement cores)
-      implements Testbed {
-
-    @Override
-    public Settings adapt(String process, Settings settings) {
-      Settings own = Testbed.super.adapt(process, settings);
-      boolean isPinned =
-          !own.get(Setting.CPU_SEQUENCER).equals(Setting.CPU_SEQUENCER.defaultValue());
-      return isPinned || process.equals(CLIENT)
-          ? own
-          : own.with(Setting.CPU_SEQUENCER, cores.coreOf(own.getInt(Setting.NODE_ID, 0, 99)));
-    }
-
-    @Override
-    public List<String> command(String process, List<String> arguments) {
-      boolean isOther = nodeClass != null && !process.equals(Site.WATCHDOG);
-      String mainClass = isOther ? nodeClass.getName() : JavaCommand.MAIN_CLASS;
-      return ChildJava.command(prefix(process), mainClass, arguments);
-    }
-  }
-
-  /** With another main class of the nodes, and on the hosts of a lab, unless these are null. */
-  HotpairProcesses(
-      Scratch scratch, Settings settings, Class<?> nodeClass, CorePlacement cores, NetworkLab lab) {
-    super(scratch);
-    Testbed testbed = new BenchTestbed(lab, nodeClass, cores);
-    try {
-      site = Site.ofPair(Optional.of(home(scratch)), settings, testbed);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** The watchdog starts first, so it ends first: nobody is promoted because another node ends. */
+  HotpairProcesses(Scratch scratch, Site site) {
+    super(scratch, site.processes(), site::command, sink -> connect(site, sink));
+    this.site = site;
     observer = new PairObserver(site.pair());
-  }
-
-  @Override
-  List<String> command(String name, boolean isFirst) {
-    return site.command(name, isFirst);
-  }
-
-  /** The watchdog first, so that it ends first: nobody is promoted because another node ends. */
-  void startAll() {
-    site.processes().forEach(fleet::start);
-  }
-
-  /** Where the processes have a directory each. */
-  static Path home(Scratch scratch) {
-    return scratch.directory().resolve(HOME);
   }
 
   @Override
@@ -102,8 +50,7 @@ class HotpairProcesses extends RunningSystem {
         .ask(nodeId, MoveRequests.ANY, MOVE_TIMEOUT_S);
   }
 
-  @Override
-  public LoadTarget connect(LoadTarget.AnswerSink sink) {
+  private static LoadTarget connect(Site site, LoadTarget.AnswerSink sink) {
     site.testbed().enterClient();
     return connect(site.clientSettings(), sink);
   }

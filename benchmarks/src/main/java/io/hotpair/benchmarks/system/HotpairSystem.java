@@ -2,36 +2,32 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.harness.lab.NetworkLab;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
-/** Hotpair: a watchdog and two nodes, each a process. */
-public final class HotpairSystem implements BenchSystem {
+/**
+ * Hotpair: a watchdog and two nodes, each a process. The nodes have another main class unless that
+ * is null.
+ */
+public record HotpairSystem(
+    String name, Settings pair, Class<?> nodeClass, CorePlacement cores, boolean isInLab)
+    implements BenchSystem {
   private static final long SEED = 1;
 
   private static final String NAME = "hotpair";
-
-  private final String name;
-  private final Settings settings;
-  private final Class<?> nodeClass;
-  private final CorePlacement cores;
-  private final boolean isInLab;
-
-  private HotpairSystem(
-      String name, Settings settings, Class<?> nodeClass, CorePlacement cores, boolean isInLab) {
-    this.name = name;
-    this.settings = settings;
-    this.nodeClass = nodeClass;
-    this.cores = cores;
-    this.isInLab = isInLab;
-  }
+  private static final String HOME = "pair";
 
   /**
    * One with Hotpair's defaults, but for what is given; where that names a core, that one counts.
@@ -51,7 +47,7 @@ public final class HotpairSystem implements BenchSystem {
 
   /** The same with other nodes, whose main class gets the arguments of {@code hotpair}. */
   public HotpairSystem withNodes(Class<?> mainClass) {
-    return new HotpairSystem(name, settings, mainClass, cores, isInLab);
+    return new HotpairSystem(name, pair, mainClass, cores, isInLab);
   }
 
   /**
@@ -64,13 +60,13 @@ public final class HotpairSystem implements BenchSystem {
             why -> {
               throw new CommandException("links can be cut in a lab only, which " + why);
             });
-    return new HotpairSystem(name, settings, nodeClass, cores, true);
+    return new HotpairSystem(name, pair, nodeClass, cores, true);
   }
 
   /** The same with other settings; the tables call it as the variant, behind "hotpair". */
   public HotpairSystem variant(String variant, Map<String, String> overrides) {
     return new HotpairSystem(
-        NAME + " " + variant, with(settings, overrides), nodeClass, cores, isInLab);
+        NAME + " " + variant, with(pair, overrides), nodeClass, cores, isInLab);
   }
 
   /**
@@ -78,12 +74,16 @@ public final class HotpairSystem implements BenchSystem {
    * it; alone if the other node is dead.
    */
   public BenchSystem embedded(boolean isAlone) {
-    return new EmbeddedSystem(this, settings, cores, isAlone);
+    Settings patient =
+        pair.isGiven(Setting.PATIENCE_FLOOR_US)
+            ? pair
+            : pair.with(Setting.PATIENCE_FLOOR_US, EmbeddedSystem.PATIENCE_US);
+    return new EmbeddedSystem(new HotpairSystem(name, patient, null, cores, false), isAlone);
   }
 
   /** The floor of this pair, with 3 hops or 4. */
   public BenchSystem floor(int hops) {
-    return new FloorSystem(settings, cores, hops);
+    return new FloorSystem(pair, cores, hops);
   }
 
   /** On free ports, and with its drivers where all that the system writes is deleted. */
@@ -95,7 +95,7 @@ public final class HotpairSystem implements BenchSystem {
 
   /** {@code hotpair.dir} of a node. */
   public static Path directoryOf(Scratch scratch, int nodeId) {
-    return HotpairProcesses.home(scratch).resolve(Site.nameOf(nodeId));
+    return scratch.directory().resolve(HOME).resolve(Site.nameOf(nodeId));
   }
 
   private static Settings with(Settings settings, Map<String, String> overrides) {
@@ -104,11 +104,6 @@ public final class HotpairSystem implements BenchSystem {
       changed = changed.withWritten(override.getKey(), override.getValue());
     }
     return changed;
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override
@@ -124,10 +119,10 @@ public final class HotpairSystem implements BenchSystem {
       boolean isMain =
           switch (setting) {
             case SERVICE, CHANNEL, THREADS, IDLE, DURABILITY, PATIENCE_FLOOR_US -> true;
-            default -> !settings.get(setting).equals(setting.defaultValue());
+            default -> !pair.get(setting).equals(setting.defaultValue());
           };
       if (isMain) {
-        shown.put(setting.key(), settings.get(setting));
+        shown.put(setting.key(), pair.get(setting));
       }
     }
     return shown;
@@ -135,9 +130,40 @@ public final class HotpairSystem implements BenchSystem {
 
   @Override
   public RunningSystem start(Scratch scratch) {
-    Settings own = in(scratch, settings);
+    return new HotpairProcesses(scratch, site(scratch)).launch();
+  }
+
+  /** Sets it up as a drill does it. */
+  Site site(Scratch scratch) {
+    Settings own = in(scratch, pair);
     NetworkLab lab = isInLab ? NetworkLab.create(Testbed.hostsOf(own), SEED) : null;
-    HotpairProcesses running = new HotpairProcesses(scratch, own, nodeClass, cores, lab);
-    return running.launch(running::startAll);
+    try {
+      Optional<Path> home = Optional.of(scratch.directory().resolve(HOME));
+      return Site.ofPair(home, own, new BenchTestbed(lab, nodeClass, cores));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Starts processes with the options of all systems, and each node on its core. */
+  private record BenchTestbed(NetworkLab lab, Class<?> nodeClass, CorePlacement cores)
+      implements Testbed {
+
+    @Override
+    public Settings adapt(String process, Settings settings) {
+      Settings own = Testbed.super.adapt(process, settings);
+      boolean isPinned =
+          !own.get(Setting.CPU_SEQUENCER).equals(Setting.CPU_SEQUENCER.defaultValue());
+      return isPinned || process.equals(CLIENT)
+          ? own
+          : own.with(Setting.CPU_SEQUENCER, cores.coreOf(own.getInt(Setting.NODE_ID, 0, 99)));
+    }
+
+    @Override
+    public List<String> command(String process, List<String> arguments) {
+      boolean isOther = nodeClass != null && !process.equals(Site.WATCHDOG);
+      String mainClass = isOther ? nodeClass.getName() : JavaCommand.MAIN_CLASS;
+      return ChildJava.command(prefix(process), mainClass, arguments);
+    }
   }
 }

@@ -16,41 +16,18 @@ import java.util.stream.IntStream;
 /** The nodes of a Raft cluster that run, each a process that writes {@link PeerEvents}. */
 final class RaftProcesses extends RunningSystem {
   static final int NODES = 3;
+  private static final List<String> NAMES =
+      IntStream.range(0, NODES).mapToObj(Site::nameOf).toList();
 
-  private final IntFunction<List<String>> commands;
-  private final Function<LoadTarget.AnswerSink, LoadTarget> connector;
   private final EventLogs events;
 
-  private RaftProcesses(
+  /** Each node has the command line for its id. */
+  RaftProcesses(
       Scratch scratch,
       IntFunction<List<String>> commands,
       Function<LoadTarget.AnswerSink, LoadTarget> connector) {
-    super(scratch);
-    this.commands = commands;
-    this.connector = connector;
-    events =
-        new EventLogs(
-            IntStream.range(0, NODES).mapToObj(Site::nameOf).toList(),
-            name -> ProcessLog.file(scratch.directory(), name));
-  }
-
-  /** Starts each node with the command line for its id, and waits until one of them leads. */
-  static RunningSystem launch(
-      Scratch scratch,
-      IntFunction<List<String>> commands,
-      Function<LoadTarget.AnswerSink, LoadTarget> connector) {
-    RaftProcesses running = new RaftProcesses(scratch, commands, connector);
-    return running.launch(() -> IntStream.range(0, NODES).forEach(running::start));
-  }
-
-  @Override
-  List<String> command(String name, boolean isFirst) {
-    return commands.apply(PairObserver.nodeOf(name));
-  }
-
-  @Override
-  public LoadTarget connect(LoadTarget.AnswerSink sink) {
-    return connector.apply(sink);
+    super(scratch, NAMES, (name, isFirst) -> commands.apply(PairObserver.nodeOf(name)), connector);
+    events = new EventLogs(NAMES, name -> ProcessLog.file(scratch.directory(), name));
   }
 
   @Override

@@ -2,7 +2,9 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.process.FreePorts;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** Apache Ratis: three servers over gRPC, each one process. */
 public record RatisSystem(int size) implements BenchSystem {
@@ -29,10 +31,8 @@ public record RatisSystem(int size) implements BenchSystem {
   public RunningSystem start(Scratch scratch) {
     int portBase = FreePorts.findBase();
     String service = Workload.service(size).name();
-    return RaftProcesses.launch(
-        scratch,
-        nodeId ->
-            ChildJava.command(RatisNode.class, nodeId, portBase, scratch.directory(), service),
-        sink -> new RatisTarget(portBase, sink));
+    IntFunction<List<String>> commands =
+        id -> ChildJava.command(RatisNode.class, id, portBase, scratch.directory(), service);
+    return new RaftProcesses(scratch, commands, sink -> new RatisTarget(portBase, sink)).launch();
   }
 }

@@ -2,7 +2,6 @@ package io.hotpair.benchmarks.system;
 
 import io.hotpair.engine.harness.load.LoadTarget;
 import io.hotpair.engine.process.CommandException;
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -41,7 +40,7 @@ final class RatisTarget implements LoadTarget {
     client =
         RaftClient.newBuilder()
             .setProperties(properties)
-            .setRaftGroup(RatisGroup.of(portBase))
+            .setRaftGroup(RatisNode.group(portBase))
             .build();
     findLeader();
   }
@@ -102,10 +101,6 @@ final class RatisTarget implements LoadTarget {
 
   @Override
   public void close() {
-    try {
-      client.close();
-    } catch (IOException e) {
-      CloseHelper.quietClose(client);
-    }
+    CloseHelper.quietClose(client);
   }
 }

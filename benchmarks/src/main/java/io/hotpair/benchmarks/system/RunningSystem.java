@@ -10,29 +10,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /** A system whose processes run. One thread, but for the targets. */
-public abstract class RunningSystem implements AutoCloseable {
-  private static final long START_TIMEOUT_S = 60;
+public class RunningSystem implements AutoCloseable {
+  static final long START_TIMEOUT_S = 60;
   private static final long STEP_MS = 1;
 
   final ProcessFleet fleet;
+  private final List<String> names;
+  private final Function<LoadTarget.AnswerSink, LoadTarget> connector;
 
-  /** None of its processes runs yet; they end with the scratch at the latest. */
-  RunningSystem(Scratch scratch) {
-    fleet = scratch.newFleet(this::command);
+  /**
+   * None of its processes runs yet; they end with the scratch at the latest. A node's is called as
+   * {@link Site#nameOf} has it.
+   */
+  RunningSystem(
+      Scratch scratch,
+      List<String> names,
+      ProcessFleet.Commands commands,
+      Function<LoadTarget.AnswerSink, LoadTarget> connector) {
+    fleet = scratch.newFleet(commands);
+    this.names = names;
+    this.connector = connector;
   }
 
-  /** How a process is started; a node's name is as {@link Site#nameOf} has it. */
-  abstract List<String> command(String name, boolean isFirst);
-
   /** Connects a client and waits until operations can be offered. */
-  public abstract LoadTarget connect(LoadTarget.AnswerSink sink);
+  public LoadTarget connect(LoadTarget.AnswerSink sink) {
+    return connector.apply(sink);
+  }
 
-  /** The node that leads now; -1 if none is known. */
+  /** The node that leads now, which is the first where nobody is elected; -1 if none is known. */
   public int leader() {
-    return -1;
+    return 0;
   }
 
   /** Whether all nodes serve. */
@@ -88,21 +99,21 @@ public abstract class RunningSystem implements AutoCloseable {
     return OptionalLong.empty();
   }
 
-  /** Has its processes started, and waits until it is whole; it is closed if that fails. */
-  final RunningSystem launch(Runnable start) {
+  void startAll() {
+    names.forEach(fleet::start);
+  }
+
+  /** Starts its processes, and waits until it is whole; it is closed if that fails. */
+  final RunningSystem launch() {
     try {
-      start.run();
-      await("all nodes' being in their places", this::isWhole, fleet::requireAlive);
+      startAll();
+      await(
+          "all nodes' being in their places", START_TIMEOUT_S, this::isWhole, fleet::requireAlive);
       return this;
     } catch (RuntimeException e) {
       close();
       throw e;
     }
-  }
-
-  /** Waits as long as a start may take. */
-  static void await(String what, BooleanSupplier condition, Runnable check) {
-    await(what, START_TIMEOUT_S, condition, check);
   }
 
   /** Waits, within bounds, for processes to do something; the check throws if they never will. */

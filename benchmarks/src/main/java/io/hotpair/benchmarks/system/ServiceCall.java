@@ -16,7 +16,6 @@ public final class ServiceCall implements ServiceContext {
   private final BytesOperation operation = new BytesOperation();
   private long sequence;
 
-  /** Starts the service. */
   public ServiceCall(ReplicatedService service) {
     this.service = service;
     service.onStart(this);

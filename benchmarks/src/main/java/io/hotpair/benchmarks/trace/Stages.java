@@ -29,7 +29,7 @@ final class Stages {
   /** Of the operations from a number on of which every stamp is there. */
   static Stages of(Stamps client, Stamps primary, Stamps hot, long firstNumber) {
     Stages stages = new Stages(client, primary, hot);
-    for (long row = Math.max(1, firstNumber / Stamps.EVERY); row < Stamps.rows(); row++) {
+    for (long row = Math.max(1, firstNumber / Stamps.EVERY); row < Stamps.ROWS; row++) {
       if (client.at(Point.HEARD, row) != 0
           && primary.at(Point.SENT, row) != 0
           && primary.at(Point.ANSWERED, row) != 0

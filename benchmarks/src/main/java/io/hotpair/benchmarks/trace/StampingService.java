@@ -14,19 +14,52 @@ import org.agrona.MutableDirectBuffer;
  * and answers are those of the service behind it.
  */
 final class StampingService implements ReplicatedService, StageObserver {
+  private static final int UNACKED = 1 << 12;
+
   private final ReplicatedService service;
   private final Stamps stamps;
-  private final StampingObserver observer;
+  private final long[] numbers = new long[UNACKED];
+  private final long[] sequences = new long[UNACKED];
+  private int head;
+  private int tail;
 
   StampingService(ReplicatedService service, Stamps stamps) {
     this.service = service;
     this.stamps = stamps;
-    observer = new StampingObserver(stamps);
   }
 
   @Override
   public void on(Stage stage, long sessionId, long clientSequence, long sequence) {
-    observer.on(stage, sessionId, clientSequence, sequence);
+    if (stage == Stage.ACKED) {
+      onAcked(sequence);
+    } else if (sessionId > 0 && Stamps.isSampled(clientSequence)) {
+      stamps.stamp(point(stage), clientSequence);
+      if (stage == Stage.RECEIVED && tail - head < UNACKED) {
+        numbers[tail & UNACKED - 1] = clientSequence;
+        sequences[tail & UNACKED - 1] = sequence;
+        tail++;
+      }
+    }
+  }
+
+  private void onAcked(long held) {
+    while (head != tail && sequences[head & UNACKED - 1] <= held) {
+      stamps.stamp(Point.ACKED, numbers[head & UNACKED - 1]);
+      head++;
+    }
+  }
+
+  private static Point point(Stage stage) {
+    return switch (stage) {
+      case INGRESS -> Point.INGRESS;
+      case SEQUENCED -> Point.SEQUENCED;
+      case RECEIVED -> Point.RECEIVED;
+      case JOURNALED -> Point.JOURNALED;
+      case SENT -> Point.SENT;
+      case ACKED -> Point.ACKED;
+      case COMMITTED -> Point.COMMITTED;
+      case ANSWERED -> Point.ANSWERED;
+    };
   }
 
   @Override

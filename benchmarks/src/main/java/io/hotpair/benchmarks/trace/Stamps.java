@@ -1,10 +1,7 @@
 package io.hotpair.benchmarks.trace;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -15,9 +12,11 @@ import java.nio.file.Path;
  */
 final class Stamps {
   static final int EVERY = 16;
-  private static final int CAPACITY = 1 << 17;
 
-  private final long[] times = new long[Point.COUNT * CAPACITY];
+  /** Row r has the stamps of operation r * {@link #EVERY}. */
+  static final int ROWS = 1 << 17;
+
+  private final long[] times = new long[Point.COUNT * ROWS];
 
   static boolean isSampled(long number) {
     return number > 0 && number % EVERY == 0;
@@ -30,7 +29,7 @@ final class Stamps {
   /** Of one that is not sampled nothing is noted. */
   void stamp(Point point, long number, long atNs) {
     long row = number / EVERY;
-    if (isSampled(number) && row < CAPACITY) {
+    if (isSampled(number) && row < ROWS) {
       int index = (int) row * Point.COUNT + point.ordinal();
       if (times[index] == 0) {
         times[index] = atNs;
@@ -43,28 +42,15 @@ final class Stamps {
     return times[(int) row * Point.COUNT + point.ordinal()];
   }
 
-  /** Rows that there may be stamps in; row r is operation r * {@link #EVERY}. */
-  static int rows() {
-    return CAPACITY;
-  }
-
   void write(Path file) throws IOException {
-    try (DataOutputStream out =
-        new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file)))) {
-      for (long time : times) {
-        out.writeLong(time);
-      }
-    }
+    ByteBuffer bytes = ByteBuffer.allocate(times.length * Long.BYTES);
+    bytes.asLongBuffer().put(times);
+    Files.write(file, bytes.array());
   }
 
   static Stamps read(Path file) throws IOException {
     Stamps stamps = new Stamps();
-    try (DataInputStream in =
-        new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-      for (int i = 0; i < stamps.times.length; i++) {
-        stamps.times[i] = in.readLong();
-      }
-    }
+    ByteBuffer.wrap(Files.readAllBytes(file)).asLongBuffer().get(stamps.times);
     return stamps;
   }
 }

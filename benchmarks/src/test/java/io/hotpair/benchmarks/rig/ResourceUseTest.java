@@ -17,7 +17,7 @@ final class ResourceUseTest {
   @Test
   void shouldReadANumberByItsLabel() {
     List<String> lines = List.of("Inter-|   Receive", "    lo: 12345 1 2", "  eth0: 9 9");
-    assertEquals(12345, ResourceUse.number(lines, "lo:", 0));
-    assertThrows(CommandException.class, () -> ResourceUse.number(lines, "wlan:", 0));
+    assertEquals(12345, ResourceUse.number(lines, "lo:"));
+    assertThrows(CommandException.class, () -> ResourceUse.number(lines, "wlan:"));
   }
 }

@@ -3,6 +3,7 @@ package io.hotpair.benchmarks.trace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.benchmarks.system.CountingService;
 import io.hotpair.engine.internal.node.StageObserver.Stage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class StagesTest {
   @Test
   void shouldStampAsAckedWhatAnAckIncludesAndSurviveItsFile(@TempDir Path directory)
       throws IOException {
-    StampingObserver observer = new StampingObserver(hot);
+    StampingService observer = new StampingService(new CountingService(), hot);
     observer.on(Stage.RECEIVED, 7, NUMBER, 100);
     observer.on(Stage.RECEIVED, 7, 2 * NUMBER, 132);
     observer.on(Stage.RECEIVED, 0, 3 * NUMBER, 133);

@@ -1,0 +1,51 @@
+package io.hotpair.benchmarks.rig;
+
+import io.hotpair.engine.harness.load.LoadResult;
+import io.hotpair.engine.harness.runqueue.RunQueueLatency;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+
+/** What came of a load, also as {@link LatencySeries#rows}, and how much of it the machine made. */
+record Measurement(
+    LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stoodStillNs) {
+  static final String RUN_QUEUE_MAX = RunQueueLatency.NAME + " max µs";
+
+  private static final double NS_PER_US = 1_000.0;
+  private static final double NS_PER_MS = 1e6;
+  private static final double[] CURVE = {
+    0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 97.5, 99, 99.5, 99.9, 99.95, 99.99, 99.995, 99.999,
+    100
+  };
+
+  /** By name and unit. */
+  Map<String, Double> figures() {
+    Histogram latencies = load.latencies();
+    Map<String, Double> figures = new LinkedHashMap<>();
+    // Without an answer to an operation that counts, there is no latency; 0 would be a lie.
+    if (latencies.getTotalCount() > 0) {
+      figures.put("p50 µs", load.latencyMicros(50));
+      figures.put("p90 µs", load.latencyMicros(90));
+      figures.put("p99 µs", load.latencyMicros(99));
+      figures.put("p99.9 µs", load.latencyMicros(99.9));
+      figures.put("max µs", latencies.getMaxValue() / NS_PER_US);
+    }
+    figures.put(RunQueueLatency.NAME + " p99 µs", runQueue.p99Micros());
+    figures.put(RUN_QUEUE_MAX, runQueue.maxMicros());
+    figures.put("machine stood still ms", stoodStillNs / NS_PER_MS);
+    figures.put("answers/s", load.answersPerSecond());
+    figures.put("late %", load.offered() == 0 ? 0 : 100.0 * load.late() / load.offered());
+    figures.put("unanswered", (double) load.lost());
+    return figures;
+  }
+
+  List<double[]> curve() {
+    List<double[]> curve = new ArrayList<>();
+    for (double percentile : CURVE) {
+      curve.add(new double[] {percentile, load.latencyMicros(percentile)});
+    }
+    return curve;
+  }
+}
