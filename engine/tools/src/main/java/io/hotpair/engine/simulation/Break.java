@@ -1,6 +1,7 @@
 package io.hotpair.engine.simulation;
 
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -9,39 +10,40 @@ import java.util.function.Supplier;
  */
 public enum Break {
   /** P5: a node takes it that the others hold whatever it holds itself. */
-  APPLY_BEFORE_COMMIT("P5", ApplyBeforeCommit::new),
+  APPLY_BEFORE_COMMIT("P5", atNodes(Message.Ack.class, NodeBreaks::holdingAll)),
   /** P4: the primary sends a record that is not in its journal yet. */
-  SEND_BEFORE_JOURNALING("P4", SendBeforeJournaling::new),
+  SEND_BEFORE_JOURNALING("P4", DiskBreaks.SendBeforeJournaling::new),
   /** P2: a restarted node takes its place in a view that names an incarnation before it. */
-  ACCEPT_AN_OLDER_INCARNATIONS_VIEW("P2", ViewBreaks.OfOlderIncarnation::new),
+  ACCEPT_AN_OLDER_INCARNATIONS_VIEW(
+      "P2", atNodes(Message.ViewTold.class, NodeBreaks::namingThisIncarnation)),
   /** P8 b: only the primary knows that it admits somebody. */
-  ADMIT_BY_TELLING_ONLY_THE_PRIMARY("P8b", 3, AdmitToldToPrimaryOnly::new),
+  ADMIT_BY_TELLING_ONLY_THE_PRIMARY("P8b", 3, atNodes(Message.class, NodeBreaks::bindingNobody)),
   /** P6: a follower keeps all of its journal that is not longer than the primary's. */
-  CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH("P6", CutByLength::new),
+  CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH("P6", NodeBreaks.CutByLength::new),
   /** P6: a follower does not ask again until both name the same epoch for the last record left. */
-  ASK_FOR_THE_PREFIX_ONCE("P6", 3, AskForThePrefixOnce::new, PrimaryMoves.FAULTS),
+  ASK_FOR_THE_PREFIX_ONCE("P6", 3, NodeBreaks.AskForThePrefixOnce::new, PrimaryMoves.FAULTS),
   /** P7: the watchdog makes a node primary that is not in the view. */
   PROMOTE_A_NODE_THAT_IS_NOT_A_MEMBER("P7", WatchdogBreaks.PromoteOutsider::new),
   /** P5: a hold that was said in another epoch counts in this one. */
-  ACK_WITHOUT_THE_EPOCH("P5", AckBreaks.WithoutEpoch::new),
+  ACK_WITHOUT_THE_EPOCH("P5", atNodes(Message.Ack.class, NodeBreaks::inThisEpoch)),
   /** P5: what an earlier incarnation held counts for the later one. */
-  COUNT_AN_EARLIER_INCARNATIONS_ACKS("P5", AckBreaks.OfEarlierIncarnation::new),
+  COUNT_AN_EARLIER_INCARNATIONS_ACKS("P5", NodeBreaks.HoldsOfEarlierIncarnation::new),
   /** P2: a node believes a view that was sent to an incarnation before it. */
   BELIEVE_A_VIEW_ADDRESSED_TO_AN_EARLIER_INCARNATION(
       "P2",
-      ViewBreaks.ToEarlierIncarnation::new,
+      atNodes(Message.ViewTold.class, NodeBreaks::toThisIncarnation),
       Fault.ISOLATE_PRIMARY,
       Fault.REPEAT,
       Fault.BLINK_AFTER_PROMOTION),
   /** P6: a follower says what it holds before its journal is aligned with the epoch. */
-  COUNT_A_HOLD_BEFORE_IT_IS_ALIGNED("P6", HoldBeforeAligned::new),
+  COUNT_A_HOLD_BEFORE_IT_IS_ALIGNED("P6", NodeBreaks.HoldBeforeAligned::new),
   /** P8 c: the primary drops a newcomer by itself after it has asked for it. */
-  GIVE_UP_A_NEWCOMER_AFTER_ASKING_FOR_IT("P8c", GiveUpNewcomer::new),
+  GIVE_UP_A_NEWCOMER_AFTER_ASKING_FOR_IT("P8c", NodeBreaks.GiveUpNewcomer::new),
   /** P8 b: an Admit is taken as binding although a higher view came after it. */
   ADMIT_BY_AN_EARLIER_VIEWS_REQUEST(
       "P8b",
       3,
-      WatchdogBreaks.AdmitOfEarlierView::new,
+      atWatchdogs(Message.OfPeer.class, WatchdogBreaks::ofThisView),
       Fault.CUT_WATCHDOG,
       Fault.DELAY,
       Fault.LOSS,
@@ -62,18 +64,18 @@ public enum Break {
       Fault.ISOLATE_PRIMARY,
       Fault.APPLY_LAG),
   /** P9: a survivor that is alone does not force. */
-  FORGET_TO_FORCE_WHEN_ALONE("P9", ForceBreaks.NeverForced::new),
+  FORGET_TO_FORCE_WHEN_ALONE("P9", DiskBreaks.NeverForced::new),
   /** P9: a survivor that is left alone does not force what it holds before it takes the view up. */
   FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE(
-      "P9", ForceBreaks.HeldNotForced::new, Fault.POWER_LOSS, Fault.BLINK, Fault.CUT_NODES),
+      "P9", DiskBreaks.HeldNotForced::new, Fault.POWER_LOSS, Fault.BLINK, Fault.CUT_NODES),
   /** P9: a survivor that is alone applies a record before it is forced. */
-  APPLY_BEFORE_FORCING_WHEN_ALONE("P9", ForceBreaks.AppliedUnforced::new),
+  APPLY_BEFORE_FORCING_WHEN_ALONE("P9", DiskBreaks.AppliedUnforced::new),
   /** P4: a survivor that is alone sends a record before it is forced. */
-  SEND_BEFORE_FORCING_WHEN_ALONE("P4", ForceBreaks.ForcedLate::new),
+  SEND_BEFORE_FORCING_WHEN_ALONE("P4", DiskBreaks.ForcedLate::new),
   /** P6: what is forced behind a cut may be lost with the cut. */
   FORGET_TO_FORCE_A_CUT(
       "P6",
-      ForceBreaks.CutNotForced::new,
+      DiskBreaks.CutNotForced::new,
       Fault.POWER_LOSS,
       Fault.ISOLATE_PRIMARY,
       Fault.CRASH,
@@ -84,17 +86,18 @@ public enum Break {
   /** P8 a: a snapshot is taken of records that are not forced, and the journal is pruned. */
   FORGET_TO_FORCE_BEFORE_A_SNAPSHOT("P8a", Fault.SNAPSHOT, Fault.POWER_LOSS),
   /** I4: rules are raised that a member cannot apply. */
-  RAISE_RULES_AHEAD_OF_A_MEMBER("I4", UpgradeAhead::new),
+  RAISE_RULES_AHEAD_OF_A_MEMBER("I4", atNodes(Message.Heartbeat.class, NodeBreaks::ofNewestBuild)),
   /** I4: rules are raised while a node is away, which may come back with the build that it had. */
   RAISE_RULES_WHILE_A_NODE_IS_AWAY("I4", Fault.UPGRADE, Fault.CRASH),
   /** I4: the wire's version rises though the last watchdog has never had the newer build. */
   RAISE_THE_WIRE_WITHOUT_A_WATCHDOG("I4", Fault.MIXED_WIRE),
   /** I4: a build is let in that does not speak the pair's version of the wire. */
-  LET_IN_A_BUILD_THAT_IS_TOO_NEW("I4", WireBreaks.AnyBuild::new, Fault.MIXED_WIRE),
+  LET_IN_A_BUILD_THAT_IS_TOO_NEW(
+      "I4", atWatchdogs(Message.Claimed.class, WatchdogBreaks::ofAnyBuild), Fault.MIXED_WIRE),
   /** W4: a watchdog that takes over does not ask which version of the wire the nodes keep. */
   FORGET_THE_WIRE_AT_A_TAKEOVER(
       "W4",
-      WireBreaks.NotTakenOver::new,
+      atWatchdogs(Message.Promised.class, WatchdogBreaks::keepingFirstWire),
       Fault.MIXED_WIRE,
       Fault.WATCHDOG_CRASH,
       Fault.LOST_REGISTER),
@@ -131,23 +134,25 @@ public enum Break {
   /** W2: a node that has died does not know any more which watchdog it promised to follow. */
   FORGET_A_PROMISE("W2"),
   /** W3: a watchdog decides though a member may go on under the one before it. */
-  TAKE_OVER_WITHOUT_ALL_MEMBERS("W3", OneMemberAsked::new),
+  TAKE_OVER_WITHOUT_ALL_MEMBERS(
+      "W3", atWatchdogs(Message.Promised.class, WatchdogBreaks::asIfAlone)),
   /** W3: nobody knows any more whom a primary that has died wanted to be admitted. */
-  FORGET_WHO_IS_BEING_ADMITTED("W3", KeptBreaks.NewcomerForgotten::new),
+  FORGET_WHO_IS_BEING_ADMITTED("W3"),
   /** W4: a node answers alone under a view that a loss of power takes from its disk. */
-  FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS("W4", KeptBreaks.NeverForced::new),
+  FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS("W4"),
   /** P12: an observer says what it holds, as a newcomer does. */
-  COUNT_ON_AN_OBSERVER("P12", ObserverSaysWhatItHolds::new),
+  COUNT_ON_AN_OBSERVER("P12", NodeBreaks.ObserverSaysWhatItHolds::new),
   /** O4: a snapshot counts, and what its state has said may be lost with the host's power. */
   FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT("O4", Fault.POWER_LOSS, Fault.SNAPSHOT, Fault.CRASH),
   /** O1: two outputs of a stream have the same number. */
-  GIVE_AN_OUTPUTS_NUMBER_TWICE("O1", NumberGivenTwice::new),
+  GIVE_AN_OUTPUTS_NUMBER_TWICE("O1"),
   /** O3: a follower takes what each node sends. */
   TAKE_AN_OUTPUT_OF_EACH_NODE("O3"),
   /** O9: what another component says is followed from another place than where the state is. */
   LEAVE_AN_OUTPUT_OF_A_LINK_OUT("O9"),
   /** Linearizable reads: a question is answered without a place in the order of operations. */
-  ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND("linearizable reads", AnswerFromStateAtHand::new),
+  ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND(
+      "linearizable reads", atNodes(Message.Query.class, NodeBreaks::unsequenced)),
   /** True time: a record's time is that of the primary's host, whatever the others' clocks show. */
   BELIEVE_ONE_CLOCK("true time", Fault.CLOCK_HOURS_OFF, Fault.CRASH),
   /** Exactly once: an operation that is offered again gets no answer. */
@@ -215,5 +220,29 @@ public enum Break {
     public boolean breaks(Break rule) {
       return rule == what;
     }
+  }
+
+  /** Changes each message of a type that reaches a node. */
+  private static <M extends Message> Supplier<Sabotage> atNodes(
+      Class<M> type, BiFunction<SimNode, M, Message> change) {
+    return () ->
+        new Sabotage() {
+          @Override
+          public Message arriving(SimNode node, Message message) {
+            return type.isInstance(message) ? change.apply(node, type.cast(message)) : message;
+          }
+        };
+  }
+
+  /** Changes each message of a type that reaches a watchdog. */
+  private static <M extends Message> Supplier<Sabotage> atWatchdogs(
+      Class<M> type, BiFunction<SimWatchdog, M, Message> change) {
+    return () ->
+        new Sabotage() {
+          @Override
+          public Message arriving(SimWatchdog watchdog, Message message) {
+            return type.isInstance(message) ? change.apply(watchdog, type.cast(message)) : message;
+          }
+        };
   }
 }

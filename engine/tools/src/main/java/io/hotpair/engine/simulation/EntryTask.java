@@ -6,14 +6,16 @@ import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.EpochTable;
 
 /**
  * Asks to be let in until it is, and keeps in the directory whom the node follows and the last view
  * that it adopted, as the registration and the membership agent of a production node do.
  */
-final class EntryTask {
+final class EntryTask implements KeptRegister.Store {
   private static final long ASK_INTERVAL_NS = 5_000_000;
   private static final long SPEAKS_INTERVAL_NS = 15_000_000;
 
@@ -21,6 +23,7 @@ final class EntryTask {
   private final SimNode node;
   private final Claim claim;
   private final FollowedRegister register;
+  private final SimKept directory;
   private final KeptRegister kept;
   private final long startedNs;
   private long dueNs = Long.MIN_VALUE;
@@ -32,9 +35,8 @@ final class EntryTask {
     this.node = node;
     SimDisk disk = node.disk();
     register = new FollowedRegister(disk.registerId());
-    SimKept found = disk.kept();
-    KeptRegister.Store store = world.sabotage().keptIn(found);
-    kept = new KeptRegister(register, store, found.view(), found.newcomer());
+    directory = disk.kept();
+    kept = new KeptRegister(register, this, directory.view(), directory.newcomer());
     startedNs = node.monotonicNs();
     EpochTable epochs = node.journal().epochs();
     claim =
@@ -73,6 +75,25 @@ final class EntryTask {
         disk.volumeId(),
         false,
         label);
+  }
+
+  @Override
+  public void write(KeptView view, Member asked) {
+    directory.write(
+        view, world.sabotage().breaks(Break.FORGET_WHO_IS_BEING_ADMITTED) ? null : asked);
+  }
+
+  @Override
+  public void force() {
+    if (!isForced()) {
+      directory.force();
+    }
+  }
+
+  @Override
+  public boolean isForced() {
+    return directory.isForced()
+        || world.sabotage().breaks(Break.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS);
   }
 
   /** Whether a view of a register is to be listened to. */

@@ -18,7 +18,11 @@ interface Message {
   /** What the watchdog and the other nodes hear of a node again and again. */
   record Heartbeat(
       NodeReport report, long digestSequence, long digest, RuleVersions applicable, long hostTimeNs)
-      implements Message {}
+      implements Message {
+    Heartbeat with(NodeReport otherReport, RuleVersions otherRules) {
+      return new Heartbeat(otherReport, digestSequence, digest, otherRules, hostTimeNs);
+    }
+  }
 
   record Claimed(Claim claim) implements Message {}
 
@@ -33,8 +37,8 @@ interface Message {
       return kept.view();
     }
 
-    ViewTold withView(View other) {
-      return new ViewTold(kept.with(other), targetId, targetIncarnation, hostTimeNs);
+    ViewTold with(KeptView other) {
+      return new ViewTold(other, targetId, targetIncarnation, hostTimeNs);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 
 /**
@@ -31,16 +30,6 @@ interface Sabotage {
   /** Something rare that a node says to another, or to the watchdog; null if it is kept back. */
   default PeerMessage leaving(SimNode node, PeerMessage message) {
     return message;
-  }
-
-  /** Where a node keeps what the register has. */
-  default KeptRegister.Store keptIn(SimKept directory) {
-    return directory;
-  }
-
-  /** A record of an output log, as a node sends it to a follower. */
-  default byte[] said(byte[] record) {
-    return record;
   }
 
   /** A node begins a step. */

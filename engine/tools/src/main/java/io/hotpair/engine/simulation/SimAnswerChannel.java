@@ -46,7 +46,9 @@ final class SimAnswerChannel implements AnswerChannel {
       return Result.BACK_PRESSURED;
     }
     if (status != Status.REPEAT || !world.sabotage().breaks(Break.FORGET_THE_REPLY_CACHE)) {
-      byte[] said = status == Status.OUTPUT ? world.sabotage().said(bytes) : bytes;
+      boolean isTwice =
+          status == Status.OUTPUT && world.sabotage().breaks(Break.GIVE_AN_OUTPUTS_NUMBER_TWICE);
+      byte[] said = isTwice ? NodeBreaks.numberedTwice(bytes) : bytes;
       Message.Answer answer =
           new Message.Answer(node.id(), status, sessionId, clientSequence, sequence, said);
       world

@@ -1,11 +1,10 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.protocol.Member;
 
 /** What a directory keeps of the register: it survives the process, and the host once forced. */
-final class SimKept implements KeptRegister.Store {
+final class SimKept {
   private static final Entry NOTHING = new Entry(KeptView.NONE, null);
 
   private Entry entry = NOTHING;
@@ -13,18 +12,15 @@ final class SimKept implements KeptRegister.Store {
 
   private record Entry(KeptView view, Member newcomer) {}
 
-  @Override
-  public void write(KeptView view, Member asked) {
+  void write(KeptView view, Member asked) {
     entry = new Entry(view, asked);
   }
 
-  @Override
-  public void force() {
+  void force() {
     forced = entry;
   }
 
-  @Override
-  public boolean isForced() {
+  boolean isForced() {
     return forced == entry;
   }
 

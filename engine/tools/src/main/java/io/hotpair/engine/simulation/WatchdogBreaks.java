@@ -1,6 +1,10 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.Member;
@@ -9,9 +13,70 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Breaks of what the watchdog decides. */
+/** Breaks of what the watchdog hears and decides; {@link Break} names the rule of each. */
 final class WatchdogBreaks {
   private WatchdogBreaks() {}
+
+  /** An Admit that was sequenced in an earlier view is taken as binding in this one. */
+  static Message ofThisView(SimWatchdog watchdog, Message.OfPeer peer) {
+    return peer.said() instanceof PeerMessage.AdmitRequest request
+        ? new Message.OfPeer(
+            new PeerMessage.AdmitRequest(
+                request.from(), watchdog.view().version(), request.newcomer()))
+        : peer;
+  }
+
+  /** Each process that asks to be let in seems to speak all versions of the wire up to its own. */
+  static Message ofAnyBuild(SimWatchdog watchdog, Message.Claimed claimed) {
+    Claim said = claimed.claim();
+    return new Message.Claimed(
+        new Claim(
+            said.nodeId(),
+            said.processId(),
+            said.startedNs(),
+            said.incarnation(),
+            said.clusterId(),
+            said.registerId(),
+            said.opening(),
+            said.ownVersion(),
+            said.journal(),
+            said.terms(),
+            new WireVersions(SimBuilds.FIRST, said.wire().newest()),
+            said.home(),
+            said.isObserver()));
+  }
+
+  /** All nodes seem to keep the first version of the wire. */
+  static Message keepingFirstWire(SimWatchdog watchdog, Message.Promised promised) {
+    KeptView kept = promised.promise().kept();
+    return keeping(
+        promised.promise(),
+        new KeptView(
+            kept.registerId(),
+            kept.view(),
+            kept.former(),
+            kept.seats(),
+            kept.forcedNodeId(),
+            SimBuilds.FIRST));
+  }
+
+  /** A member that promises seems to be the only one, so that no other is asked. */
+  static Message asIfAlone(SimWatchdog watchdog, Message.Promised promised) {
+    Promise promise = promised.promise();
+    View view = promise.kept().view();
+    int nodeId = promise.claim().nodeId();
+    if (view.incarnationOf(nodeId) == 0) {
+      return promised;
+    }
+    Member own = new Member(nodeId, view.incarnationOf(nodeId));
+    View alone = new View(view.version(), view.epoch(), nodeId, List.of(own), view.isForced());
+    return keeping(promise, promise.kept().with(alone));
+  }
+
+  private static Message keeping(Promise said, KeptView kept) {
+    return new Message.Promised(
+        new Promise(said.claim(), said.registerId(), said.silentNs(), kept, said.newcomer()));
+  }
 
   private static boolean promote(SimWatchdog watchdog, NodeReport report) {
     View view = watchdog.view();
@@ -66,19 +131,6 @@ final class WatchdogBreaks {
     }
   }
 
-  /** An Admit that was sequenced in an earlier view is taken as binding in this one. */
-  static final class AdmitOfEarlierView implements Sabotage {
-    @Override
-    public Message arriving(SimWatchdog watchdog, Message message) {
-      return message instanceof Message.OfPeer peer
-              && peer.said() instanceof PeerMessage.AdmitRequest request
-          ? new Message.OfPeer(
-              new PeerMessage.AdmitRequest(
-                  request.from(), watchdog.view().version(), request.newcomer()))
-          : message;
-    }
-  }
-
   /** Of a node that is no member counts what it said first, as if it were said now. */
   static final class NoRollCall implements Sabotage {
     private final Map<Member, NodeReport> first = new HashMap<>();
@@ -100,12 +152,7 @@ final class WatchdogBreaks {
       changed
           .adopted(view.version(), Math.min(view.epoch(), now.epoch()))
           .journal(then.lastEpoch(), then.held());
-      return new Message.Heartbeat(
-          changed,
-          heartbeat.digestSequence(),
-          heartbeat.digest(),
-          heartbeat.applicable(),
-          heartbeat.hostTimeNs());
+      return heartbeat.with(changed, heartbeat.applicable());
     }
   }
 }

@@ -2,12 +2,14 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.protocol.NodeRole;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
-/** Breaks of when a journal is forced. */
-final class ForceBreaks {
-  private ForceBreaks() {}
+/** Breaks of when records reach the disk; {@link Break} names the rule of each. */
+final class DiskBreaks {
+  private DiskBreaks() {}
 
   private static boolean isLeftAlone(SimNode node) {
     return node.durability() == Durability.FORCED_WHEN_ALONE
@@ -85,6 +87,37 @@ final class ForceBreaks {
     @Override
     public void force(SimNode node) {
       node.disk().forceRecords();
+    }
+  }
+
+  /**
+   * What a primary appends reaches its disk only when its next step begins, after it was sent: a
+   * process that dies before that leaves a journal without it.
+   */
+  static final class SendBeforeJournaling implements Sabotage {
+    /** Where the journals of primaries end on the disk, by node id. */
+    private final Map<Integer, Long> journaled = new HashMap<>();
+
+    @Override
+    public void beforeStep(SimNode node) {
+      if (node.protocol().isSequencing()) {
+        journaled.put(node.id(), node.disk().last());
+      } else {
+        journaled.remove(node.id());
+      }
+    }
+
+    @Override
+    public boolean isApplying(SimNode node) {
+      return journaled.getOrDefault(node.id(), Long.MAX_VALUE) >= node.disk().last();
+    }
+
+    @Override
+    public void onDeath(SimNode node) {
+      Long last = journaled.remove(node.id());
+      if (last != null && node.protocol().isSequencing()) {
+        node.disk().drop(last);
+      }
     }
   }
 }
