@@ -22,12 +22,16 @@ public record BreakResult(Break what, int nodes, long seeds, WorldResult caught)
    */
   public static BreakResult search(Break what, int nodes, long from, long limit) {
     for (long seed = from; seed < from + limit; seed++) {
-      WorldResult result = Simulator.run(seed, nodes, what, 0);
-      if (result.isFailed() && !Simulator.runUnbroken(seed, nodes, what).isFailed()) {
+      WorldResult result = run(seed, nodes, what, what.newSabotage());
+      if (result.isFailed() && !run(seed, nodes, what, Sabotage.NONE).isFailed()) {
         return new BreakResult(what, nodes, seed - from + 1, result);
       }
     }
     return new BreakResult(what, nodes, limit, null);
+  }
+
+  private static WorldResult run(long seed, int nodes, Break what, Sabotage sabotage) {
+    return Simulator.run(seed, nodes, what.watchdogs(), what.faults(), sabotage, 0);
   }
 
   /**
@@ -42,16 +46,8 @@ public record BreakResult(Break what, int nodes, long seeds, WorldResult caught)
   @Override
   public String toString() {
     String name = what.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    return isCaught()
-        ? String.format(
-            Locale.ROOT,
-            "%-50s %-12s %d nodes  %6d  %s",
-            name,
-            what.rule(),
-            nodes,
-            seeds,
-            caught.violation().invariant())
-        : String.format(
-            Locale.ROOT, "%-50s %-12s %d nodes  %6d  NOT CAUGHT", name, what.rule(), nodes, seeds);
+    String by = isCaught() ? caught.violation().invariant() : "NOT CAUGHT";
+    return String.format(
+        Locale.ROOT, "%-50s %-12s %d nodes  %6d  %s", name, what.rule(), nodes, seeds, by);
   }
 }

@@ -34,14 +34,10 @@ final class Channel {
     envelopes.pollFirst();
   }
 
-  void loseArrived(long nowNs) {
-    while (!envelopes.isEmpty() && envelopes.peekFirst().arrivalNs() <= nowNs) {
+  void loseUpTo(long arrivalNs) {
+    while (!envelopes.isEmpty() && envelopes.peekFirst().arrivalNs() <= arrivalNs) {
       envelopes.pollFirst();
     }
-  }
-
-  void loseAll() {
-    envelopes.clear();
   }
 
   void loseTail(Chance chance, long nowNs) {

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.EpochTable;
 
@@ -112,10 +113,9 @@ final class EntryTask implements KeptRegister.Store {
         register.onStored(register.wanted());
       }
       long silentNs = node.protocol().watchdogSilentNs(node.monotonicNs());
-      node.output()
-          .promise(
-              kept.promise(
-                  now(node.incarnation()), Math.min(silentNs, node.monotonicNs() - startedNs)));
+      Promise promise =
+          kept.promise(now(node.incarnation()), Math.min(silentNs, node.monotonicNs() - startedNs));
+      node.output().tellWatchdog(new Message.Promised(promise));
       node.output().speaks(new Message.Speaks(asked.speakerId(), 0, asked.wire()));
     }
   }
@@ -165,7 +165,7 @@ final class EntryTask implements KeptRegister.Store {
       if (nowNs >= dueNs) {
         dueNs = nowNs + ASK_INTERVAL_NS;
         long given = isToAskAnew() ? 0 : node.incarnation();
-        node.output().claim(new Message.Claimed(now(given)));
+        node.output().tellWatchdog(new Message.Claimed(now(given)));
       }
     }
     if (isStoring && (node.incarnation() != 0 || register.wanted() != register.id())) {

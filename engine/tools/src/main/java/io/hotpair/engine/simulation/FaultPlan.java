@@ -310,9 +310,7 @@ final class FaultPlan {
   /** Nothing goes wrong from now on, and what was wrong is mended. */
   void heal() {
     isHealed = true;
-    for (int i = 0; i < dueNs.length; i++) {
-      dueNs[i] = Long.MAX_VALUE;
-    }
+    Arrays.fill(dueNs, Long.MAX_VALUE);
     for (Repair repair : repairs) {
       repair.action().run();
     }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.internal.session.BytesOperation;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.Outputs;
 import io.hotpair.engine.service.ReplicatedService;
@@ -28,7 +29,7 @@ final class GuestService implements ReplicatedService {
   private final ReplicatedService guest;
   private final Guest supply;
   private final Observer observer;
-  private final GuestOperation operation = new GuestOperation();
+
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
 
   /** The last number of each stream that the guest has said anything on. */
@@ -138,7 +139,11 @@ final class GuestService implements ReplicatedService {
   public int onOperation(Operation carrier, MutableDirectBuffer into) {
     int length = own.onOperation(carrier, into);
     byte[] bytes = supply.operations().get((int) (carrier.sequence() % supply.operations().size()));
-    operation.wrap(carrier, bytes);
+    Operation operation =
+        new BytesOperation(carrier.possibleRepeat())
+            .wrap(new UnsafeBuffer(bytes), 0, bytes.length)
+            .at(carrier.sequence(), carrier.timestampNs())
+            .by(carrier.sessionId(), carrier.clientSequence());
     requireToGoOn(
         () -> {
           int answerLength = answerOf(operation); // what it says meanwhile changes the hash

@@ -37,7 +37,13 @@ final class NodeInbox {
     if (message instanceof Message.Heartbeat heartbeat) {
       onHeartbeat(heartbeat);
     } else if (message instanceof Message.Ack ack) {
-      onAck(ack);
+      pipeline.onAck(
+          ack.fromId(),
+          ack.fromIncarnation(),
+          ack.epoch(),
+          ack.held(),
+          ack.committed(),
+          node.monotonicNs());
     } else if (message instanceof Message.ViewTold told) {
       onView(told);
     } else if (message instanceof Message.ViewPassedOn passed) {
@@ -105,16 +111,6 @@ final class NodeInbox {
       hear(fromId, heartbeat.hostTimeNs());
     }
     pipeline.onDigest(fromId, heartbeat.digestSequence(), heartbeat.digest());
-  }
-
-  private void onAck(Message.Ack ack) {
-    pipeline.onAck(
-        ack.fromId(),
-        ack.fromIncarnation(),
-        ack.epoch(),
-        ack.held(),
-        ack.committed(),
-        node.monotonicNs());
   }
 
   private boolean takeOfClient(Message message) {

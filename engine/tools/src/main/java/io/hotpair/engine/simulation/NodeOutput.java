@@ -1,24 +1,39 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.PeerOutput;
+import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.JournalCursor;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A node's way to the others. Each call is a point at which the node may die. */
 final class NodeOutput implements PeerOutput {
+  private static final long CONNECT_NS = 2_000_000;
+
   private final World world;
   private final SimNode node;
+  private final long beatIntervalNs;
+  private long beatDueNs = Long.MIN_VALUE;
+  private long beats;
 
   NodeOutput(World world, SimNode node) {
     this.world = world;
     this.node = node;
+    beatIntervalNs = world.swarm().watchdogTimings().heartbeatIntervalNs();
+  }
+
+  private static byte[] copy(DirectBuffer buffer, int offset, int length) {
+    byte[] bytes = new byte[length];
+    buffer.getBytes(offset, bytes);
+    return bytes;
   }
 
   private boolean isFull() {
@@ -30,7 +45,7 @@ final class NodeOutput implements PeerOutput {
     world.sendToNode(node.station(), type, peer, message, node.localNs());
   }
 
-  private void tellWatchdog(Message message) {
+  void tellWatchdog(Message message) {
     for (SimWatchdog watchdog : world.watchdogs()) {
       if (world.builds().hear(node.station(), watchdog.endpoint())) {
         world
@@ -48,14 +63,6 @@ final class NodeOutput implements PeerOutput {
     }
   }
 
-  void claim(Message.Claimed claimed) {
-    tellWatchdog(claimed);
-  }
-
-  void promise(Promise promise) {
-    tellWatchdog(new Message.Promised(promise));
-  }
-
   /** Only where builds differ: elsewhere it would change nothing but what is drawn next. */
   void speaks(Message.Speaks speaks) {
     if (world.swarm().has(Fault.MIXED_WIRE)) {
@@ -63,7 +70,37 @@ final class NodeOutput implements PeerOutput {
     }
   }
 
-  void heartbeat(Message.Heartbeat heartbeat) {
+  /** Sends a heartbeat, with what a production node's say, if one is due. */
+  void beat(long nowNs) {
+    if (nowNs < beatDueNs) {
+      return;
+    }
+    beatDueNs = nowNs + beatIntervalNs;
+    Node pipeline = node.pipeline();
+    ReplicaProtocol protocol = pipeline.protocol();
+    EpochTable epochs = node.journal().epochs();
+    long committed = protocol.committed();
+    long forced = Math.min(committed, node.disk().forced());
+    NodeReport report =
+        new NodeReport()
+            .from(node.id(), protocol.role(), node.incarnation())
+            .beat(++beats, nowNs)
+            .adopted(protocol.view().version(), pipeline.isHolding() ? protocol.view().epoch() : 0)
+            .journal(epochs.lastEpoch(), node.journal().lastSequence())
+            .progress(committed, pipeline.applied())
+            .follows(node.entry().registerId(), node.disk().ownVersion())
+            .forced(epochs.epochOf(committed), epochs.epochOf(forced), forced);
+    for (int peer = 0; peer < world.swarm().nodes(); peer++) {
+      if (peer != node.id()) {
+        report.addPeer(peer, protocol.peers().silentNs(peer, nowNs), protocol.peers().beat(peer));
+      }
+    }
+    node.points().pass();
+    long digestSequence = pipeline.digests().lastSequence();
+    long digest = pipeline.digests().digest(digestSequence);
+    Message heartbeat =
+        new Message.Heartbeat(
+            report, digestSequence, digest, pipeline.applicable(), node.clocks().hostTimeNs());
     sendToPeers(StreamType.CONTROL, heartbeat);
     tellWatchdog(heartbeat);
   }
@@ -83,9 +120,7 @@ final class NodeOutput implements PeerOutput {
     if (!world.sabotage().isSending(node) || isFull()) {
       return false;
     }
-    byte[] bytes = new byte[length];
-    buffer.getBytes(offset, bytes);
-    sendToPeers(StreamType.RECORDS, new Message.LiveRecord(bytes));
+    sendToPeers(StreamType.RECORDS, new Message.LiveRecord(copy(buffer, offset, length)));
     return true;
   }
 
@@ -95,8 +130,7 @@ final class NodeOutput implements PeerOutput {
     if (!world.sabotage().isSending(node) || isFull()) {
       return false;
     }
-    byte[] bytes = new byte[record.length()];
-    record.buffer().getBytes(record.offset(), bytes);
+    byte[] bytes = copy(record.buffer(), record.offset(), record.length());
     send(
         StreamType.CATCH_UP,
         followerId,
@@ -128,15 +162,10 @@ final class NodeOutput implements PeerOutput {
     if (isFull()) {
       return false;
     }
-    byte[] bytes = new byte[piece.bytes().capacity()];
-    piece.bytes().getBytes(0, bytes);
+    UnsafeBuffer bytes = new UnsafeBuffer(copy(piece.bytes(), 0, piece.bytes().capacity()));
     SnapshotPiece copy =
         new SnapshotPiece(
-            piece.sequence(),
-            piece.epoch(),
-            piece.totalLength(),
-            piece.offset(),
-            new UnsafeBuffer(bytes));
+            piece.sequence(), piece.epoch(), piece.totalLength(), piece.offset(), bytes);
     send(
         StreamType.CATCH_UP,
         follower.nodeId(),
@@ -146,13 +175,66 @@ final class NodeOutput implements PeerOutput {
 
   @Override
   public AnswerChannel openAnswers(int responseStreamId, String responseChannel) {
-    return new SimAnswerChannel(world, node, responseChannel);
+    return new Answers(responseChannel);
   }
 
   @Override
   public void drainRecords() {
     while (node.poll(StreamType.RECORDS, Integer.MAX_VALUE) > 0) {
       node.points().pass();
+    }
+  }
+
+  /** The way to one client, which takes a moment to connect. */
+  private final class Answers implements AnswerChannel {
+    private final String channel;
+    private final SimClient client;
+    private final long connectedNs = world.nowNs() + CONNECT_NS;
+
+    Answers(String channel) {
+      this.channel = channel;
+      client = world.client(channel);
+    }
+
+    @Override
+    public Result send(
+        Status status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      node.points().pass();
+      byte[] bytes = copy(buffer, offset, length);
+      boolean isAnswer = status == Status.OK || status == Status.REPEAT;
+      if (isAnswer || (status == Status.NO_ANSWER && sequence > 0)) {
+        world.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);
+      }
+      if (!client.channel().equals(channel)
+          || node.localNs() < connectedNs
+          || world.network().isLosing(node.endpoint(), client.endpoint())) {
+        return Result.NOT_CONNECTED;
+      }
+      if (world.faults().isBackPressured(node.id())) {
+        return Result.BACK_PRESSURED;
+      }
+      if (status != Status.REPEAT || !world.sabotage().breaks(Break.FORGET_THE_REPLY_CACHE)) {
+        boolean isTwice =
+            status == Status.OUTPUT && world.sabotage().breaks(Break.GIVE_AN_OUTPUTS_NUMBER_TWICE);
+        byte[] said = isTwice ? NodeBreaks.numberedTwice(bytes) : bytes;
+        Message.Answer answer =
+            new Message.Answer(node.id(), status, sessionId, clientSequence, sequence, said);
+        world
+            .network()
+            .send(node.station(), StreamType.ANSWERS, client.endpoint(), answer, node.localNs());
+      }
+      return Result.SENT;
+    }
+
+    @Override
+    public void close() {
+      // nothing is held
     }
   }
 }

@@ -12,7 +12,8 @@ final class SimNetwork {
   private static final long MOST_LATENCY_NS = 300_000_000;
 
   private final int endpoints;
-  private final Swarm swarm;
+  private final Swarm.Links links;
+  private final long meanFaultNs;
   private final Chance chance;
   private final List<List<List<Channel>>> inboxes = new ArrayList<>();
   private final boolean[][] isLosing;
@@ -23,7 +24,8 @@ final class SimNetwork {
 
   SimNetwork(int endpoints, Swarm swarm, Chance chance) {
     this.endpoints = endpoints;
-    this.swarm = swarm;
+    links = swarm.links();
+    meanFaultNs = swarm.meanFaultNs();
     this.chance = chance;
     isLosing = new boolean[endpoints][endpoints];
     isHolding = new boolean[endpoints][endpoints];
@@ -44,7 +46,7 @@ final class SimNetwork {
 
   void send(Station from, StreamType type, int to, Message message, long nowNs) {
     int at = from.endpoint();
-    if (isLosing[at][to] || (!isHealed && chance.happens(swarm.lossRate()))) {
+    if (isLosing[at][to] || (!isHealed && chance.happens(links.lossRate()))) {
       return;
     }
     Channel channel = from.channel(type, to);
@@ -53,10 +55,10 @@ final class SimNetwork {
       from.channel(type, to, channel);
       inboxes.get(to).get(type.ordinal()).add(channel);
     }
-    long latencyNs = swarm.leastLatencyNs() + chance.about(swarm.moreLatencyNs());
+    long latencyNs = links.leastLatencyNs() + chance.about(links.moreLatencyNs());
     if (!isHealed) {
-      if (chance.happens(swarm.repairRate())) {
-        latencyNs += chance.about(swarm.repairNs());
+      if (chance.happens(links.repairRate())) {
+        latencyNs += chance.about(links.repairNs());
       }
       latencyNs += (long) (latencyNs * slowness[at][to]);
     }
@@ -65,19 +67,10 @@ final class SimNetwork {
     if (message instanceof Message.ViewTold) {
       toldViews.get(to).add(message);
     }
-    if (!isHealed && chance.happens(swarm.repeatRate())) {
-      stray(
-          from.endpoint(),
-          type,
-          to,
-          message,
-          nowNs + latencyNs + chance.about(swarm.meanFaultNs()));
+    if (!isHealed && chance.happens(links.repeatRate())) {
+      long lateNs = nowNs + latencyNs + chance.about(meanFaultNs);
+      stray(at, type, to, List.of(message), lateNs);
     }
-  }
-
-  /** A message comes once more, much later, outside of its stream. */
-  private void stray(int from, StreamType type, int to, Message message, long arrivalNs) {
-    stray(from, type, to, List.of(message), arrivalNs);
   }
 
   /** Messages come once more, in their order, as if they had taken a slower way. */
@@ -120,13 +113,13 @@ final class SimNetwork {
   /** A process starts at an endpoint; sometimes a view long past is among what reaches it first. */
   private void strayViews(int endpoint, long nowNs) {
     List<Message> views = toldViews.get(endpoint);
-    if (isHealed || swarm.repeatRate() == 0 || views.isEmpty() || !chance.happens(0.5)) {
+    if (isHealed || links.repeatRate() == 0 || views.isEmpty() || !chance.happens(0.5)) {
       return;
     }
     int back = 1 + chance.below(Math.min(views.size(), 20));
     Message view = views.get(views.size() - back);
-    stray(
-        endpoint, StreamType.CONTROL, endpoint, view, nowNs + chance.about(swarm.moreLatencyNs()));
+    long arrivalNs = nowNs + chance.about(links.moreLatencyNs());
+    stray(endpoint, StreamType.CONTROL, endpoint, List.of(view), arrivalNs);
   }
 
   /**
@@ -136,13 +129,10 @@ final class SimNetwork {
     strayViews(endpoint, nowNs);
     for (List<Channel> channels : inboxes.get(endpoint)) {
       for (Channel channel : channels) {
-        if (isHolding[channel.from().endpoint()][endpoint] || chance.happens(0.7)) {
-          if (!isHolding[channel.from().endpoint()][endpoint]) {
-            channel.loseArrived(nowNs);
-          }
-        } else {
-          channel.loseAll();
+        if (isHolding[channel.from().endpoint()][endpoint]) {
+          continue;
         }
+        channel.loseUpTo(chance.happens(0.7) ? nowNs : Long.MAX_VALUE);
       }
     }
   }

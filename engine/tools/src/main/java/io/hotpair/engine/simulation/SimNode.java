@@ -47,7 +47,6 @@ final class SimNode {
   private Node pipeline;
   private NodeOutput output;
   private NodeInbox inbox;
-  private HeartbeatTask heartbeat;
   private EntryTask entry;
   private SnapshotTask snapshots;
   private LateFeeds late;
@@ -140,7 +139,7 @@ final class SimNode {
             new NodeSettings(
                 id, world.swarm().protocolSettings(), world.swarm().pipelineSettings()),
             journal,
-            snapshots == null ? SnapshotDepot.NONE : snapshots.depot(),
+            snapshots == null ? SnapshotDepot.NONE : snapshots,
             newService(),
             output,
             new NodeTrace(world, this, snapshots),
@@ -162,7 +161,6 @@ final class SimNode {
     inbox = new NodeInbox(sabotage, this);
     entry = new EntryTask(world, this, chance.anyLong());
     pipeline.keep(entry.kept());
-    heartbeat = new HeartbeatTask(world, this);
     isUp = true;
     world.checks().onStart(this);
     world.event(name, "starts, journal from # to #", disk.first(), disk.last());
@@ -183,7 +181,7 @@ final class SimNode {
               }
               world.history().onApplied(name, operation, hash, SimClock.trueNs(localNs()));
             },
-            world.swarm().snapshotPadding());
+            world.swarm().snapshots().padding());
     return world.guest().isThere()
         ? new GuestService(
             own, world.guest(), (sequence, hash) -> world.history().onGuest(name, sequence, hash))
@@ -205,7 +203,7 @@ final class SimNode {
     pipeline.onDuty(monotonicNs());
     entry.onDuty(monotonicNs(), chance.happens(0.2));
     if (incarnation() != 0) {
-      heartbeat.onDuty(monotonicNs());
+      output.beat(monotonicNs());
     }
     apply();
     if (chance.happens((double) world.swarm().stepNs() / world.swarm().writeBackNs())) {

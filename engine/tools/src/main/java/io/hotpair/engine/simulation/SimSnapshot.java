@@ -8,7 +8,10 @@ import io.hotpair.engine.internal.snapshot.SnapshotHeader;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.service.SnapshotOutput;
 import io.hotpair.journal.EpochTable;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
@@ -26,27 +29,34 @@ final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
 
   private final byte[] file;
   private final SnapshotHeader header;
-  private final long[] sessions;
-  private final long[] closed;
+  private final Map<Long, Long> sessions = new TreeMap<>();
+  private final LongArrayList closed = new LongArrayList();
   private final RuleVersions rules;
   private final long outputs;
   private final int framesAt;
 
-  private SimSnapshot(
-      byte[] file,
-      SnapshotHeader header,
-      long[] sessions,
-      long[] closed,
-      RuleVersions rules,
-      long outputs,
-      int framesAt) {
+  private SimSnapshot(byte[] file) {
     this.file = file;
-    this.header = header;
-    this.sessions = sessions;
-    this.closed = closed;
-    this.rules = rules;
-    this.outputs = outputs;
-    this.framesAt = framesAt;
+    ByteBuffer in = ByteBuffer.wrap(file).order(ByteOrder.nativeOrder());
+    long sequence = in.getLong();
+    long timestampNs = in.getLong();
+    long digest = in.getLong();
+    EpochTable epochs = new EpochTable();
+    for (long left = in.getLong(); left > 0; left--) {
+      epochs.restore(in.getLong(), in.getLong());
+    }
+    epochs.restoreEnd(sequence);
+    header =
+        new SnapshotHeader(NAME, NAME, sequence, epochs.lastEpoch(), timestampNs, digest, epochs);
+    for (long left = in.getLong(); left > 0; left--) {
+      sessions.put(in.getLong(), in.getLong());
+    }
+    for (long left = in.getLong(); left > 0; left--) {
+      closed.addLong(in.getLong());
+    }
+    rules = new RuleVersions((int) in.getLong(), (int) in.getLong());
+    outputs = in.getLong();
+    framesAt = in.position();
   }
 
   /** Writes a state; the epochs are those of its records. */
@@ -85,38 +95,9 @@ final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
   static SimSnapshot read(byte[] file) {
     UnsafeBuffer buffer = new UnsafeBuffer(file);
     int end = file.length - Long.BYTES;
-    if (end < 0 || buffer.getLong(end) != Mix.of(0, buffer, 0, end)) {
-      return null;
-    }
-    long sequence = buffer.getLong(0);
-    long timestampNs = buffer.getLong(8);
-    long digest = buffer.getLong(16);
-    int at = 32;
-    EpochTable epochs = new EpochTable();
-    for (long rows = buffer.getLong(24); rows > 0; rows--) {
-      epochs.restore(buffer.getLong(at), buffer.getLong(at + 8));
-      at += 16;
-    }
-    epochs.restoreEnd(sequence);
-    long[] sessions = numbers(buffer, at, 2);
-    at += 8 + 8 * sessions.length;
-    long[] closed = numbers(buffer, at, 1);
-    at += 8 + 8 * closed.length;
-    RuleVersions rules = new RuleVersions((int) buffer.getLong(at), (int) buffer.getLong(at + 8));
-    long outputs = buffer.getLong(at + 16);
-    at += 24;
-    SnapshotHeader header =
-        new SnapshotHeader(NAME, NAME, sequence, epochs.lastEpoch(), timestampNs, digest, epochs);
-    return new SimSnapshot(file, header, sessions, closed, rules, outputs, at);
-  }
-
-  /** So many numbers for each of a list, which begins with its length. */
-  private static long[] numbers(UnsafeBuffer buffer, int at, int each) {
-    long[] numbers = new long[each * (int) buffer.getLong(at)];
-    for (int i = 0; i < numbers.length; i++) {
-      numbers[i] = buffer.getLong(at + 8 + 8 * i);
-    }
-    return numbers;
+    return end >= 0 && buffer.getLong(end) == Mix.of(0, buffer, 0, end)
+        ? new SimSnapshot(file)
+        : null;
   }
 
   private static final class Writer implements SnapshotOutput {
@@ -148,16 +129,12 @@ final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
 
   @Override
   public void forEachSession(SessionVisitor visitor) {
-    for (int i = 0; i < sessions.length; i += 2) {
-      visitor.onSession(sessions[i], sessions[i + 1]);
-    }
+    sessions.forEach(visitor::onSession);
   }
 
   @Override
   public void forEachClosedSession(LongConsumer visitor) {
-    for (long sessionId : closed) {
-      visitor.accept(sessionId);
-    }
+    closed.forEachOrderedLong(visitor);
   }
 
   @Override

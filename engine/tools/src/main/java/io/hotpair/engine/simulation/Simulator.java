@@ -98,29 +98,16 @@ public final class Simulator {
     return run(seed, options, extent, Sabotage.NONE, events);
   }
 
-  /** Runs one world in which a rule is broken on purpose. */
-  static WorldResult run(long seed, int nodes, Break what, int events) {
-    return run(seed, nodes, what.watchdogs(), what.faults(), what.newSabotage(), events);
-  }
-
-  /** The same world with all rules kept. */
-  static WorldResult runUnbroken(long seed, int nodes, Break what) {
-    return run(seed, nodes, what.watchdogs(), what.faults(), Sabotage.NONE, 0);
-  }
-
   /** Runs one world with one watchdog in which a rule may be broken on purpose. */
   static WorldResult run(long seed, int nodes, Set<Fault> faults, Sabotage sabotage, int events) {
     return run(seed, nodes, 1, faults, sabotage, events);
   }
 
-  private static WorldResult run(
+  static WorldResult run(
       long seed, int nodes, int watchdogs, Set<Fault> faults, Sabotage sabotage, int events) {
-    return run(
-        seed,
-        new SimulationOptions(seed, 1, nodes, faults, 1, false, Guest.NONE, watchdogs),
-        Extent.ALL,
-        sabotage,
-        events);
+    SimulationOptions options =
+        new SimulationOptions(seed, 1, nodes, faults, 1, false, Guest.NONE, watchdogs);
+    return run(seed, options, Extent.ALL, sabotage, events);
   }
 
   private static WorldResult run(

@@ -5,35 +5,38 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.session.AnswerOutput;
 import io.hotpair.engine.internal.session.RecordPlayer;
 import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.SnapshotPiece;
+import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
+import java.util.List;
 
 /**
  * The slow thread of one process: takes snapshots by a second instance of the state, lets the
- * journal before them go, and does the work of the depot.
+ * journal before them go, and is the depot of its pipeline. What takes long in production is done
+ * some steps after it was asked for.
  */
-final class SnapshotTask {
-  private static final long NONE = 0;
+final class SnapshotTask implements SnapshotDepot {
+  private static final long NO_GOAL = 0;
+  private static final long NOT_WANTED = -1;
 
   private final World world;
   private final SimNode node;
   private final Chance chance;
   private final SimSnapshots snapshots;
-  private final SimDepot depot;
   private long goal;
+  private long wanted = NOT_WANTED;
+  private SimSnapshot served;
+  private SimSnapshot received;
 
   SnapshotTask(World world, SimNode node, Chance chance) {
     this.world = world;
     this.node = node;
     this.chance = chance;
     snapshots = node.disk().snapshots();
-    depot = new SimDepot(snapshots, world.swarm().heldRecords());
-  }
-
-  SimDepot depot() {
-    return depot;
   }
 
   /** The newest snapshot that the journal continues; null if there is none, and none is needed. */
@@ -64,17 +67,27 @@ final class SnapshotTask {
 
   /** A snapshot from the primary is in place. */
   void onInstalled() {
-    goal = NONE;
+    goal = NO_GOAL;
   }
 
   void onDuty() {
     if (!chance.happens(0.2)) {
       return;
     }
-    depot.work();
-    if (goal != NONE) {
+    if (isComplete()) {
+      received = SimSnapshot.read(snapshots.partial().bytes());
+      if (received != null) {
+        snapshots.add(received);
+      }
+      snapshots.partial(null);
+    }
+    if (wanted != NOT_WANTED) {
+      serve(wanted);
+      wanted = NOT_WANTED;
+    }
+    if (goal != NO_GOAL) {
       long sequence = goal;
-      goal = NONE;
+      goal = NO_GOAL;
       take(sequence);
       prune();
     }
@@ -135,15 +148,86 @@ final class SnapshotTask {
   private void prune() {
     Node pipeline = node.pipeline();
     Journal journal = node.journal();
-    SimSnapshot oldest = snapshots.keep(world.swarm().keptSnapshots(), journal.lastSequence());
+    SimSnapshot oldest = snapshots.keep(world.swarm().snapshots().kept(), journal.lastSequence());
     if (oldest == null) {
       return;
     }
-    long held = Math.max(pipeline.heldFrom(), journal.lastSequence() - world.swarm().heldRecords());
+    long held =
+        Math.max(
+            pipeline.heldFrom(), journal.lastSequence() - world.swarm().snapshots().heldRecords());
     long upTo = Math.min(oldest.sequence(), held - 1);
     if (upTo >= journal.firstSequence()) {
       journal.prune(upTo);
       world.event(node.name(), "prunes up to #", upTo);
+    }
+  }
+
+  @Override
+  public long shortcut(long lastSequence) {
+    long newest = snapshots.newestFirst().isEmpty() ? 0 : snapshots.newestFirst().get(0).sequence();
+    return newest - lastSequence >= world.swarm().snapshots().heldRecords() ? newest : 0;
+  }
+
+  @Override
+  public Served served(long leastSequence, long preferredSequence) {
+    wanted = preferredSequence;
+    return served != null && served.sequence() >= leastSequence ? served : null;
+  }
+
+  @Override
+  public long partialSequence() {
+    return snapshots.partial() == null ? 0 : snapshots.partial().sequence();
+  }
+
+  @Override
+  public long partialLength() {
+    return snapshots.partial() == null ? 0 : snapshots.partial().length();
+  }
+
+  private boolean isComplete() {
+    return snapshots.partial() != null && snapshots.partial().isWhole();
+  }
+
+  @Override
+  public boolean isTakingPieces() {
+    return !isComplete() && received == null;
+  }
+
+  @Override
+  public void onPiece(SnapshotPiece piece) {
+    SimSnapshots.Partial partial = snapshots.partial();
+    boolean isOther =
+        partial == null || !partial.isOf(piece.sequence(), piece.epoch(), piece.totalLength());
+    if (!isTakingPieces() || piece.offset() != (isOther ? 0 : partial.length())) {
+      return;
+    }
+    if (isOther) {
+      partial =
+          new SimSnapshots.Partial(
+              piece.sequence(), piece.epoch(), new byte[(int) piece.totalLength()], 0);
+    }
+    byte[] bytes = new byte[piece.bytes().capacity()];
+    piece.bytes().getBytes(0, bytes);
+    snapshots.partial(partial.with(bytes));
+  }
+
+  @Override
+  public StateSnapshot received() {
+    return received;
+  }
+
+  @Override
+  public void onReceivedUsed() {
+    received = null;
+  }
+
+  /** The one that a follower prefers, or else the newest. */
+  private void serve(long preferred) {
+    List<SimSnapshot> all = snapshots.newestFirst();
+    for (int i = 0; i < all.size(); i++) {
+      if (i == 0 || all.get(i).sequence() == preferred) {
+        served = all.get(i);
+      }
     }
   }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 
 /** The mix of one world: which faults it has and how often, its network, its load. */
 final class Swarm {
+  static final int SESSION_WINDOW = 16;
+
   private static final long MS = 1_000_000;
 
   private final int nodes;
@@ -21,12 +23,7 @@ final class Swarm {
   private final Map<Fault, Long> meanIntervalNs = new EnumMap<>(Fault.class);
   private final long safetyNs;
   private final long stepNs;
-  private final long leastLatencyNs;
-  private final long moreLatencyNs;
-  private final double lossRate;
-  private final double repeatRate;
-  private final double repairRate;
-  private final long repairNs;
+  private final Links links;
   private final long thinkNs;
   private final long meanDownNs;
   private final long meanFaultNs;
@@ -35,9 +32,26 @@ final class Swarm {
   private final long progressTimeoutNs;
   private final long ackHoldNs;
   private final long secondAnswerNs;
-  private final int keptSnapshots;
-  private final int heldRecords;
-  private final int snapshotPadding;
+  private final Snapshots snapshots;
+
+  /** How long a message takes, and how often one is lost, comes again, or waits for a repair. */
+  record Links(
+      long leastLatencyNs,
+      long moreLatencyNs,
+      double lossRate,
+      double repeatRate,
+      double repairRate,
+      long repairNs) {}
+
+  /**
+   * What nodes do with snapshots.
+   *
+   * @param kept how many stay; the journal is pruned behind the oldest of them.
+   * @param heldRecords that are not pruned as long as a follower is being sent them; one that
+   *     misses as many gets a snapshot in their place.
+   * @param padding bytes that make a service's snapshot longer than one piece.
+   */
+  record Snapshots(int kept, int heldRecords, int padding) {}
 
   Swarm(int nodes, Set<Fault> allowed, boolean isWireMixed, Chance chance) {
     this.nodes = nodes;
@@ -49,12 +63,14 @@ final class Swarm {
         .forEach(fault -> draw(fault, allowed, share, frequencyNs, chance));
     safetyNs = chance.between(300 * MS, 1_000 * MS);
     stepNs = chance.scaled(MS / 5, MS);
-    leastLatencyNs = chance.scaled(MS / 20, MS / 2);
-    moreLatencyNs = chance.scaled(MS / 20, MS);
-    lossRate = has(Fault.LOSS) ? chance.between(0.0005, 0.05) : 0;
-    repeatRate = has(Fault.REPEAT) ? chance.between(0.0005, 0.02) : 0;
-    repairRate = chance.between(0, 0.02);
-    repairNs = chance.scaled(MS, 20 * MS);
+    links =
+        new Links(
+            chance.scaled(MS / 20, MS / 2),
+            chance.scaled(MS / 20, MS),
+            has(Fault.LOSS) ? chance.between(0.0005, 0.05) : 0,
+            has(Fault.REPEAT) ? chance.between(0.0005, 0.02) : 0,
+            chance.between(0, 0.02),
+            chance.scaled(MS, 20 * MS));
     thinkNs = chance.scaled(MS / 2, 20 * MS);
     meanDownNs = chance.scaled(2 * MS, 150 * MS);
     meanFaultNs = chance.scaled(5 * MS, 150 * MS);
@@ -62,9 +78,11 @@ final class Swarm {
     writeBackNs = chance.scaled(5 * MS, 1_000 * MS);
     progressTimeoutNs = chance.happens(0.7) ? chance.scaled(60 * MS, 300 * MS) : 0;
     ackHoldNs = chance.happens(0.5) ? chance.scaled(MS / 10, 5 * MS) : 0;
-    keptSnapshots = 1 + chance.below(2);
-    heldRecords = (int) chance.scaled(1, 200);
-    snapshotPadding = chance.happens(0.5) ? (int) chance.scaled(8, 40_000) : 0;
+    snapshots =
+        new Snapshots(
+            1 + chance.below(2),
+            (int) chance.scaled(1, 200),
+            chance.happens(0.5) ? (int) chance.scaled(8, 40_000) : 0);
     secondAnswerNs = chance.happens(0.8) ? chance.scaled(MS, 15 * MS) : 0;
     // Last, so that a seed that a test names has the world that it is named for.
     draw(Fault.NODE_LIST, allowed, share, frequencyNs, chance);
@@ -88,9 +106,7 @@ final class Swarm {
   }
 
   Set<Fault> faults() {
-    return meanIntervalNs.isEmpty()
-        ? EnumSet.noneOf(Fault.class)
-        : EnumSet.copyOf(meanIntervalNs.keySet());
+    return meanIntervalNs.keySet();
   }
 
   long meanIntervalNs(Fault fault) {
@@ -107,8 +123,6 @@ final class Swarm {
         durability,
         new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
   }
-
-  static final int SESSION_WINDOW = 16;
 
   /** What the nodes agree on. */
   Terms terms() {
@@ -154,22 +168,8 @@ final class Swarm {
     return secondAnswerNs;
   }
 
-  /** How many snapshots stay; the journal is pruned behind the oldest of them. */
-  int keptSnapshots() {
-    return keptSnapshots;
-  }
-
-  /**
-   * Records that are not pruned as long as a follower is being sent them; one that misses as many
-   * gets a snapshot in their place.
-   */
-  int heldRecords() {
-    return heldRecords;
-  }
-
-  /** What makes a service's snapshot longer than one piece, in bytes. */
-  int snapshotPadding() {
-    return snapshotPadding;
+  Snapshots snapshots() {
+    return snapshots;
   }
 
   long safetyNs() {
@@ -180,28 +180,8 @@ final class Swarm {
     return stepNs;
   }
 
-  long leastLatencyNs() {
-    return leastLatencyNs;
-  }
-
-  long moreLatencyNs() {
-    return moreLatencyNs;
-  }
-
-  double lossRate() {
-    return lossRate;
-  }
-
-  double repeatRate() {
-    return repeatRate;
-  }
-
-  double repairRate() {
-    return repairRate;
-  }
-
-  long repairNs() {
-    return repairNs;
+  Links links() {
+    return links;
   }
 
   long thinkNs() {
@@ -236,9 +216,9 @@ final class Swarm {
         meanIntervalNs.keySet(),
         safetyNs / MS,
         stepNs / 1000,
-        leastLatencyNs / 1000,
-        moreLatencyNs / 1000,
-        lossRate,
+        links.leastLatencyNs() / 1000,
+        links.moreLatencyNs() / 1000,
+        links.lossRate(),
         meanFaultNs / MS,
         meanDownNs / MS,
         thinkNs / 1e6,

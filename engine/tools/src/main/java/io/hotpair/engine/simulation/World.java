@@ -63,7 +63,7 @@ final class World {
       SimDisk disk = new SimDisk(newHost(), ofNode.split());
       processes.add(new SimNode(this, id, id, disk, ofNode));
     }
-    watchdogs.add(new SimWatchdog(this, 0, watchdogEndpoint(), chance.split()));
+    watchdogs.add(new SimWatchdog(this, 0, nodeCount, chance.split()));
     source = seed % ONE_WITH_A_SOURCE == 0 ? new SimSource(this, seed) : null;
     clients = new SimClient[swarm.clients()];
     boolean isAsking = seed % ONE_WITH_QUESTIONS == 1;
@@ -347,10 +347,6 @@ final class World {
 
   FaultPlan faults() {
     return faults;
-  }
-
-  int watchdogEndpoint() {
-    return swarm.nodes();
   }
 
   int endpoints() {
