@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The first call at which two runs differ, by its index in the first run; its event and number are
@@ -74,14 +73,18 @@ record Difference(long index, String event, long number, String what, String fir
       }
       if (!Arrays.equals(one.answer(), other.answer())) {
         if (one.event().equals(ServiceRun.OPERATION)) {
-          return of(one, "answer", answer(one), answer(other));
+          return of(
+              one,
+              "answer",
+              Effects.describe(one.answer(), codec),
+              Effects.describe(other.answer(), codec));
         }
         if (hasSnapshots) {
           return snapshots(one);
         }
       }
       if (!Arrays.equals(one.said(), other.said())) {
-        String[] texts = OutputDifference.between(one.said(), other.said(), codec);
+        String[] texts = Effects.firstDifferentOutput(one.said(), other.said(), codec);
         return of(one, "output", texts[0], texts[1]);
       }
       return one.digest() == other.digest()
@@ -98,12 +101,6 @@ record Difference(long index, String event, long number, String what, String fir
 
     private Optional<Difference> of(Step at, String what, String one, String other) {
       return Optional.of(new Difference(index, at.event(), at.number(), what, one, other));
-    }
-
-    private String answer(Step step) {
-      StringBuilder json = new StringBuilder();
-      codec.describeAnswer(new UnsafeBuffer(step.answer()), 0, step.answer().length, json);
-      return json.toString();
     }
   }
 

@@ -85,7 +85,7 @@ public final class Trial {
   }
 
   private void start(TrialTrace steps, long applied) {
-    run = new ServiceRun(steps.of(kind.newService()), kind.link(), steps, steps);
+    run = steps.start(kind);
     if (applied > 0) {
       readSnapshot();
     }

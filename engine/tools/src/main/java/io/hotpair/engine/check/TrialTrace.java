@@ -1,8 +1,6 @@
 package io.hotpair.engine.check;
 
-import io.hotpair.engine.internal.output.OutputRecord;
-import io.hotpair.engine.internal.session.AnswerOutput;
-import io.hotpair.engine.internal.session.Session;
+import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.process.ServiceRun;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.BufferedOutputStream;
@@ -11,11 +9,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 
 /** Writes down what each call of a service led to. One thread. */
-final class TrialTrace implements AnswerOutput, ServiceRun.Caller, AutoCloseable {
+final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   static final String BEGINNING = "the beginning";
   static final String HALF_WAY = "half way";
   static final String AT_THE_END = "at the end";
@@ -26,11 +22,9 @@ final class TrialTrace implements AnswerOutput, ServiceRun.Caller, AutoCloseable
 
   private final Path directory;
   private final DataOutputStream out;
-  private final OutputRecord output = new OutputRecord();
-  private final ExpandableArrayBuffer said = new ExpandableArrayBuffer();
+  private final Effects effects = new Effects();
   private ReplicatedService service;
-  private byte[] answer = NOTHING;
-  private int saidLength;
+  private byte[] fingerprint;
   private long number;
 
   /** The service has failed, and a replica would go no further. */
@@ -54,22 +48,22 @@ final class TrialTrace implements AnswerOutput, ServiceRun.Caller, AutoCloseable
     return directory.resolve(moment);
   }
 
-  ReplicatedService of(ReplicatedService served) {
-    service = served;
-    return served;
+  /** A run of a service whose calls are written down here. */
+  ServiceRun start(ServiceKind kind) {
+    service = kind.newService();
+    return new ServiceRun(service, kind.link(), effects, this);
   }
 
   @Override
   public void call(String event, Runnable call) {
     number += event.equals(ServiceRun.OPERATION) ? 1 : 0;
-    answer = NOTHING;
-    saidLength = 0;
+    effects.clear();
+    fingerprint = null;
     Step step;
     try {
       call.run();
-      byte[] bytes = new byte[saidLength];
-      said.getBytes(0, bytes);
-      step = new Step(event, number, "", answer, bytes, service.digest());
+      byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
+      step = new Step(event, number, "", answer, effects.said(), service.digest());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       String text = e.toString();
       String failure = text.substring(0, Math.min(text.length(), LONGEST_FAILURE));
@@ -92,28 +86,11 @@ final class TrialTrace implements AnswerOutput, ServiceRun.Caller, AutoCloseable
         () -> {
           try (StateFrames frames = new StateFrames(snapshot(directory, moment))) {
             service.writeSnapshot(frames);
-            answer = frames.fingerprint();
+            fingerprint = frames.fingerprint();
           } catch (IOException e) {
             throw new UncheckedIOException(e);
           }
         });
-  }
-
-  @Override
-  public void onAnswer(
-      Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    answer = new byte[length];
-    buffer.getBytes(0, answer);
-  }
-
-  @Override
-  public void onOutput(DirectBuffer record, int length) {
-    output.wrap(record, 0, length);
-    said.putLong(saidLength, output.stream());
-    said.putInt(saidLength + Long.BYTES, output.length());
-    saidLength += Long.BYTES + Integer.BYTES;
-    said.putBytes(saidLength, output.buffer(), output.offset(), output.length());
-    saidLength += output.length();
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.hotpair.engine.shadow;
 
-import io.hotpair.engine.check.OutputDifference;
+import io.hotpair.engine.check.Effects;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
@@ -14,6 +14,7 @@ import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -164,7 +165,7 @@ public final class Shadow implements AutoCloseable {
       apply(present, "present", record);
     }
     boolean isOperation = record.kind() == RecordKind.OPERATION;
-    boolean isDifferent = !present.hasSameEffect(next);
+    boolean isDifferent = !present.effects().isSameAs(next.effects());
     if (isOperation) {
       int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
       figures
@@ -194,10 +195,12 @@ public final class Shadow implements AutoCloseable {
       return; // the others are counted: they may follow from the first
     }
     out.println("first difference: " + describe(record));
+    Effects one = present.effects();
+    Effects other = next.effects();
     String[] texts =
-        present.hasSameAnswer(next)
-            ? OutputDifference.between(present.outputs(), next.outputs(), codec)
-            : new String[] {describeAnswer(present), describeAnswer(next)};
+        Arrays.equals(one.answer(), other.answer())
+            ? Effects.firstDifferentOutput(one.said(), other.said(), codec)
+            : new String[] {describeAnswer(one), describeAnswer(other)};
     out.println("    < " + shortened(texts[0]));
     out.println("    > " + shortened(texts[1]));
     out.flush();
@@ -228,10 +231,8 @@ public final class Shadow implements AutoCloseable {
     return shortened(text.toString());
   }
 
-  private String describeAnswer(TriedBuild build) {
-    StringBuilder text = new StringBuilder();
-    codec.describeAnswer(build.answer(), 0, build.answer().capacity(), text);
-    return "answer " + text;
+  private String describeAnswer(Effects effects) {
+    return "answer " + Effects.describe(effects.answer(), codec);
   }
 
   private static String shortened(String text) {

@@ -1,25 +1,18 @@
 package io.hotpair.engine.shadow;
 
 import com.sun.management.ThreadMXBean;
-import io.hotpair.engine.check.OutputDifference;
-import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.check.Effects;
 import io.hotpair.engine.internal.protocol.RuleVersions;
-import io.hotpair.engine.internal.session.AnswerOutput;
 import io.hotpair.engine.internal.session.RecordPlayer;
 import io.hotpair.engine.internal.session.ReplicatedState;
-import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.lang.management.ManagementFactory;
-import java.util.Arrays;
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** One build with all that a replica has around it, and what it made of the last record. */
-final class TriedBuild implements AnswerOutput {
+final class TriedBuild {
   /** The rules that the journal says. */
   static final int RECORDED = -1;
 
@@ -29,18 +22,14 @@ final class TriedBuild implements AnswerOutput {
   private final ReplicatedState state;
   private final RecordFlyweight record = new RecordFlyweight();
   private final RecordPlayer player = new RecordPlayer(record);
-  private final OutputRecord output = new OutputRecord();
-  private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
-  private final ExpandableArrayBuffer outputs = new ExpandableArrayBuffer();
-  private int answerLength;
-  private int outputLength;
+  private final Effects effects = new Effects();
   private long tookNs;
   private long allocatedBytes;
 
   TriedBuild(ReplicatedService service, int sessionWindow, int rules) {
     this.rules = rules;
     newestRules = service.rulesVersion();
-    state = new ReplicatedState(service, this, sessionWindow);
+    state = new ReplicatedState(service, effects, sessionWindow);
   }
 
   void restore(SnapshotFile snapshot, String cluster) {
@@ -65,8 +54,7 @@ final class TriedBuild implements AnswerOutput {
   /** Applies a record, and notes what comes of it, how long it takes and what it allocates. */
   void apply(RecordFlyweight next) {
     record.wrap(next.buffer(), next.offset(), next.length());
-    answerLength = 0;
-    outputLength = 0;
+    effects.clear();
     long bytes = threads.getCurrentThreadAllocatedBytes();
     long beginNs = System.nanoTime();
     player.apply(state);
@@ -77,41 +65,8 @@ final class TriedBuild implements AnswerOutput {
     }
   }
 
-  @Override
-  public void onAnswer(
-      Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
-    answer.putBytes(0, buffer, 0, length);
-    answerLength = length;
-  }
-
-  @Override
-  public void onOutput(DirectBuffer made, int length) {
-    output.wrap(made, 0, length);
-    outputs.putLong(outputLength, output.stream());
-    outputs.putInt(outputLength + Long.BYTES, output.length());
-    outputLength += Long.BYTES + Integer.BYTES;
-    outputs.putBytes(outputLength, output.buffer(), output.offset(), output.length());
-    outputLength += output.length();
-  }
-
-  boolean hasSameEffect(TriedBuild other) {
-    return hasSameAnswer(other)
-        && new UnsafeBuffer(outputs, 0, outputLength)
-            .equals(new UnsafeBuffer(other.outputs, 0, other.outputLength));
-  }
-
-  boolean hasSameAnswer(TriedBuild other) {
-    return answer().equals(other.answer());
-  }
-
-  /** To the last record; empty if there was none. */
-  DirectBuffer answer() {
-    return new UnsafeBuffer(answer, 0, answerLength);
-  }
-
-  /** What it said at the last record, as {@link OutputDifference} wants it. */
-  byte[] outputs() {
-    return Arrays.copyOf(outputs.byteArray(), outputLength);
+  Effects effects() {
+    return effects;
   }
 
   long digest() {

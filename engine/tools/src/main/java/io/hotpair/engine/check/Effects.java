@@ -1,0 +1,103 @@
+package io.hotpair.engine.check;
+
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.Session;
+import io.hotpair.engine.internal.text.ServiceCodec;
+import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * What a service answered and said unasked at one call, to be held against what another run or
+ * build did. Of each output there are its stream (below 0) or owner, its length and its bytes.
+ * Takes them without allocating. One thread.
+ */
+public final class Effects implements AnswerOutput {
+  private static final int HEADER = Long.BYTES + Integer.BYTES;
+
+  private final OutputRecord output = new OutputRecord();
+  private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
+  private final ExpandableArrayBuffer said = new ExpandableArrayBuffer();
+  private int answerLength;
+  private int saidLength;
+
+  /** Before the next call. */
+  public void clear() {
+    answerLength = 0;
+    saidLength = 0;
+  }
+
+  @Override
+  public void onAnswer(
+      Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
+    answer.putBytes(0, buffer, 0, length);
+    answerLength = length;
+  }
+
+  @Override
+  public void onOutput(DirectBuffer record, int length) {
+    output.wrap(record, 0, length);
+    said.putLong(saidLength, output.stream());
+    said.putInt(saidLength + Long.BYTES, output.length());
+    said.putBytes(saidLength + HEADER, output.buffer(), output.offset(), output.length());
+    saidLength += HEADER + output.length();
+  }
+
+  /** Empty if there was none. */
+  public byte[] answer() {
+    return Arrays.copyOf(answer.byteArray(), answerLength);
+  }
+
+  /** All outputs, one behind the other. */
+  public byte[] said() {
+    return Arrays.copyOf(said.byteArray(), saidLength);
+  }
+
+  /** Whether answer and outputs are those of the other. */
+  public boolean isSameAs(Effects other) {
+    return Arrays.equals(
+            answer.byteArray(), 0, answerLength, other.answer.byteArray(), 0, other.answerLength)
+        && Arrays.equals(
+            said.byteArray(), 0, saidLength, other.said.byteArray(), 0, other.saidLength);
+  }
+
+  /** An answer as text. */
+  public static String describe(byte[] answer, ServiceCodec codec) {
+    StringBuilder text = new StringBuilder();
+    codec.describeAnswer(new UnsafeBuffer(answer), 0, answer.length, text);
+    return text.toString();
+  }
+
+  /**
+   * The first output in which two {@link #said} differ: both as text, "none" for one that has no
+   * more.
+   */
+  public static String[] firstDifferentOutput(byte[] one, byte[] other, ServiceCodec codec) {
+    int at = 0;
+    while (at < one.length && at < other.length) {
+      int end = endOf(one, at);
+      if (end != endOf(other, at) || !Arrays.equals(one, at, end, other, at, end)) {
+        break;
+      }
+      at = end;
+    }
+    return new String[] {text(one, at, codec), text(other, at, codec)};
+  }
+
+  private static int endOf(byte[] said, int at) {
+    return at + HEADER + new UnsafeBuffer(said).getInt(at + Long.BYTES);
+  }
+
+  private static String text(byte[] said, int at, ServiceCodec codec) {
+    if (at == said.length) {
+      return "none";
+    }
+    long to = new UnsafeBuffer(said).getLong(at);
+    StringBuilder text = new StringBuilder(to < 0 ? "stream " + -to : "owner " + to).append(' ');
+    int length = endOf(said, at) - at - HEADER;
+    codec.describeOutput(new UnsafeBuffer(said), at + HEADER, length, text);
+    return text.toString();
+  }
+}
