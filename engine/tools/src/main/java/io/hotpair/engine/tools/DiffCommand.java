@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Compares two journals, or two replays. */
@@ -40,9 +39,7 @@ final class DiffCommand extends Tool {
 
   @Override
   int run(Lines lines) {
-    if (right == null && !isReplays) {
-      throw new ParameterException(spec.commandLine(), "give two directories, or --replays");
-    }
+    refuseIf(right == null && !isReplays, "give two directories, or --replays");
     Path other = right == null ? left : right;
     Comparison result;
     try (ProgressBar bar = progressOf(left)) {

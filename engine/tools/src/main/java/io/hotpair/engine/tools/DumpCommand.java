@@ -1,21 +1,15 @@
 package io.hotpair.engine.tools;
 
-import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import java.io.IOException;
-import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prints records. */
 @Command(name = "dump", description = "Prints the records of a journal, their payloads decoded.")
-final class DumpCommand extends Tool {
-  @Mixin private JournalDirectory directory;
-  @Mixin private RecordFilter filter;
-  @Mixin private ServiceOption service;
+final class DumpCommand extends RecordTool {
 
   @Option(
       names = "--format",
@@ -36,13 +30,9 @@ final class DumpCommand extends Tool {
 
   @Override
   int run(Lines lines) throws IOException {
-    Path journal = filter.journalIn(directory.path());
-    ServiceKind kind = service.choiceIn(journal);
-    filter.check(spec.commandLine(), kind);
-    RecordText text = new RecordText(kind);
-    try (JournalScan scan = filter.open(journal, err());
-        ProgressBar bar = progressOf(journal)) {
-      filter.forEach(scan, bar, err(), record -> print(record, text, lines));
+    try (JournalScan scan = open()) {
+      RecordText text = newText();
+      forEach(scan, record -> print(record, text, lines));
     }
     return FINE;
   }

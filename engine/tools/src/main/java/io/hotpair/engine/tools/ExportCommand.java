@@ -2,7 +2,6 @@ package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.process.FrameWriter;
-import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import java.io.IOException;
@@ -13,9 +12,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Writes records to a file for other tools. */
@@ -25,13 +22,9 @@ import picocli.CommandLine.Option;
       "Writes the records of a journal to a file, as CSV (RFC 4180) or JSON lines; or its"
           + " operations alone, each behind its length, for 'drill --operations'."
     })
-final class ExportCommand extends Tool {
+final class ExportCommand extends RecordTool {
   private static final String HEADER =
       "sequence,epoch,timestampNs,time,kind,session,clientSequence,length,payload";
-
-  @Mixin private JournalDirectory directory;
-  @Mixin private RecordFilter filter;
-  @Mixin private ServiceOption service;
 
   @Option(
       names = "--format",
@@ -54,27 +47,30 @@ final class ExportCommand extends Tool {
   }
 
   @Override
+  boolean isOfOperations() {
+    return format == Format.OPERATIONS;
+  }
+
+  @Override
   int run(Lines lines) throws IOException {
-    boolean isOfOperations = format == Format.OPERATIONS;
-    long count = isOfOperations ? exportOperations() : exportRecords();
-    lines.print(
-        String.format(
-            Locale.ROOT, "%,d %s in %s", count, isOfOperations ? "operations" : "records", file));
+    try (JournalScan scan = open()) {
+      long count = isOfOperations() ? exportOperations(scan) : exportRecords(scan);
+      lines.format("%,d %s in %s", count, isOfOperations() ? "operations" : "records", file);
+    }
     return FINE;
   }
 
-  private long exportRecords() throws IOException {
-    Path journal = filter.journalIn(directory.path());
-    ServiceKind kind = checked(journal);
-    try (JournalScan scan = filter.open(journal, err());
-        PrintWriter out = new PrintWriter(create(), false, StandardCharsets.UTF_8);
-        Lines lines = new Lines(out);
-        ProgressBar bar = progressOf(journal)) {
+  private long exportRecords(JournalScan scan) throws IOException {
+    try (PrintWriter out = new PrintWriter(create(), false, StandardCharsets.UTF_8);
+        Lines lines = new Lines(out)) {
       if (format == Format.CSV) {
         lines.print(HEADER);
       }
-      RecordText text = new RecordText(kind);
-      long count = filter.forEach(scan, bar, err(), record -> write(record, text, lines));
+      RecordText text = newText();
+      long count =
+          forEach(
+              scan,
+              record -> lines.print(format == Format.CSV ? csv(record, text) : text.json(record)));
       lines.flush();
       return count;
     } catch (Lines.ClosedException e) {
@@ -82,20 +78,10 @@ final class ExportCommand extends Tool {
     }
   }
 
-  private long exportOperations() throws IOException {
-    filter.takeOperationsOnly();
-    checked(directory.path());
-    try (JournalScan scan = filter.open(directory.path(), err());
-        FrameWriter out = new FrameWriter(create());
-        ProgressBar bar = progressOf(directory.path())) {
-      return filter.forEach(scan, bar, err(), record -> writeOperation(record, out));
+  private long exportOperations(JournalScan scan) throws IOException {
+    try (FrameWriter out = new FrameWriter(create())) {
+      return forEach(scan, record -> writeOperation(record, out));
     }
-  }
-
-  private ServiceKind checked(Path journal) {
-    ServiceKind kind = service.choiceIn(journal);
-    filter.check(spec.commandLine(), kind);
-    return kind;
   }
 
   private static void writeOperation(RecordFlyweight record, FrameWriter out) throws IOException {
@@ -114,16 +100,8 @@ final class ExportCommand extends Tool {
     }
   }
 
-  private void write(RecordFlyweight record, RecordText text, Lines lines) {
-    if (format == Format.CSV) {
-      csv(record, text, lines.line());
-    } else {
-      lines.line().append(text.json(record));
-    }
-    lines.end();
-  }
-
-  private static void csv(RecordFlyweight record, RecordText text, StringBuilder line) {
+  private static CharSequence csv(RecordFlyweight record, RecordText text) {
+    StringBuilder line = new StringBuilder();
     line.append(record.sequence()).append(',').append(record.epoch()).append(',');
     line.append(record.timestampNs()).append(',').append(Moments.text(record.timestampNs()));
     line.append(',').append(record.kind()).append(',').append(record.sessionId()).append(',');
@@ -133,5 +111,6 @@ final class ExportCommand extends Tool {
       text.appendPayload(record, payload);
       line.append('"').append(payload.toString().replace("\"", "\"\"")).append('"');
     }
+    return line;
   }
 }

@@ -30,12 +30,12 @@ public record JournalVerification(
 
   /** The same; the progress is told of each record. */
   static JournalVerification of(Path directory, Consumer<JournalScan> progress) {
-    EpochCheck epochs = new EpochCheck();
+    OrderCheck order = new OrderCheck();
     Set<String> segments = new HashSet<>();
     try (JournalScan scan = JournalScan.open(directory)) {
       try {
         while (scan.next()) {
-          epochs.onRecord(scan);
+          order.onRecord(scan);
           segments.add(scan.segmentName());
           progress.accept(scan);
         }
@@ -47,7 +47,7 @@ public record JournalVerification(
       return new JournalVerification(
           scan.firstSequence(),
           scan.sequence(),
-          epochs.count(),
+          order.epochs(),
           segments.size(),
           scan.bytesRead(),
           scan.nodeId(),

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Lists the segments of a journal. */
@@ -19,10 +18,8 @@ import picocli.CommandLine.Option;
           + " cut.",
       "Exit code 1 if a segment is damaged."
     })
-final class ListCommand extends Tool {
+final class ListCommand extends Tool.OfNode {
   private static final String ROW = "%-22s %9s %12s %12s %11s %9s %11s %11s  %-27s %-27s %s";
-
-  @Mixin private JournalDirectory directory;
 
   @Option(names = "--json", description = "one JSON object for each segment")
   private boolean isJson;
@@ -30,15 +27,8 @@ final class ListCommand extends Tool {
   @Override
   int run(Lines lines) throws IOException {
     List<SegmentReport> segments;
-    try (ProgressBar bar = progressOf(directory.path())) {
-      segments =
-          JournalSegments.read(
-              directory.path(),
-              bytes -> {
-                if (bar.isDue()) {
-                  bar.show(bytes, 0);
-                }
-              });
+    try (ProgressBar bar = progressOf(directory)) {
+      segments = JournalSegments.read(directory, bytes -> bar.onRead(bytes, 0));
     }
     if (!isJson) {
       lines.format(
@@ -62,7 +52,7 @@ final class ListCommand extends Tool {
         text(lines, segment);
       }
     }
-    Path outputs = Records.outputsIn(directory.path());
+    Path outputs = Records.outputsIn(directory);
     if (!isJson && Files.isDirectory(outputs)) {
       String size = Sizes.text(DiskUsage.realBytes(outputs));
       lines.print("outputs (" + size + ") are a journal of their own, in " + outputs);

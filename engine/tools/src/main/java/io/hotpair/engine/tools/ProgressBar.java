@@ -62,8 +62,13 @@ final class ProgressBar implements AutoCloseable {
 
   /** Shows how far a scan is, if it is time to; call it for each record. */
   void onRecord(JournalScan scan) {
+    onRead(scan.bytesRead(), scan.sequence());
+  }
+
+  /** The same for whatever else reads a journal. */
+  void onRead(long doneBytes, long sequence) {
     if (isDue()) {
-      show(scan.bytesRead(), scan.sequence());
+      show(doneBytes, sequence);
     }
   }
 

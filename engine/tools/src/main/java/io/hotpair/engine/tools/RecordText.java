@@ -17,6 +17,7 @@ import io.hotpair.journal.sbe.RulesDecoder;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 import java.nio.ByteOrder;
 import java.util.List;
+import org.agrona.DirectBuffer;
 
 /** Renders records: a line for people, a JSON object for machines, a payload for tables. */
 final class RecordText {
@@ -106,41 +107,54 @@ final class RecordText {
   }
 
   private void ownPayload(RecordFlyweight record, Json json) {
+    DirectBuffer buffer = record.buffer();
+    int at = record.payloadOffset();
     switch (record.kind()) {
-      case EPOCH_START -> epochStart(record, json);
-      case ADMIT, CANCEL_ADMIT -> admit(record, json);
-      case SESSION_OPEN -> sessionOpened(record, json);
+      case EPOCH_START -> {
+        EpochStartDecoder start = epochStart(record);
+        json.put("version", start.version())
+            .put("previousEpoch", start.previousEpoch())
+            .put("primaryIncarnation", start.primaryIncarnation())
+            .put("primaryId", start.primaryId());
+        if (start.isForced() == 1) {
+          json.put("forced", true);
+        }
+      }
+      case ADMIT, CANCEL_ADMIT -> {
+        AdmitDecoder admit = new AdmitDecoder();
+        admit.wrap(buffer, at, AdmitDecoder.BLOCK_LENGTH, AdmitDecoder.SCHEMA_VERSION);
+        json.put("version", admit.version())
+            .put("incarnation", admit.incarnation())
+            .put("nodeId", admit.nodeId());
+      }
+      case SESSION_OPEN -> {
+        SessionOpenedDecoder opened = new SessionOpenedDecoder();
+        opened.wrap(
+            buffer, at, SessionOpenedDecoder.BLOCK_LENGTH, SessionOpenedDecoder.SCHEMA_VERSION);
+        json.put("responseStreamId", opened.responseStreamId())
+            .put("responseChannel", opened.responseChannel());
+      }
       case RULES -> {
-        RuleVersions next = RulesRecord.next(record.buffer(), record.payloadOffset());
+        RuleVersions next = RulesRecord.next(buffer, at);
         json.put("hotpairRules", next.hotpair()).put("serviceRules", next.service());
       }
-      case OUTPUT -> output(record, json);
+      case OUTPUT -> {
+        if (record.sessionId() < 0) {
+          json.put("stream", streamName((int) -record.sessionId()));
+        } else {
+          json.put("owner", record.sessionId());
+        }
+        OutputDecoder output = output(record);
+        json.put("madeBy", output.madeBy()).put("previousEpoch", output.previousEpoch());
+        int fixed = OutputDecoder.BLOCK_LENGTH;
+        codec.describeOutput(
+            buffer, at + fixed, record.payloadLength() - fixed, json.member("output"));
+      }
       case QUERY -> json.put("question", hex(record, QueryDecoder.BLOCK_LENGTH));
       case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> {
         // they have none
       }
     }
-  }
-
-  private void output(RecordFlyweight record, Json json) {
-    OutputDecoder output =
-        new OutputDecoder()
-            .wrap(
-                record.buffer(),
-                record.payloadOffset(),
-                OutputDecoder.BLOCK_LENGTH,
-                OutputDecoder.SCHEMA_VERSION);
-    if (record.sessionId() < 0) {
-      json.put("stream", streamName((int) -record.sessionId()));
-    } else {
-      json.put("owner", record.sessionId());
-    }
-    json.put("madeBy", output.madeBy()).put("previousEpoch", output.previousEpoch());
-    codec.describeOutput(
-        record.buffer(),
-        record.payloadOffset() + OutputDecoder.BLOCK_LENGTH,
-        record.payloadLength() - OutputDecoder.BLOCK_LENGTH,
-        json.member("output"));
   }
 
   /** As the service calls it; its number if the service is another one. */
@@ -151,48 +165,16 @@ final class RecordText {
     return stream <= streams.size() ? streams.get(stream - 1) : Integer.toString(stream);
   }
 
-  private static void epochStart(RecordFlyweight record, Json json) {
-    EpochStartDecoder start = epochStart(record);
-    json.put("version", start.version())
-        .put("previousEpoch", start.previousEpoch())
-        .put("primaryIncarnation", start.primaryIncarnation())
-        .put("primaryId", start.primaryId());
-    if (start.isForced() == 1) {
-      json.put("forced", true);
-    }
-  }
-
   static EpochStartDecoder epochStart(RecordFlyweight record) {
+    int at = record.payloadOffset();
     return new EpochStartDecoder()
         .wrap(
-            record.buffer(),
-            record.payloadOffset(),
-            EpochStartDecoder.BLOCK_LENGTH,
-            EpochStartDecoder.SCHEMA_VERSION);
+            record.buffer(), at, EpochStartDecoder.BLOCK_LENGTH, EpochStartDecoder.SCHEMA_VERSION);
   }
 
-  private static void admit(RecordFlyweight record, Json json) {
-    AdmitDecoder admit =
-        new AdmitDecoder()
-            .wrap(
-                record.buffer(),
-                record.payloadOffset(),
-                AdmitDecoder.BLOCK_LENGTH,
-                AdmitDecoder.SCHEMA_VERSION);
-    json.put("version", admit.version())
-        .put("incarnation", admit.incarnation())
-        .put("nodeId", admit.nodeId());
-  }
-
-  private static void sessionOpened(RecordFlyweight record, Json json) {
-    SessionOpenedDecoder opened =
-        new SessionOpenedDecoder()
-            .wrap(
-                record.buffer(),
-                record.payloadOffset(),
-                SessionOpenedDecoder.BLOCK_LENGTH,
-                SessionOpenedDecoder.SCHEMA_VERSION);
-    int streamId = opened.responseStreamId();
-    json.put("responseStreamId", streamId).put("responseChannel", opened.responseChannel());
+  static OutputDecoder output(RecordFlyweight record) {
+    int at = record.payloadOffset();
+    return new OutputDecoder()
+        .wrap(record.buffer(), at, OutputDecoder.BLOCK_LENGTH, OutputDecoder.SCHEMA_VERSION);
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.orderbook.OrderBookService;
+import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
 import io.hotpair.engine.replay.ReplayListener;
 import io.hotpair.engine.replay.ReplaySpeed;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Stack;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.ITypeConverter;
@@ -30,12 +32,44 @@ import picocli.CommandLine.TypeConversionException;
       "The same records give the same digest as on the live node. The last records of a running or"
           + " killed node may not be committed yet."
     })
-final class ReplayCommand extends Tool {
+final class ReplayCommand extends Tool.OfNode {
   private static final String NEWEST = "newest";
 
-  @Mixin private JournalDirectory directory;
   @Mixin private ServiceOption service;
-  @Mixin private ReplayQuestions questions;
+
+  /** Where it ends: one of these, or the end of the journal. */
+  static final class End {
+    @Option(names = "--to-sequence", paramLabel = "N", description = "stop after a record")
+    private Long sequence;
+
+    @Option(
+        names = "--to-time",
+        paramLabel = "T",
+        converter = Moments.class,
+        description = "stop after the last record at or before a moment")
+    private Long momentNs;
+  }
+
+  @ArgGroup private End end = new End();
+
+  @Option(
+      names = "--book",
+      paramLabel = "SYMBOL",
+      description = "print the book of a symbol as it stood (order book)")
+  private Integer symbol;
+
+  @Option(
+      names = "--depth",
+      paramLabel = "N",
+      defaultValue = "10",
+      description = "price levels to print (default: ${DEFAULT-VALUE})")
+  private int depth;
+
+  @Option(
+      names = "--of-session",
+      paramLabel = "S",
+      description = "print a session's operations and their answers")
+  private Long session;
 
   @Option(
       names = "--speed",
@@ -98,14 +132,14 @@ final class ReplayCommand extends Tool {
 
   @Override
   int run(Lines lines) {
-    questions.check(spec.commandLine(), service.choice());
-    ReplicatedService instance = service.choiceFor(directory.path()).newService();
+    check(service.choice());
+    ReplicatedService instance = service.choiceFor(directory).newService();
     JournalReplay.Context context =
         new JournalReplay.Context()
-            .directory(directory.path())
+            .directory(directory)
             .service(instance)
-            .toSequence(questions.toSequence())
-            .untilNs(questions.untilNs())
+            .toSequence(toSequence())
+            .untilNs(untilNs())
             .snapshot(snapshot())
             .speed(speed)
             .listener(listener(lines));
@@ -123,6 +157,24 @@ final class ReplayCommand extends Tool {
     return FINE;
   }
 
+  private void check(ServiceKind kind) {
+    refuseIf(
+        symbol != null && kind != ServiceKind.ORDERBOOK,
+        "--book needs --service orderbook, not " + kind.name());
+    refuseIf(depth < 1, "--depth " + depth + ": 1 or more");
+    refuseIf(
+        end.sequence != null && end.sequence < 1,
+        "--to-sequence " + end.sequence + ": a sequence is 1 or more");
+  }
+
+  private long toSequence() {
+    return end.sequence == null ? Long.MAX_VALUE : end.sequence;
+  }
+
+  private long untilNs() {
+    return end.momentNs == null ? Long.MAX_VALUE : end.momentNs;
+  }
+
   /** The snapshot to begin with; null for record 1. */
   private ReplayStart snapshot() {
     if (snapshot == null) {
@@ -131,30 +183,28 @@ final class ReplayCommand extends Tool {
     if (!snapshot.equals(NEWEST)) {
       return ReplayStart.of(Path.of(snapshot));
     }
-    return ReplayStart.newest(directory.path(), questions.toSequence(), questions.untilNs())
+    return ReplayStart.newest(directory, toSequence(), untilNs())
         .orElseThrow(
             () ->
                 new SnapshotException(
-                    directory.path()
+                    directory
                         + " has no whole snapshot before the end that is asked for, from which its"
                         + " journal goes on: name one with --from-snapshot FILE"));
   }
 
   private ReplayListener listener(Lines lines) {
-    return questions.session == null
+    return session == null
         ? ReplayListener.NONE
-        : new SessionHistory(questions.session, service.choice().newCodec(), lines, isJson);
+        : new SessionHistory(session, service.choice().newCodec(), lines, isJson);
   }
 
   private void play(JournalReplay replay, Lines lines) {
-    try (ProgressBar bar = progressOf(directory.path())) {
+    try (ProgressBar bar = progressOf(directory)) {
       while (replay.step()) {
         if (digestInterval > 0 && replay.sequence() % digestInterval == 0) {
           digest(replay, lines);
         }
-        if (bar.isDue()) {
-          bar.show(replay.bytesRead(), replay.sequence());
-        }
+        bar.onRead(replay.bytesRead(), replay.sequence());
       }
     } catch (JournalException e) {
       throw new JournalException(
@@ -176,10 +226,10 @@ final class ReplayCommand extends Tool {
   }
 
   private void requireEnd(JournalReplay replay) {
-    long asked = questions.toSequence();
+    long asked = toSequence();
     if (asked != Long.MAX_VALUE && replay.sequence() < asked) {
       throw new JournalException(
-          directory.path() + " ends with record " + replay.sequence() + ", before " + asked);
+          directory + " ends with record " + replay.sequence() + ", before " + asked);
     }
   }
 
@@ -197,7 +247,7 @@ final class ReplayCommand extends Tool {
     if (isDigestAsked) {
       digest(replay, lines);
     }
-    if (questions.symbol != null) {
+    if (symbol != null) {
       book(instance).appendText(lines);
     }
   }
@@ -222,13 +272,13 @@ final class ReplayCommand extends Tool {
     if (replay.snapshotSequence() > 0) {
       json.put("snapshotSequence", replay.snapshotSequence());
     }
-    if (questions.symbol != null) {
+    if (symbol != null) {
       json.put("book", book(instance).json());
     }
     lines.print(json);
   }
 
   private BookText book(ReplicatedService instance) {
-    return new BookText(((OrderBookService) instance).view(), questions.symbol, questions.depth);
+    return new BookText(((OrderBookService) instance).view(), symbol, depth);
   }
 }

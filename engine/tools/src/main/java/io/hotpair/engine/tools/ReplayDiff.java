@@ -2,80 +2,140 @@ package io.hotpair.engine.tools;
 
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.replay.JournalReplay;
+import io.hotpair.engine.replay.ReplayListener;
+import io.hotpair.engine.service.Operation;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 /**
  * Replays two journals, or one twice, side by side, and finds the first record after which the
  * answers or the states differ.
  */
-final class ReplayDiff {
-  private final Path left;
-  private final Path right;
-  private final ServiceKind service;
-  private final LastOutcome leftOutcome = new LastOutcome();
-  private final LastOutcome rightOutcome = new LastOutcome();
+record ReplayDiff(Path left, Path right, ServiceKind service) {
+  private static final String ANSWERED = "answered";
 
-  ReplayDiff(Path left, Path right, ServiceKind service) {
-    this.left = left;
-    this.right = right;
-    this.service = service;
+  /** One replay, with what became of the operation in its last record. */
+  private final class Side implements ReplayListener, AutoCloseable {
+    private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+    private final JournalReplay replay;
+    private String outcome = "";
+    private int answerLength;
+    private int operationLength;
+    private long sessionId;
+    private long clientSequence;
+
+    Side(Path directory) {
+      replay =
+          JournalReplay.open(
+              new JournalReplay.Context()
+                  .directory(directory)
+                  .service(service.newService())
+                  .listener(this));
+    }
+
+    boolean step() {
+      outcome = "";
+      answerLength = 0;
+      return replay.step();
+    }
+
+    @Override
+    public void onAnswer(Operation operation, DirectBuffer buffer, int length) {
+      keep(ANSWERED, operation);
+      answer.putBytes(0, buffer, 0, length);
+      answerLength = length;
+    }
+
+    @Override
+    public void onRepeat(Operation operation) {
+      keep("repeat", operation);
+    }
+
+    @Override
+    public void onIgnored(Operation operation) {
+      keep("ignored", operation);
+    }
+
+    private void keep(String what, Operation operation) {
+      outcome = what;
+      operationLength = operation.length();
+      bytes.putBytes(0, operation.buffer(), operation.offset(), operationLength);
+      sessionId = operation.sessionId();
+      clientSequence = operation.clientSequence();
+    }
+
+    boolean hasOutcomeOf(Side other) {
+      return outcome.equals(other.outcome)
+          && Arrays.equals(
+              answer.byteArray(), 0, answerLength, other.answer.byteArray(), 0, other.answerLength);
+    }
+
+    long digest() {
+      return replay.state().digest();
+    }
+
+    String operationText() {
+      if (outcome.isEmpty()) {
+        return "no operation";
+      }
+      StringBuilder text = new StringBuilder("session " + sessionId + " #" + clientSequence + " ");
+      service.newCodec().describeOperation(bytes, 0, operationLength, text);
+      return text.toString();
+    }
+
+    String outcomeText() {
+      StringBuilder text = new StringBuilder();
+      if (outcome.equals(ANSWERED)) {
+        service.newCodec().describeAnswer(answer, 0, answerLength, text);
+      } else {
+        text.append(outcome);
+      }
+      return String.format(Locale.ROOT, "%s digest %016x", text, digest());
+    }
+
+    @Override
+    public void close() {
+      replay.close();
+    }
   }
 
   Comparison compare(ProgressBar bar) {
-    try (JournalReplay a = open(left, leftOutcome);
-        JournalReplay b = open(right, rightOutcome)) {
+    try (Side a = new Side(left);
+        Side b = new Side(right)) {
       while (true) {
-        leftOutcome.clear();
-        rightOutcome.clear();
         boolean hasLeft = a.step();
         boolean hasRight = b.step();
         if (!hasLeft || !hasRight) {
           return atEnd(a, hasLeft, hasRight);
         }
-        boolean isAnswerSame = leftOutcome.isSameAs(rightOutcome);
-        if (!isAnswerSame || a.state().digest() != b.state().digest()) {
-          return different(a, b, isAnswerSame);
+        if (!a.hasOutcomeOf(b) || a.digest() != b.digest()) {
+          return different(a, b);
         }
-        if (bar.isDue()) {
-          bar.show(a.bytesRead(), a.sequence());
-        }
+        bar.onRead(a.replay.bytesRead(), a.replay.sequence());
       }
     }
   }
 
-  private JournalReplay open(Path directory, LastOutcome outcome) {
-    return JournalReplay.open(
-        new JournalReplay.Context()
-            .directory(directory)
-            .service(service.newService())
-            .listener(outcome));
-  }
-
-  private Comparison atEnd(JournalReplay a, boolean hasLeft, boolean hasRight) {
-    long last = hasLeft ? a.sequence() - 1 : a.sequence();
-    String same =
-        String.format(Locale.ROOT, "the same answers and digests up to sequence %d", last);
+  private Comparison atEnd(Side a, boolean hasLeft, boolean hasRight) {
+    long last = a.replay.sequence() - (hasLeft ? 1 : 0);
+    String same = "the same answers and digests up to sequence " + last;
     if (!hasLeft && !hasRight) {
       return Comparison.equal(
-          last, String.format(Locale.ROOT, "equal: %s, digest %016x", same, a.state().digest()));
+          last, String.format(Locale.ROOT, "equal: %s, digest %016x", same, a.digest()));
     }
     return Comparison.prefix(last, same + "; then " + (hasLeft ? left : right) + " goes on");
   }
 
-  private Comparison different(JournalReplay a, JournalReplay b, boolean isAnswerSame) {
-    StringBuilder out = new StringBuilder();
-    out.append("record ").append(a.sequence());
-    out.append(isAnswerSame ? " leads to another state: " : " has another outcome: ");
-    leftOutcome.appendOperation(service.newCodec(), out);
-    side(left, leftOutcome, a, out.append("\n< "));
-    side(right, rightOutcome, b, out.append("\n> "));
-    return Comparison.different(a.sequence() - 1, out.toString());
-  }
-
-  private void side(Path path, LastOutcome outcome, JournalReplay replay, StringBuilder out) {
-    out.append(path).append(": ");
-    outcome.appendOutcome(service.newCodec(), out);
-    out.append(String.format(Locale.ROOT, " digest %016x", replay.state().digest()));
+  private Comparison different(Side a, Side b) {
+    long sequence = a.replay.sequence();
+    String how = a.hasOutcomeOf(b) ? " leads to another state: " : " has another outcome: ";
+    String one = "\n< " + left + ": " + a.outcomeText();
+    String other = "\n> " + right + ": " + b.outcomeText();
+    return Comparison.different(
+        sequence - 1, "record " + sequence + how + a.operationText() + one + other);
   }
 }

@@ -4,7 +4,6 @@ import io.hotpair.journal.JournalScan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Prints statistics of a journal. */
@@ -12,8 +11,7 @@ import picocli.CommandLine.Option;
     name = "stat",
     description =
         "Counts a journal's records: rates, sizes, gaps in time; by kind, epoch and session.")
-final class StatCommand extends Tool {
-  @Mixin private JournalDirectory directory;
+final class StatCommand extends Tool.OfNode {
 
   @Option(names = "--json", description = "one JSON object")
   private boolean isJson;
@@ -22,21 +20,21 @@ final class StatCommand extends Tool {
   int run(Lines lines) {
     JournalStatistics statistics = new JournalStatistics();
     long dataBytes;
-    try (JournalScan scan = JournalScan.open(directory.path());
-        ProgressBar bar = progressOf(directory.path())) {
+    try (JournalScan scan = JournalScan.open(directory);
+        ProgressBar bar = progressOf(directory)) {
       while (scan.next()) {
         statistics.add(scan.record());
         bar.onRecord(scan);
       }
       dataBytes = scan.bytesRead();
     }
-    long diskBytes = DiskUsage.realBytes(directory.path());
+    long diskBytes = DiskUsage.realBytes(directory);
     if (isJson) {
       lines.print(statistics.json(dataBytes, diskBytes));
       return FINE;
     }
     statistics.print(lines, dataBytes, diskBytes);
-    Path outputs = Records.outputsIn(directory.path());
+    Path outputs = Records.outputsIn(directory);
     if (Files.isDirectory(outputs)) {
       lines.print("outputs   are a journal of their own, in " + outputs);
     }

@@ -9,6 +9,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** A command that reads journals: it prints lines, and tells what went wrong in one. */
@@ -42,8 +44,23 @@ abstract class Tool implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
+  /** Refuses options that do not fit, with the command's usage. */
+  final void refuseIf(boolean isWrong, String why) {
+    if (isWrong) {
+      throw new ParameterException(spec.commandLine(), why);
+    }
+  }
+
   /** Shows how much of a journal has been read. */
   final ProgressBar progressOf(Path journal) {
     return ProgressBar.of(err(), journal);
+  }
+
+  /** One that reads the journal of one node. */
+  abstract static class OfNode extends Tool {
+    @Parameters(
+        paramLabel = "DIR",
+        description = "directory of a node (hotpair.dir); the node may be running")
+    Path directory;
   }
 }

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Verifies a whole journal. */
 @Command(
@@ -18,13 +17,12 @@ import picocli.CommandLine.Mixin;
           + " must; then the same of the outputs that are in the directory, and its snapshots.",
       "Exit code 0 if all is whole; 1 with the first damage, its segment and its sequence."
     })
-final class VerifyCommand extends Tool {
-  @Mixin private JournalDirectory directory;
+final class VerifyCommand extends Tool.OfNode {
 
   @Override
   int run(Lines lines) {
-    verify(lines, "", directory.path());
-    Path outputs = Records.outputsIn(directory.path());
+    verify(lines, "", directory);
+    Path outputs = Records.outputsIn(directory);
     if (Files.isDirectory(outputs)) {
       verify(lines, "outputs ", outputs);
     }
@@ -56,7 +54,7 @@ final class VerifyCommand extends Tool {
 
   private void verifySnapshots(Lines lines) {
     int whole = 0;
-    for (SnapshotStore.Entry entry : new SnapshotStore(directory.path()).list()) {
+    for (SnapshotStore.Entry entry : new SnapshotStore(directory).list()) {
       try {
         SnapshotFile.verify(entry.path(), Pacer.none());
         whole++;

@@ -8,21 +8,21 @@ import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
-/** The options that choose records. */
-final class RecordFilter {
+/** A tool that goes through the records which its options choose. */
+abstract class RecordTool extends Tool.OfNode {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})(?:-(\\d{1,18}))?");
 
   private final OrderReferences references = new OrderReferences();
+
+  @Mixin private ServiceOption whose;
 
   @Option(names = "--from", paramLabel = "N", description = "first sequence")
   private Long from;
@@ -62,11 +62,6 @@ final class RecordFilter {
       description = "numbers within a stream, or a client's own sequences")
   private String numbers;
 
-  private boolean isOfOperations;
-  private Long streamId;
-  private long firstNumber;
-  private long lastNumber = Long.MAX_VALUE;
-
   @Option(
       names = "--order",
       paramLabel = "ID",
@@ -81,70 +76,68 @@ final class RecordFilter {
               + " of the last new order with that id")
   private Integer symbol;
 
-  /** Complains of options that do not fit together. */
-  void check(CommandLine command, ServiceKind service) {
-    if ((order != null || symbol != null) && service != ServiceKind.ORDERBOOK) {
-      throw new ParameterException(
-          command, "--order and --symbol need --service orderbook, not " + service.name());
-    }
-    if (from != null && from < 1) {
-      throw new ParameterException(command, "--from " + from + ": a sequence is 1 or more");
-    }
-    if (from != null && to != null && to < from) {
-      throw new ParameterException(command, "--to " + to + " is below --from " + from);
-    }
-    if (since != null && until != null && until < since) {
-      throw new ParameterException(command, "--until is before --since");
-    }
-    checkOutputs(command, service);
+  private Path journal;
+  private ServiceKind service;
+  private Long streamId;
+  private long firstNumber;
+  private long lastNumber = Long.MAX_VALUE;
+
+  /** Whether all but clients' operations are left out. */
+  boolean isOfOperations() {
+    return false;
   }
 
-  private void checkOutputs(CommandLine command, ServiceKind service) {
+  /** Complains of options that do not fit together. */
+  private void check() {
+    refuseIf(
+        (order != null || symbol != null) && service != ServiceKind.ORDERBOOK,
+        "--order and --symbol need --service orderbook, not " + service.name());
+    refuseIf(from != null && from < 1, "--from " + from + ": a sequence is 1 or more");
+    refuseIf(from != null && to != null && to < from, "--to " + to + " is below --from " + from);
+    refuseIf(since != null && until != null && until < since, "--until is before --since");
+    checkOutputs();
+  }
+
+  private void checkOutputs() {
     if (stream != null && stream.matches("[1-9][0-9]{0,8}")) {
       streamId = -Long.parseLong(stream);
     } else if (stream != null) {
       List<String> names = StreamNames.of(service.newService());
-      if (service == ServiceKind.UNKNOWN) {
-        throw new ParameterException(
-            command,
-            "--stream "
-                + stream
-                + ": say with --service or --jar whose it is, or give the stream's number");
-      }
-      if (!names.contains(stream)) {
-        throw new ParameterException(
-            command, "--stream " + stream + ": service " + service.name() + " has " + names);
-      }
+      refuseIf(
+          service == ServiceKind.UNKNOWN,
+          "--stream "
+              + stream
+              + ": say with --service or --jar whose it is, or give the stream's number");
+      refuseIf(
+          !names.contains(stream),
+          "--stream " + stream + ": service " + service.name() + " has " + names);
       streamId = -1L - names.indexOf(stream);
     }
     if (numbers != null) {
       Matcher range = RANGE.matcher(numbers);
-      if (!range.matches()) {
-        throw new ParameterException(command, "--number " + numbers + ": give 17, or 17-20");
-      }
+      refuseIf(!range.matches(), "--number " + numbers + ": give 17, or 17-20");
       firstNumber = Long.parseLong(range.group(1));
       lastNumber = range.group(2) == null ? firstNumber : Long.parseLong(range.group(2));
     }
   }
 
-  /** What is said to others is in a journal of its own, beside the one of the node. */
-  Path journalIn(Path directory) {
-    Path outputs = Records.outputsIn(directory);
-    boolean isOfOutputs = stream != null || owner != null;
-    return isOfOutputs && Files.isDirectory(outputs) ? outputs : directory;
-  }
-
   /**
-   * A scan that begins where it must for this filter; it is said what the journal does not have any
-   * more.
+   * A scan that begins where it must for these options; it is said what the journal does not have
+   * any more.
    */
-  JournalScan open(Path directory, PrintWriter err) {
+  final JournalScan open() {
+    // What is said to others is in a journal of its own, beside the one of the node.
+    Path outputs = Records.outputsIn(directory);
+    boolean isOfOutputs = !isOfOperations() && (stream != null || owner != null);
+    journal = isOfOutputs && Files.isDirectory(outputs) ? outputs : directory;
+    service = whose.choiceIn(journal);
+    check();
     // Which symbol an order belongs to is known only from its beginning.
-    JournalScan scan = JournalScan.open(directory, from == null || symbol != null ? 1 : from);
+    JournalScan scan = JournalScan.open(journal, from == null || symbol != null ? 1 : from);
     long first = scan.firstSequence();
     if (first > (from == null ? 1 : from) && (from != null || to != null)) {
       String pruned =
-          directory
+          journal
               + " begins with record "
               + first
               + ": older ones were pruned; another node, or an archive (hotpair.retention), may"
@@ -153,14 +146,14 @@ final class RecordFilter {
         scan.close();
         throw new JournalException(pruned);
       }
-      err.println("note: " + pruned);
+      err().println("note: " + pruned);
     }
     return scan;
   }
 
-  /** Leaves out all but clients' operations. */
-  void takeOperationsOnly() {
-    isOfOperations = true;
+  /** Renders the records of what was opened. */
+  final RecordText newText() {
+    return new RecordText(service);
   }
 
   /** Takes the records that are chosen. */
@@ -173,27 +166,30 @@ final class RecordFilter {
    * Goes over a scan that is at its beginning; returns how many records were chosen, and says if
    * there were none.
    */
-  long forEach(JournalScan scan, ProgressBar bar, PrintWriter err, Taker taker) throws IOException {
+  final long forEach(JournalScan scan, Taker taker) throws IOException {
     long count = 0;
-    while (scan.next() && (to == null || scan.sequence() <= to)) {
-      if (matches(scan.record())) {
-        taker.take(scan.record());
-        count++;
+    try (ProgressBar bar = progressOf(journal)) {
+      while (scan.next() && (to == null || scan.sequence() <= to)) {
+        if (matches(scan.record())) {
+          taker.take(scan.record());
+          count++;
+        }
+        bar.onRecord(scan);
       }
-      bar.onRecord(scan);
     }
     if (count == 0) {
-      err.println(
-          "note: none of the records that there are, from "
-              + scan.firstSequence()
-              + " on, was asked for");
+      err()
+          .println(
+              "note: none of the records that there are, from "
+                  + scan.firstSequence()
+                  + " on, was asked for");
     }
     return count;
   }
 
   private boolean matches(RecordFlyweight record) {
     return namesOrderOrSymbol(record)
-        && (!isOfOperations || record.kind() == RecordKind.OPERATION)
+        && (!isOfOperations() || record.kind() == RecordKind.OPERATION)
         && (from == null || record.sequence() >= from)
         && (since == null || record.timestampNs() >= since)
         && (until == null || record.timestampNs() <= until)

@@ -1,0 +1,88 @@
+package io.hotpair.engine.tools;
+
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalScan;
+import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.sbe.EpochStartDecoder;
+import io.hotpair.journal.sbe.RecordKind;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Checks that an epoch's first record is an EpochStart that names the epoch before it, and that no
+ * other record is one. An output log has none: an epoch in which nothing was said leaves no trace.
+ * There, each stream must have every number, behind the one that it names.
+ */
+final class OrderCheck {
+  private final Map<Long, Last> streams = new HashMap<>();
+  private boolean isBegun;
+  private long epoch;
+  private long epochs;
+
+  private record Last(long number, long epoch) {}
+
+  /** Checks the record that a scan is on. */
+  void onRecord(JournalScan scan) {
+    RecordFlyweight record = scan.record();
+    if (!isBegun) {
+      isBegun = true;
+      epoch = scan.epochBeforeSegment();
+      epochs = epoch == 0 ? 0 : 1;
+    }
+    if (record.kind() == RecordKind.OUTPUT) {
+      onOutput(scan);
+    } else if (record.kind() == RecordKind.EPOCH_START) {
+      onEpochStart(scan);
+    } else if (record.epoch() != epoch) {
+      throw damage(scan, "is the first of epoch %d but no EpochStart", record.epoch());
+    }
+    epochs += record.epoch() == epoch ? 0 : 1;
+    epoch = record.epoch();
+  }
+
+  private void onEpochStart(JournalScan scan) {
+    RecordFlyweight record = scan.record();
+    if (record.epoch() == epoch) {
+      throw damage(scan, "begins epoch %d again", epoch);
+    }
+    if (record.payloadLength() != EpochStartDecoder.BLOCK_LENGTH) {
+      throw damage(scan, "is an EpochStart of %d bytes", record.payloadLength());
+    }
+    long named = RecordText.epochStart(record).previousEpoch();
+    if (named != epoch) {
+      throw damage(
+          scan,
+          "begins epoch %d after %d, but the record before is of %d",
+          record.epoch(),
+          named,
+          epoch);
+    }
+  }
+
+  private void onOutput(JournalScan scan) {
+    RecordFlyweight record = scan.record();
+    long number = record.clientSequence();
+    long named = RecordText.output(record).previousEpoch();
+    Last last = streams.put(record.sessionId(), new Last(number, record.epoch()));
+    if (last != null && (number != last.number + 1 || named != last.epoch)) {
+      throw damage(
+          scan,
+          "is output %d behind one of epoch %d, but the one before it in its stream is %d of epoch %d",
+          number,
+          named,
+          last.number,
+          last.epoch);
+    }
+  }
+
+  private static JournalException damage(JournalScan scan, String format, Object... values) {
+    String what = String.format(Locale.ROOT, format, values);
+    return new JournalException(
+        "record " + scan.sequence() + " in segment " + scan.segmentName() + " " + what);
+  }
+
+  long epochs() {
+    return epochs;
+  }
+}
