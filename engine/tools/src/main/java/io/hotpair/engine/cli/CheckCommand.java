@@ -8,12 +8,9 @@ import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Finds what is not deterministic in a service. */
 @Command(
@@ -25,12 +22,10 @@ import picocli.CommandLine.Spec;
           + " leads to something else.",
       "The exit code is 0 only if nothing made a difference."
     },
-    mixinStandardHelpOptions = true,
     showDefaultValues = true)
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends Subcommand {
   private static final long MOST_OPERATIONS = 10_000_000;
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private OperationsOption operations;
@@ -61,11 +56,7 @@ final class CheckCommand implements Callable<Integer> {
       EndSignals.handle(Thread.currentThread()::interrupt);
       boolean isSame =
           DeterminismCheck.run(
-              service,
-              settings.get(Setting.SERVICE_JAR),
-              source,
-              hasSnapshots,
-              spec.commandLine().getOut());
+              service, settings.get(Setting.SERVICE_JAR), source, hasSnapshots, out());
       return isSame ? 0 : 1;
     }
   }

@@ -7,12 +7,9 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows this host's processes in a browser, and to Prometheus. */
 @Command(
@@ -22,12 +19,10 @@ import picocli.CommandLine.Spec;
           + " told to end (SIGTERM, Ctrl-C). Start one on each host, with the settings of the"
           + " processes there.",
       "It only reads what 'status' reads, and nothing on it changes anything."
-    },
-    mixinStandardHelpOptions = true)
-final class ConsoleCommand implements Callable<Integer> {
+    })
+final class ConsoleCommand extends Subcommand {
   private static final int GREATEST_PORT = 65_535;
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
 
   @Option(
@@ -60,10 +55,7 @@ final class ConsoleCommand implements Callable<Integer> {
     Lifetime lifetime = new Lifetime(isTied);
     try (ConsoleServer server = ConsoleServer.start(address, options.onThisHost(), pairs())) {
       String host = server.address().getAddress().getHostAddress();
-      spec.commandLine()
-          .getOut()
-          .println("hotpair console: http://" + host + ":" + server.address().getPort());
-      spec.commandLine().getOut().flush();
+      say("hotpair console: http://" + host + ":" + server.address().getPort());
       lifetime.await();
     }
     return 0;

@@ -1,25 +1,27 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.client.Output;
+import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.process.ServiceKind;
+import io.hotpair.engine.report.Json;
+import io.hotpair.engine.tools.Moments;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints the outputs of a running pair's service. */
 @Command(
@@ -28,15 +30,13 @@ import picocli.CommandLine.Spec;
       "Prints the service's outputs, live: one line for each on a stream, or for each to an"
           + " owner. The order book has the streams trades, book and executions.",
       "It ends with a signal (exit code 0), or with a line that says why nothing more comes (1)."
-    },
-    mixinStandardHelpOptions = true)
-final class FollowCommand implements Callable<Integer> {
+    })
+final class FollowCommand extends Subcommand implements OutputListener {
   private static final long HEARD_TIMEOUT_S = 20;
   private static final String WHAT_TO_CHECK =
       "none was heard; check that the watchdog and the nodes run, and that cluster, channel, group,"
           + " ports and interface are the same in their settings and here";
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
 
   @Parameters(paramLabel = "STREAM", arity = "0..1", description = "Name of a public stream.")
@@ -73,6 +73,10 @@ final class FollowCommand implements Callable<Integer> {
       description = "Show what is said in hex, as for a service that is not one of Hotpair's.")
   private boolean isHex;
 
+  private final StringBuilder lines = new StringBuilder();
+  private ServiceCodec codec;
+  private long printed;
+  private String stopped;
   private volatile boolean isEnding;
 
   @Override
@@ -86,15 +90,13 @@ final class FollowCommand implements Callable<Integer> {
     OptionChecks.requireWritable("--position-file", positionFile);
     Settings settings = options.settings();
     ServiceKind service = ServiceKind.of(settings);
-    OutputPrinter printer =
-        new OutputPrinter(
-            spec.commandLine().getOut(), isHex ? new HexCodec() : service.newCodec(), isJson);
+    codec = isHex ? new HexCodec() : service.newCodec();
     FollowerContext context =
         new FollowerContext()
             .settings(settings)
             .streamName(stream)
             .positionFile(positionFile)
-            .listener(printer);
+            .listener(this);
     if (owner != null) {
       context.owner(owner);
     }
@@ -105,7 +107,7 @@ final class FollowCommand implements Callable<Integer> {
     }
     EndSignals.handle(() -> isEnding = true);
     try (StreamFollower follower = open(context)) {
-      follow(follower, printer, Host.of(settings).threads().idle().newStrategy());
+      follow(follower, Host.of(settings).threads().idle().newStrategy());
     }
     return 0;
   }
@@ -118,22 +120,22 @@ final class FollowCommand implements Callable<Integer> {
     }
   }
 
-  private void follow(StreamFollower follower, OutputPrinter printer, IdleStrategy idle) {
+  private void follow(StreamFollower follower, IdleStrategy idle) {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(HEARD_TIMEOUT_S);
     String told = null;
-    while (!isEnding && printer.count() < count) {
-      idle.idle(follower.poll((int) Math.min(Integer.MAX_VALUE, count - printer.count())));
-      if (!printer.flush()) {
+    while (!isEnding && printed < count) {
+      idle.idle(follower.poll((int) Math.min(Integer.MAX_VALUE, count - printed)));
+      if (!flush()) {
         return; // whoever reads it has seen enough
       }
-      if (printer.stopped() != null) {
-        throw new CommandException(printer.stopped());
+      if (stopped != null) {
+        throw new CommandException(stopped);
       }
       String why = follower.standstill();
       if (why != null && !why.equals(told)) {
         told = why;
-        spec.commandLine().getErr().println("hotpair: no outputs yet: " + why);
-        spec.commandLine().getErr().flush();
+        err().println("hotpair: no outputs yet: " + why);
+        err().flush();
       }
       if (!follower.isConnected() && System.nanoTime() - deadlineNs > 0) {
         throw new CommandException(
@@ -143,5 +145,44 @@ final class FollowCommand implements Callable<Integer> {
                 + (why == null ? WHAT_TO_CHECK : why));
       }
     }
+  }
+
+  /** One a line: as {@code hotpair journal dump} shows records, or as JSON. */
+  @Override
+  public void onOutput(Output output) {
+    String time = Moments.text(output.timestampNs());
+    if (isJson) {
+      Json json =
+          new Json()
+              .put("number", output.number())
+              .put("epoch", output.epoch())
+              .put("sequence", output.sequence())
+              .put("timestampNs", output.timestampNs())
+              .put("time", time)
+              .put("possibleRepeat", output.possibleRepeat());
+      codec.describeOutput(
+          output.buffer(), output.offset(), output.length(), json.member("output"));
+      lines.append(json);
+    } else {
+      lines.append(output.number() + " e" + output.epoch() + " " + time + " ");
+      codec.describeOutput(output.buffer(), output.offset(), output.length(), lines);
+    }
+    lines.append('\n');
+    printed++;
+  }
+
+  @Override
+  public void onStopped(String reason) {
+    stopped = reason;
+  }
+
+  /** Prints what has come; false if nobody reads it any more. */
+  private boolean flush() {
+    if (lines.isEmpty()) {
+      return true;
+    }
+    out().append(lines);
+    lines.setLength(0);
+    return !out().checkError();
   }
 }

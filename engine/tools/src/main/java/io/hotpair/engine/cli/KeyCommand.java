@@ -3,19 +3,15 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.internal.host.KeyFile;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes and changes the keys by which processes of a pair know each other. */
 @Command(
@@ -25,10 +21,8 @@ import picocli.CommandLine.Spec;
           + " it says which keys it has.",
       "Running processes read the file again each second. To change keys without a stop: --add,"
           + " copy the file to all hosts, --next, copy it, --drop, copy it."
-    },
-    mixinStandardHelpOptions = true)
-final class KeyCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec;
+    })
+final class KeyCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "FILE",
@@ -65,9 +59,7 @@ final class KeyCommand implements Callable<Integer> {
     } else if (change != null) {
       KeyFile.write(file, changed(KeyFile.digits(file)));
     }
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(file + ": " + KeyFile.describe(KeyFile.read(file)));
-    out.flush();
+    say(file + ": " + KeyFile.describe(KeyFile.read(file)));
     return 0;
   }
 

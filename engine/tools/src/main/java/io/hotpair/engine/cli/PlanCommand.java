@@ -7,14 +7,10 @@ import io.hotpair.engine.plan.Machine;
 import io.hotpair.engine.plan.Plan;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Calculates how reliable a system is. */
 @Command(
@@ -22,9 +18,8 @@ import picocli.CommandLine.Spec;
     description =
         "Calculates how reliable a system is, by three models, and says what its downtime comes"
             + " from and what one more replica would bring. Starts nothing.",
-    mixinStandardHelpOptions = true,
     showDefaultValues = true)
-final class PlanCommand implements Callable<Integer> {
+final class PlanCommand extends Subcommand {
   private static final int MAX_COMPONENTS = 1_000;
   private static final int MAX_REPLICAS = 5;
   private static final int MAX_WATCHDOGS = 9;
@@ -34,8 +29,6 @@ final class PlanCommand implements Callable<Integer> {
   private static final double MINUTE_S = 60;
   private static final double DAY_S = 86_400;
   private static final double PERCENT = 100;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--components",
@@ -126,8 +119,7 @@ final class PlanCommand implements Callable<Integer> {
     if (svg != null) {
       write(plan.svg());
     }
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(isJson ? plan.json() + "\n" : plan.text());
+    out().print(isJson ? plan.json() + "\n" : plan.text());
     return 0;
   }
 

@@ -1,20 +1,12 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.Setting;
-import java.io.PrintWriter;
-import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Lists settings, by task. */
-@Command(
-    name = "settings",
-    description = "Lists the settings that there are reasons to change.",
-    mixinStandardHelpOptions = true)
-final class SettingsCommand implements Runnable {
-  @Spec private CommandSpec spec;
+@Command(name = "settings", description = "Lists the settings that there are reasons to change.")
+final class SettingsCommand extends Subcommand {
 
   @Option(names = "--all", description = "List those for experts, too.")
   private boolean isAll;
@@ -23,38 +15,38 @@ final class SettingsCommand implements Runnable {
   private boolean isMarkdown;
 
   @Override
-  public void run() {
-    PrintWriter out = spec.commandLine().getOut();
+  public Integer call() {
     String heading = "";
     for (Setting setting : Setting.values()) {
       if (!isAll && setting.reason().isEmpty()) {
         continue;
       }
       if (!setting.heading().equals(heading)) {
-        printHeading(out, heading.isEmpty() ? "" : "\n", setting.heading());
+        printHeading(heading.isEmpty() ? "" : "\n", setting.heading());
         heading = setting.heading();
       }
-      print(out, setting);
+      print(setting);
     }
+    return 0;
   }
 
-  private void printHeading(PrintWriter out, String gap, String heading) {
+  private void printHeading(String gap, String heading) {
     String columns = "| setting | default | meaning | change it when |\n|---|---|---|---|";
-    out.println(gap + (isMarkdown ? "## " + heading + "\n\n" + columns : "# " + heading));
+    out().println(gap + (isMarkdown ? "## " + heading + "\n\n" + columns : "# " + heading));
   }
 
-  private void print(PrintWriter out, Setting setting) {
+  private void print(Setting setting) {
     String reason = setting.reason();
     if (isMarkdown) {
       String value = setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`";
       String row = "| `%s` | %s | %s | %s |%n";
-      out.printf(Locale.ROOT, row, setting.key(), value, setting.meaning(), reason);
+      printf(row, setting.key(), value, setting.meaning(), reason);
       return;
     }
-    out.println(setting.key() + " = " + setting.defaultValue());
-    out.println("    " + setting.meaning());
+    out().println(setting.key() + " = " + setting.defaultValue());
+    out().println("    " + setting.meaning());
     if (!reason.isEmpty()) {
-      out.println("    change it when " + reason);
+      out().println("    change it when " + reason);
     }
   }
 }

@@ -8,17 +8,12 @@ import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.shadow.CommittedPosition;
 import io.hotpair.engine.shadow.Shadow;
-import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Tries another build of a service on what the pair applies. */
 @Command(
@@ -30,9 +25,8 @@ import picocli.CommandLine.Spec;
           + " waits for it.",
       "With --from: over what a node has recorded, as fast as it goes.",
       "The exit code is 0 only if nothing differs."
-    },
-    mixinStandardHelpOptions = true)
-final class ShadowCommand implements Callable<Integer> {
+    })
+final class ShadowCommand extends Subcommand {
   private static final int RECORDS = 10_000;
 
   /** It has come as far as the node: to look more often would cost that its cores. */
@@ -43,7 +37,6 @@ final class ShadowCommand implements Callable<Integer> {
 
   private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
 
   @Option(
@@ -96,11 +89,10 @@ final class ShadowCommand implements Callable<Integer> {
             rules,
             from == null ? committed : () -> Long.MAX_VALUE,
             from == null ? new Pacer(CORE_PERCENT, SystemNanoClock.INSTANCE) : Pacer.none());
-    PrintWriter out = spec.commandLine().getOut();
     Lifetime lifetime = new Lifetime(isTied);
     try (committed;
-        Shadow shadow = new Shadow(plan, out)) {
-      follow(shadow, lifetime, out);
+        Shadow shadow = new Shadow(plan, out())) {
+      follow(shadow, lifetime);
       shadow.report();
       return shadow.differences() == 0 ? 0 : 1;
     }
@@ -110,8 +102,7 @@ final class ShadowCommand implements Callable<Integer> {
     return settings.isGiven(Setting.SERVICE) ? settings.get(Setting.SERVICE) : null;
   }
 
-  private void follow(Shadow shadow, Lifetime lifetime, PrintWriter out)
-      throws InterruptedException {
+  private void follow(Shadow shadow, Lifetime lifetime) throws InterruptedException {
     long nextReportNs = System.nanoTime() + REPORT_NS;
     boolean isOver = false;
     while (!isOver) {
@@ -119,13 +110,11 @@ final class ShadowCommand implements Callable<Integer> {
       isOver = lifetime.endsWithin(count < RECORDS ? IDLE_MS : 0) || (from != null && count == 0);
       if (System.nanoTime() - nextReportNs > 0) {
         nextReportNs = System.nanoTime() + REPORT_NS;
-        out.printf(
-            Locale.ROOT, "record %,d, %,d differences", shadow.sequence(), shadow.differences());
+        printf("record %,d, %,d differences", shadow.sequence(), shadow.differences());
         if (from == null) {
-          out.printf(Locale.ROOT, ", %,d behind the node", shadow.behind());
+          printf(", %,d behind the node", shadow.behind());
         }
-        out.println();
-        out.flush();
+        say("");
       }
     }
   }

@@ -12,22 +12,17 @@ import io.hotpair.engine.simulation.SimulationOptions;
 import io.hotpair.engine.simulation.SimulationReport;
 import io.hotpair.engine.simulation.Simulator;
 import io.hotpair.engine.simulation.WorldResult;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs simulated worlds, or the table of deliberate breaks. Exit code 0 only if all is well. */
 @Command(
@@ -37,9 +32,8 @@ import picocli.CommandLine.Spec;
           + " after every step. With --service or --jar, that service goes through each world"
           + " beside the simulator's own.",
       "Exit code 0 only if no world failed (with --breaks: if each was caught)."
-    },
-    mixinStandardHelpOptions = true)
-final class SimulateCommand implements Callable<Integer> {
+    })
+final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
   private static final int MOST_OPERATIONS = 10_000;
   private static final long PROGRESS_INTERVAL = 5_000;
@@ -107,23 +101,20 @@ final class SimulateCommand implements Callable<Integer> {
               + " each; --seeds is the most that are tried (20000 is enough for all).")
   private boolean isBreaks;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
     int[] counts = nodes == null ? new int[] {2, 3} : new int[] {nodes};
-    boolean isWell = true;
     if (isBreaks) {
-      return showBreaks(out, counts) ? 0 : 1;
+      return showBreaks(counts) ? 0 : 1;
     }
+    boolean isWell = true;
     for (int count : counts) {
-      isWell &= simulate(out, count);
+      isWell &= simulate(count);
     }
     return isWell ? 0 : 1;
   }
 
-  private boolean simulate(PrintWriter out, int count) {
+  private boolean simulate(int count) {
     SimulationOptions options = options(count);
     AtomicLong done = new AtomicLong();
     SimulationReport report =
@@ -131,25 +122,16 @@ final class SimulateCommand implements Callable<Integer> {
             options,
             result -> {
               if (result.isFailed()) {
-                out.println(oneLine(result));
-                out.flush();
+                say(oneLine(result));
               } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
-                out.printf(Locale.ROOT, "%d nodes: %d of %d seeds%n", count, done.get(), seeds);
-                out.flush();
+                printf("%d nodes: %d of %d seeds%n", count, done.get(), seeds);
               }
             });
     List<WorldResult> failures = report.failures();
     for (int i = 0; i < Math.min(MOST_FAILURES_SHOWN, failures.size()); i++) {
-      show(out, failures.get(i), options);
+      show(failures.get(i), options);
     }
-    out.printf(
-        Locale.ROOT,
-        "%d nodes, seeds %d to %d: %s%n",
-        count,
-        from,
-        from + seeds - 1,
-        report.summary());
-    out.flush();
+    printf("%d nodes, seeds %d to %d: %s%n", count, from, from + seeds - 1, report.summary());
     return failures.isEmpty();
   }
 
@@ -181,43 +163,29 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   private static String oneLine(WorldResult result) {
-    return String.format(
-        Locale.ROOT,
-        "seed %d with %d nodes: %s",
-        result.seed(),
-        result.nodes(),
-        result.violation().getMessage());
+    String why = result.violation().getMessage();
+    return "seed " + result.seed() + " with " + result.nodes() + " nodes: " + why;
   }
 
   /** What is left of a failed world. One that fails only at times is shown as it is. */
-  private void show(PrintWriter out, WorldResult failed, SimulationOptions options) {
-    out.println();
+  private void show(WorldResult failed, SimulationOptions options) {
+    out().println();
     WorldResult result = Simulator.trace(failed.seed(), options, events);
     if (result.isFailed()) {
       LeastWorld least = LeastWorld.of(result, options, events);
       result = least.result();
-      out.println(oneLine(result));
-      out.println(least);
+      out().println(oneLine(result));
+      out().println(least);
     }
-    out.println(result.mix());
-    result.trace().forEach(out::println);
-    out.printf(
-        Locale.ROOT,
+    out().println(result.mix());
+    result.trace().forEach(out()::println);
+    printf(
         "again: hotpair simulate --from %d --seeds 1 --nodes %d%s --trace 400%n%n",
-        result.seed(),
-        result.nodes(),
-        watchdogs == 1 ? "" : " --watchdogs " + watchdogs);
+        result.seed(), result.nodes(), watchdogs == 1 ? "" : " --watchdogs " + watchdogs);
   }
 
-  private boolean showBreaks(PrintWriter out, int[] counts) {
-    out.printf(
-        Locale.ROOT,
-        "%-50s %-12s %-7s  %6s  %s%n",
-        "break",
-        "rule",
-        "worlds",
-        "seeds",
-        "caught by");
+  private boolean showBreaks(int[] counts) {
+    printf("%-50s %-12s %-7s  %6s  %s%n", "break", "rule", "worlds", "seeds", "caught by");
     boolean isEachCaught = true;
     for (Break what : Break.values()) {
       int[] fitting = Arrays.stream(counts).filter(n -> n >= what.leastNodes()).toArray();
@@ -225,13 +193,11 @@ final class SimulateCommand implements Callable<Integer> {
       for (int count : fitting) {
         BreakResult result = BreakResult.search(what, count, from, seeds);
         isCaught |= result.isCaught();
-        out.println(result);
-        out.flush();
+        say(result);
       }
       isEachCaught &= isCaught;
     }
-    out.println(isEachCaught ? "each break is caught" : "NOT EVERY BREAK IS CAUGHT");
-    out.flush();
+    say(isEachCaught ? "each break is caught" : "NOT EVERY BREAK IS CAUGHT");
     return isEachCaught;
   }
 }

@@ -14,10 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Leaves an operation out on which the service throws. */
 @Command(
@@ -27,12 +25,10 @@ import picocli.CommandLine.Spec;
           + " apply it. Run it with the node's settings while no node runs, on each node's host.",
       "The operation stays in the journal, its client's answer is empty, and the event log keeps"
           + " what was thrown, and why it was left out."
-    },
-    mixinStandardHelpOptions = true)
-final class SkipCommand implements Runnable {
+    })
+final class SkipCommand extends Subcommand {
   private static final int MAX_WINDOW = 1 << 20;
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
 
   @Parameters(paramLabel = "SEQUENCE", description = "The record that the node's notice names.")
@@ -46,7 +42,7 @@ final class SkipCommand implements Runnable {
   private String why;
 
   @Override
-  public void run() {
+  public Integer call() {
     Settings settings = options.nodeSettings();
     Path directory = Path.of(settings.get(Setting.DIR));
     if (!Files.isDirectory(directory)) {
@@ -65,16 +61,15 @@ final class SkipCommand implements Runnable {
                   settings.getInt(Setting.SESSION_WINDOW, 1, MAX_WINDOW))
               .leaveOut(sequence);
       log.event("leftOut", "sequence", sequence, "threw", failure.toString(), "why", why);
-      spec.commandLine()
-          .getOut()
-          .println(
-              "record "
-                  + sequence
-                  + " is left out on "
-                  + name
-                  + "; the service threw "
-                  + failure
-                  + ". Do the same on the other nodes, then start all");
+      say(
+          "record "
+              + sequence
+              + " is left out on "
+              + name
+              + "; the service threw "
+              + failure
+              + ". Do the same on the other nodes, then start all");
+      return 0;
     } catch (SnapshotException | JournalException e) {
       throw new CommandException("nothing is left out: " + e.getMessage(), e);
     } catch (IOException e) {

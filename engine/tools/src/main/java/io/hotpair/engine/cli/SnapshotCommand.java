@@ -8,22 +8,16 @@ import io.hotpair.engine.process.SnapshotRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Asks a running node for a snapshot, and waits until it is there. */
 @Command(
     name = "snapshot",
-    description = "Asks a node that runs on this host for a snapshot, and waits for it.",
-    mixinStandardHelpOptions = true)
-final class SnapshotCommand implements Callable<Integer> {
+    description = "Asks a node that runs on this host for a snapshot, and waits for it.")
+final class SnapshotCommand extends Subcommand {
   private static final long LOOK_MS = 50;
-
-  @Spec private CommandSpec spec;
 
   @Mixin private SettingsOptions options;
 
@@ -55,7 +49,7 @@ final class SnapshotCommand implements Callable<Integer> {
     if (entries.isEmpty()) {
       throw new CommandException("no snapshot was taken: the node's event log says why");
     }
-    spec.commandLine().getOut().println(entries.get(0).path());
+    out().println(entries.get(0).path());
     return 0;
   }
 }

@@ -1,19 +1,18 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.console.ShownProcess;
+import io.hotpair.engine.internal.status.NodeStatus;
+import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.internal.text.JsonText;
 import io.hotpair.engine.internal.watchdog.Drains;
 import io.hotpair.engine.process.CommandException;
-import java.io.PrintWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Shows how the processes of one directory are. */
 @Command(
@@ -30,12 +29,12 @@ import picocli.CommandLine.Spec;
       "1:nothing could be read, as no process runs with the directory",
       "2:an option or a setting is wrong",
       "3:with --check: the pair is not whole"
-    },
-    mixinStandardHelpOptions = true)
-final class StatusCommand implements Callable<Integer> {
+    })
+final class StatusCommand extends Subcommand {
   private static final int NOT_WHOLE = 3;
+  private static final double NS_PER_MS = 1e6;
+  private static final String ROW = "  %-10s %-11s %7s %5s %13s %13s %9s %10s %10s %10s  %s%n";
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
 
   @Option(names = "--json", description = "Print one JSON object.")
@@ -60,7 +59,6 @@ final class StatusCommand implements Callable<Integer> {
     boolean isWhole = found.stream().allMatch(each -> each.state().troubles().isEmpty());
     List<String> drained =
         options.isOfSystem() ? Drains.of(options.watchdogDirectory()) : List.of();
-    PrintWriter out = spec.commandLine().getOut();
     if (isJson) {
       Map<String, Object> all = new LinkedHashMap<>();
       all.put("whole", isWhole);
@@ -68,18 +66,105 @@ final class StatusCommand implements Callable<Integer> {
       if (options.isOfSystem()) {
         all.put("drained", drained);
       }
-      out.println(JsonText.of(all));
+      out().println(JsonText.of(all));
     } else {
-      StatusTable table = new StatusTable(out, options.nodeNames());
-      found.forEach(each -> print(each, table, out));
-      drained.forEach(host -> out.println("host " + host + " is drained: it carries no primary"));
+      NodeNames names = options.nodeNames();
+      found.forEach(each -> print(each, names));
+      drained.forEach(host -> out().println("host " + host + " is drained: it carries no primary"));
     }
     return isCheck && !isWhole ? NOT_WHOLE : 0;
   }
 
-  private static void print(ShownProcess shown, StatusTable table, PrintWriter out) {
-    table.print(shown.name(), shown.state());
-    shown.storageText().forEach(out::println);
-    table.printTroubles(shown.state());
+  private void print(ShownProcess shown, NodeNames names) {
+    ProcessState state = shown.state();
+    out().print(shown.name() + ", pid " + state.process().pid());
+    if (!state.process().isAlive()) {
+      out().println(": ended");
+    } else if (state.isNode()) {
+      printNode(state.own());
+    } else {
+      printWatchdog(state, names);
+    }
+    shown.storageText().forEach(out()::println);
+    state.troubles().forEach(trouble -> out().println("  NOT WHOLE: " + names.in(trouble)));
+    state.process().notices().values().forEach(notice -> out().println("  NOTE: " + notice));
+  }
+
+  private void printWatchdog(ProcessState state, NodeNames names) {
+    NodeStatus own = state.own();
+    printf(
+        ": %sview %d, epoch %d, primary %s; view changes %d, suspicions %d (false %d),"
+            + " own stalls %d, slowest register write %.1f ms; wire %d%n",
+        own.value("stands by") == 0 ? "" : "stands by, as another one decides; ",
+        own.value("version"),
+        own.value("epoch"),
+        own.value("primary node") < 0
+            ? "none"
+            : "node " + names.of((int) own.value("primary node")),
+        own.value("view changes"),
+        own.value("suspicions"),
+        own.value("false suspicions"),
+        own.value("own stalls"),
+        own.value("register force max ns") / NS_PER_MS,
+        own.value("wire version"));
+    printf(
+        ROW,
+        "node",
+        "role",
+        "version",
+        "epoch",
+        "held",
+        "applied",
+        "lag",
+        "silent ms",
+        "longest",
+        "patience",
+        "");
+    for (Map.Entry<Integer, NodeStatus> each : state.nodes().entrySet()) {
+      NodeStatus node = each.getValue();
+      printf(
+          ROW,
+          names.of(each.getKey()),
+          node.role(),
+          node.value("version"),
+          node.value("epoch"),
+          grouped(node, "held"),
+          grouped(node, "applied"),
+          grouped(node, "lag"),
+          ms(node, "silent ns"),
+          ms(node, "silence max ns"),
+          ms(node, "patience ns"),
+          node.value("suspected") == 0 ? "" : "SUSPECTED");
+    }
+  }
+
+  private void printNode(NodeStatus own) {
+    printf(
+        ": %s in view %d, epoch %d (%s, by rules %d of Hotpair and %d of the service);"
+            + " held %s, committed %s, applied %s, lag %s; watchdog %s%n",
+        own.role(),
+        own.value("version"),
+        own.value("epoch"),
+        own.state(),
+        own.value("rules of hotpair"),
+        own.value("rules of the service"),
+        grouped(own, "held"),
+        grouped(own, "committed"),
+        grouped(own, "applied"),
+        grouped(own, "lag"),
+        own.value("watchdog silent ns") == Long.MAX_VALUE
+            ? "never heard"
+            : "heard " + ms(own, "watchdog silent ns") + " ms ago");
+  }
+
+  private static String grouped(NodeStatus node, String name) {
+    return String.format(Locale.ROOT, "%,d", node.value(name));
+  }
+
+  private static String ms(NodeStatus node, String name) {
+    Long ns = node.counters().get(name);
+    return ns == null || ns == Long.MAX_VALUE
+        ? "-"
+        : String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS);
   }
 }

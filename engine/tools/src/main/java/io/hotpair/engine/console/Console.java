@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -40,10 +39,8 @@ final class Console {
   }
 
   private synchronized FailoverSteps.Known failovers(ProcessFile.Entry process) {
-    Supplier<DiskNews<FailoverSteps.Known>> news =
-        () -> new DiskNews<>(new FailoverSteps(process.events())::read);
     return failovers
-        .computeIfAbsent(process.events(), file -> news.get())
+        .computeIfAbsent(process.events(), file -> new DiskNews<>(new FailoverSteps(file)::read))
         .get()
         .orElse(FailoverSteps.Known.NOTHING);
   }

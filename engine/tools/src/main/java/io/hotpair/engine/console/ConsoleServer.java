@@ -9,6 +9,9 @@ import io.hotpair.engine.report.PageParts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -18,6 +21,10 @@ import java.util.function.Supplier;
 /**
  * Shows this host's processes to browsers and to Prometheus. Nothing that is asked changes
  * anything. It has a few threads of its own, which sleep while nobody asks.
+ *
+ * <p>Whoever calls it by an address or by a host's name in the settings may ask, and pages that
+ * came from a console of the same pairs. Other pages may not, whatever name they have the browser's
+ * user resolve to this host.
  */
 public final class ConsoleServer implements AutoCloseable {
   private static final int THREADS = 4;
@@ -25,16 +32,25 @@ public final class ConsoleServer implements AutoCloseable {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int WRONG_METHOD = 405;
+  private static final String SCRIPT = "<script>";
   private static final String TEXT = "text/plain; charset=utf-8";
 
   private final HttpServer server;
-  private final ExecutorService threads;
-  private final Callers callers;
+  private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+  private final List<String> hosts;
 
-  private ConsoleServer(HttpServer server, ExecutorService threads, Callers callers) {
+  /** Where the pairs' consoles are expected to be. */
+  private final List<String> consoles;
+
+  private ConsoleServer(HttpServer server, List<ShownPair> pairs) {
     this.server = server;
-    this.threads = threads;
-    this.callers = callers;
+    hosts = pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList();
+    int port = server.getAddress().getPort();
+    consoles = hosts.stream().map(host -> "http://" + bracketed(host) + ":" + port).toList();
+  }
+
+  private static String bracketed(String host) {
+    return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
   }
 
   /**
@@ -60,20 +76,38 @@ public final class ConsoleServer implements AutoCloseable {
               + "; give an address of this host with --listen, and a port that is free with --port",
           e);
     }
-    List<String> hosts = pairs.stream().flatMap(pair -> pair.hosts().stream()).distinct().toList();
-    Callers callers = new Callers(hosts, server.getAddress().getPort());
-    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-    ConsoleServer console = new ConsoleServer(server, threads, callers);
-    Console answers = new Console(processes, pairs, callers.consoles());
-    ConsolePage page = new ConsolePage();
-    String policy = page.policy(callers.consoles());
-    console.serve("/", "text/html; charset=utf-8", page::bytes, policy);
+    ConsoleServer console = new ConsoleServer(server, pairs);
+    Console answers = new Console(processes, pairs, console.consoles);
+    byte[] page = PageParts.read(ConsoleServer.class, "console.html");
+    console.serve("/", "text/html; charset=utf-8", () -> page, console.policyOf(page));
     console.serve("/plots.js", "text/javascript; charset=utf-8", PageParts::plots, "");
     console.serve("/status", "application/json", answers::status, "");
     console.serve("/metrics", "text/plain; version=0.0.4; charset=utf-8", answers::metrics, "");
-    server.setExecutor(threads);
+    server.setExecutor(console.threads);
     server.start();
     return console;
+  }
+
+  /** What the page may do: run its own script, and ask the pairs' consoles. */
+  private String policyOf(byte[] bytes) {
+    String page = new String(bytes, StandardCharsets.UTF_8);
+    int begin = page.lastIndexOf(SCRIPT) + SCRIPT.length();
+    String script = page.substring(begin, page.indexOf("</script>", begin));
+    return "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+        + " img-src data:; style-src 'unsafe-inline'; script-src 'self' 'sha256-"
+        + sha256(script)
+        + "'; connect-src 'self' "
+        + String.join(" ", consoles);
+  }
+
+  private static String sha256(String script) {
+    try {
+      byte[] hash =
+          MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
+      return Base64.getEncoder().encodeToString(hash);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e); // every Java has it
+    }
   }
 
   private void serve(String path, String type, Supplier<byte[]> answer, String policy) {
@@ -93,7 +127,7 @@ public final class ConsoleServer implements AutoCloseable {
       throws IOException {
     Headers request = exchange.getRequestHeaders();
     boolean isRead = List.of("GET", "HEAD").contains(exchange.getRequestMethod());
-    if (!callers.isCalledRight(request)) {
+    if (!isCalledRight(request.getFirst("Host"))) {
       say(exchange, FORBIDDEN, "call this console by its host's address, or as the settings do");
     } else if (!isRead) {
       say(exchange, WRONG_METHOD, "this console only shows things");
@@ -101,8 +135,8 @@ public final class ConsoleServer implements AutoCloseable {
       say(exchange, NOT_FOUND, "there are /, /status and /metrics");
     } else {
       Headers response = exchange.getResponseHeaders();
-      String origin = callers.allowedOrigin(request);
-      if (origin != null) {
+      String origin = request.getFirst("Origin");
+      if (origin != null && consoles.contains(origin)) {
         response.set("Access-Control-Allow-Origin", origin);
       }
       response.set("Vary", "Origin");
@@ -111,6 +145,17 @@ public final class ConsoleServer implements AutoCloseable {
       }
       send(exchange, OK, type, answer.get());
     }
+  }
+
+  private boolean isCalledRight(String called) {
+    if (called == null) {
+      return false;
+    }
+    String host = called.replaceFirst(":\\d+$", "");
+    return host.equals("localhost")
+        || host.startsWith("[")
+        || host.matches("[0-9.]+")
+        || hosts.contains(host);
   }
 
   private static void say(HttpExchange exchange, int status, String text) throws IOException {
