@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
           + " copy the file to all hosts, --next, copy it, --drop, copy it."
     })
 final class KeyCommand extends Subcommand {
-
   @Parameters(
       paramLabel = "FILE",
       defaultValue = "hotpair.key",
@@ -55,16 +54,12 @@ final class KeyCommand extends Subcommand {
   @Override
   public Integer call() throws IOException {
     if (change == null && Files.notExists(file)) {
-      KeyFile.write(file, List.of(newKey(client == null ? "" : client + " ")));
+      KeyFile.write(file, List.of((client == null ? "" : client + " ") + KeyFile.newKey()));
     } else if (change != null) {
       KeyFile.write(file, changed(KeyFile.digits(file)));
     }
     say(file + ": " + KeyFile.describe(KeyFile.read(file)));
     return 0;
-  }
-
-  private static String newKey(String name) {
-    return name + KeyFile.newKey();
   }
 
   private List<String> changed(List<String> keys) {
@@ -77,7 +72,7 @@ final class KeyCommand extends Subcommand {
     List<String> next = new ArrayList<>(keys);
     if (change.isAdded) {
       int named = keys.get(0).lastIndexOf(' ') + 1;
-      next.add(newKey(keys.get(0).substring(0, named)));
+      next.add(keys.get(0).substring(0, named) + KeyFile.newKey());
     } else if (change.isNext) {
       Collections.reverse(next);
     } else {

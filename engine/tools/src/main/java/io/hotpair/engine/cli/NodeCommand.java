@@ -19,7 +19,6 @@ import picocli.CommandLine.Option;
       "With --system and --host: the host's replicas of all components, in one process."
     })
 final class NodeCommand extends Subcommand {
-
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions serviceOptions;
 

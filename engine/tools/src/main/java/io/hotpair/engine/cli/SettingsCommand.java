@@ -7,7 +7,6 @@ import picocli.CommandLine.Option;
 /** Lists settings, by task. */
 @Command(name = "settings", description = "Lists the settings that there are reasons to change.")
 final class SettingsCommand extends Subcommand {
-
   @Option(names = "--all", description = "List those for experts, too.")
   private boolean isAll;
 

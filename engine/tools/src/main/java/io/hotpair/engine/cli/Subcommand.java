@@ -20,6 +20,7 @@ abstract class Subcommand implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
+  /** Prints at once, the same in every locale. */
   final void printf(String format, Object... values) {
     out().printf(Locale.ROOT, format, values).flush();
   }

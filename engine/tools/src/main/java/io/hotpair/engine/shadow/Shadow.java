@@ -16,7 +16,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -32,8 +31,7 @@ public final class Shadow implements AutoCloseable {
   private final Plan plan;
   private final PrintWriter out;
   private final ServiceCodec codec;
-  private final OperationKinds kinds;
-  private final TreeMap<String, KindFigures> figures = new TreeMap<>();
+  private final Figures figures;
   private JournalScan scan;
   private TriedBuild present;
   private TriedBuild next;
@@ -65,7 +63,7 @@ public final class Shadow implements AutoCloseable {
     this.plan = plan;
     this.out = out;
     codec = plan.present().newCodec();
-    kinds = new OperationKinds(codec);
+    figures = new Figures(codec);
     begin();
   }
 
@@ -164,14 +162,9 @@ public final class Shadow implements AutoCloseable {
       apply(next, "new", record);
       apply(present, "present", record);
     }
-    boolean isOperation = record.kind() == RecordKind.OPERATION;
     boolean isDifferent = !present.effects().isSameAs(next.effects());
-    if (isOperation) {
-      int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
-      figures
-          .computeIfAbsent(
-              kinds.of(record.buffer(), record.payloadOffset(), length), kind -> new KindFigures())
-          .add(present, next, isDifferent);
+    if (record.kind() == RecordKind.OPERATION) {
+      figures.add(record, present, next, isDifferent);
     }
     if (isDifferent) {
       onDifference(record);
@@ -258,17 +251,7 @@ public final class Shadow implements AutoCloseable {
 
   /** Says what was found so far, kind by kind. */
   public void report() {
-    out.printf(
-        Locale.ROOT,
-        "%-24s %12s %10s %12s %12s %8s %12s%n",
-        "operations",
-        "count",
-        "differ",
-        "present µs",
-        "new µs",
-        "ratio",
-        "new bytes");
-    figures.forEach((kind, each) -> out.println(each.row(kind)));
+    figures.print(out);
     out.printf(
         Locale.ROOT,
         "up to record %,d: %s%n",

@@ -32,19 +32,17 @@ final class DumpCommand extends RecordTool {
   int run(Lines lines) throws IOException {
     try (JournalScan scan = open()) {
       RecordText text = newText();
-      forEach(scan, record -> print(record, text, lines));
+      forEach(scan, record -> lines.print(line(record, text)));
     }
     return FINE;
   }
 
-  private void print(RecordFlyweight record, RecordText text, Lines lines) {
+  private String line(RecordFlyweight record, RecordText text) {
     if (format == Format.JSON) {
       Json json = text.json(record);
-      lines.print(isHexShown ? json.put("hex", RecordText.hex(record, 0)) : json);
-    } else {
-      text.appendText(record, lines.line());
-      lines.print(
-          isHexShown && record.payloadLength() > 0 ? " 0x" + RecordText.hex(record, 0) : "");
+      return (isHexShown ? json.put("hex", RecordText.hex(record, 0)) : json).toString();
     }
+    boolean hasHex = isHexShown && record.payloadLength() > 0;
+    return text.line(record) + (hasHex ? " 0x" + RecordText.hex(record, 0) : "");
   }
 }

@@ -19,23 +19,11 @@ final class Lines implements AutoCloseable {
     this.out = out;
   }
 
-  /** Where the next line is to be appended, without its end. */
-  StringBuilder line() {
-    return pending;
-  }
-
-  /** Ends the line that was appended. */
-  void end() {
-    pending.append('\n');
+  void print(Object line) {
+    pending.append(line).append('\n');
     if (pending.length() >= FLUSH_CHARS) {
       flush();
     }
-  }
-
-  /** Ends the line with some text. */
-  void print(Object text) {
-    pending.append(text);
-    end();
   }
 
   /** The same with formatted text, without blanks behind it. */
@@ -51,12 +39,8 @@ final class Lines implements AutoCloseable {
     }
   }
 
-  /** Flushes what is left; a line that was not ended is dropped. */
   @Override
   public void close() {
-    pending.setLength(pending.lastIndexOf("\n") + 1);
-    out.append(pending);
-    pending.setLength(0);
-    out.flush();
+    out.append(pending).flush();
   }
 }

@@ -79,8 +79,8 @@ public final class RecordDiff {
     StringBuilder out = new StringBuilder();
     out.append("record ").append(a.sequence()).append(" differs in ").append(what(a, b));
     out.append(" (").append(same(from, last)).append(')');
-    text.appendText(a, out.append("\n< ").append(left).append(": "));
-    text.appendText(b, out.append("\n> ").append(right).append(": "));
+    out.append("\n< ").append(left).append(": ").append(text.line(a));
+    out.append("\n> ").append(right).append(": ").append(text.line(b));
     return Comparison.different(last, out.toString());
   }
 

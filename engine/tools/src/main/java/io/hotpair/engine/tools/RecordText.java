@@ -30,7 +30,8 @@ final class RecordText {
     codec = service.newCodec();
   }
 
-  void appendText(RecordFlyweight record, StringBuilder out) {
+  String line(RecordFlyweight record) {
+    StringBuilder out = new StringBuilder();
     out.append(record.sequence()).append(" e").append(record.epoch()).append(' ');
     out.append(Moments.text(record.timestampNs())).append(' ').append(record.kind());
     if (record.sessionId() != 0 && record.kind() != RecordKind.OUTPUT) {
@@ -43,6 +44,7 @@ final class RecordText {
     if (record.payloadLength() > 0) {
       appendPayload(record, out.append(' '));
     }
+    return out.toString();
   }
 
   Json json(RecordFlyweight record) {

@@ -178,11 +178,10 @@ abstract class RecordTool extends Tool.OfNode {
       }
     }
     if (count == 0) {
+      long first = scan.firstSequence();
       err()
           .println(
-              "note: none of the records that there are, from "
-                  + scan.firstSequence()
-                  + " on, was asked for");
+              "note: none of the records that there are, from " + first + " on, was asked for");
     }
     return count;
   }

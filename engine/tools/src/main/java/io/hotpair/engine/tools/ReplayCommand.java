@@ -36,20 +36,6 @@ final class ReplayCommand extends Tool.OfNode {
   private static final String NEWEST = "newest";
 
   @Mixin private ServiceOption service;
-
-  /** Where it ends: one of these, or the end of the journal. */
-  static final class End {
-    @Option(names = "--to-sequence", paramLabel = "N", description = "stop after a record")
-    private Long sequence;
-
-    @Option(
-        names = "--to-time",
-        paramLabel = "T",
-        converter = Moments.class,
-        description = "stop after the last record at or before a moment")
-    private Long momentNs;
-  }
-
   @ArgGroup private End end = new End();
 
   @Option(
@@ -102,6 +88,19 @@ final class ReplayCommand extends Tool.OfNode {
 
   @Option(names = "--json", description = "one JSON object a line; the last is the summary")
   private boolean isJson;
+
+  /** Where it ends: one of these, or the end of the journal. */
+  static final class End {
+    @Option(names = "--to-sequence", paramLabel = "N", description = "stop after a record")
+    private Long sequence;
+
+    @Option(
+        names = "--to-time",
+        paramLabel = "T",
+        converter = Moments.class,
+        description = "stop after the last record at or before a moment")
+    private Long momentNs;
+  }
 
   /**
    * Takes what follows for a snapshot's file unless it is an option, or a directory: that is the

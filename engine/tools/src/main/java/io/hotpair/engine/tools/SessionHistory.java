@@ -21,39 +21,33 @@ record SessionHistory(long sessionId, ServiceCodec codec, Lines lines, boolean i
 
   @Override
   public void onRepeat(Operation operation) {
-    if (operation.sessionId() == sessionId) {
-      print(operation, "repeat", "true");
-    }
+    print(operation, "repeat", "true");
   }
 
   @Override
   public void onIgnored(Operation operation) {
-    if (operation.sessionId() == sessionId) {
-      print(operation, "ignored", "true");
-    }
+    print(operation, "ignored", "true");
   }
 
   private void print(Operation operation, String outcome, String value) {
-    StringBuilder line = lines.line();
+    if (operation.sessionId() != sessionId) {
+      return;
+    }
+    StringBuilder text = new StringBuilder();
+    codec.describeOperation(operation.buffer(), operation.offset(), operation.length(), text);
     if (isJson) {
       Json json = new Json();
       json.put("sequence", operation.sequence())
           .put("timestampNs", operation.timestampNs())
           .put("session", sessionId)
           .put("clientSequence", operation.clientSequence());
-      describe(operation, json.member("operation"));
+      json.member("operation").append(text);
       json.member(outcome).append(value);
-      line.append(json);
+      lines.print(json);
     } else {
-      line.append(operation.sequence()).append(' ');
-      line.append(Moments.text(operation.timestampNs())).append(" #");
-      describe(operation, line.append(operation.clientSequence()).append(' '));
-      line.append(" -> ").append(outcome.equals("answer") ? value : outcome);
+      String when = operation.sequence() + " " + Moments.text(operation.timestampNs());
+      String result = outcome.equals("answer") ? value : outcome;
+      lines.print(when + " #" + operation.clientSequence() + " " + text + " -> " + result);
     }
-    lines.end();
-  }
-
-  private void describe(Operation operation, StringBuilder out) {
-    codec.describeOperation(operation.buffer(), operation.offset(), operation.length(), out);
   }
 }

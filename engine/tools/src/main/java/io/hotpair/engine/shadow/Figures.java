@@ -1,0 +1,111 @@
+package io.hotpair.engine.shadow;
+
+import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.journal.RecordFlyweight;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/** What two builds made of the operations of each kind, and how fast. One thread. */
+final class Figures {
+  private static final double NS_PER_US = 1_000;
+
+  /** The first ones run in code that is not compiled yet. */
+  private static final long COLD = 10_000;
+
+  /** What a codec says first of an operation is what it is. */
+  private static final Pattern NAME = Pattern.compile("\\{\"(?!hex)[^\"]+\":\"([^\"]+)\".*");
+
+  private final ServiceCodec codec;
+  private final Int2ObjectHashMap<String> names = new Int2ObjectHashMap<>();
+  private final Map<String, Kind> kinds = new TreeMap<>();
+
+  private static final class Kind {
+    private long count;
+    private long different;
+    private long presentNs;
+    private long nextNs;
+    private long nextBytes;
+
+    void add(TriedBuild present, TriedBuild next, boolean isDifferent) {
+      count++;
+      different += isDifferent ? 1 : 0;
+      if (count > COLD) {
+        presentNs += present.tookNs();
+        nextNs += next.tookNs();
+        nextBytes += next.allocatedBytes();
+      }
+    }
+
+    String row(String kind) {
+      String start = String.format(Locale.ROOT, "%-24s %,12d %,10d", kind, count, different);
+      long timed = count - COLD;
+      return timed <= 0
+          ? start + "   too few to time"
+          : String.format(
+              Locale.ROOT,
+              "%s %12.2f %12.2f %8.2f %12.0f",
+              start,
+              presentNs / NS_PER_US / timed,
+              nextNs / NS_PER_US / timed,
+              (double) nextNs / presentNs,
+              (double) nextBytes / timed);
+    }
+  }
+
+  Figures(ServiceCodec codec) {
+    this.codec = codec;
+  }
+
+  /** Both builds have applied an operation. */
+  void add(RecordFlyweight record, TriedBuild present, TriedBuild next, boolean isDifferent) {
+    int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
+    String name = nameOf(record.buffer(), record.payloadOffset(), length);
+    kinds.computeIfAbsent(name, unknown -> new Kind()).add(present, next, isDifferent);
+  }
+
+  void print(PrintWriter out) {
+    String heads = "%-24s %12s %10s %12s %12s %8s %12s%n";
+    out.printf(
+        Locale.ROOT,
+        heads,
+        "operations",
+        "count",
+        "differ",
+        "present µs",
+        "new µs",
+        "ratio",
+        "new bytes");
+    kinds.forEach((name, kind) -> out.println(kind.row(name)));
+  }
+
+  /** The kind as far as can be seen from outside: by its name, or else by its first byte. */
+  private String nameOf(DirectBuffer buffer, int offset, int length) {
+    if (length < Integer.BYTES) {
+      return byFirstByte(buffer, offset, length);
+    }
+    // Where it has a name, its header says which: no need to render each one.
+    int header = buffer.getInt(offset);
+    String known = names.get(header);
+    if (known == null) {
+      StringBuilder text = new StringBuilder();
+      codec.describeOperation(buffer, offset, length, text);
+      Matcher name = NAME.matcher(text);
+      known = name.matches() ? name.group(1) : byFirstByte(buffer, offset, length);
+      names.put(header, known);
+    }
+    return known;
+  }
+
+  private static String byFirstByte(DirectBuffer buffer, int offset, int length) {
+    return length == 0
+        ? "empty"
+        : String.format(Locale.ROOT, "first byte 0x%02x", buffer.getByte(offset));
+  }
+}
