@@ -114,10 +114,12 @@ public final class ConsoleServer implements AutoCloseable {
     server.createContext(
         path,
         exchange -> {
-          try (exchange) {
+          try {
             answer(exchange, path, type, answer, policy);
           } catch (RuntimeException e) {
             say(exchange, 500, "this console has failed: " + e);
+          } finally {
+            exchange.close();
           }
         });
   }

@@ -96,6 +96,18 @@ class ConsoleServerTest {
   }
 
   @Test
+  void shouldSayThatItHasFailed() throws IOException {
+    Settings noDirectory = Settings.defaults().with(Setting.DIR, "no\0name");
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (ConsoleServer failing = ConsoleServer.start(any, Map.of("", noDirectory), List.of())) {
+      port = failing.address().getPort();
+      String answer = ask("GET /status", "localhost");
+      assertTrue(answer.startsWith("HTTP/1.1 500"), answer);
+      assertTrue(answer.contains("this console has failed: "), answer);
+    }
+  }
+
+  @Test
   void shouldSayWhichPortIsTaken() {
     CommandException refused =
         assertThrows(
