@@ -194,10 +194,22 @@ final class MixUps {
     return isIntact;
   }
 
-  /** Members of the view, then former ones, then whoever may be one without anybody knowing. */
+  /**
+   * Members of the view, then former ones and whoever may be one without anybody knowing: of two
+   * processes of a node a takeover waits for the newcomer, a cold start for the former member.
+   */
   private List<Member> needed() {
-    List<Member> needed = new ArrayList<>(world.watchdog().view().members());
-    needed.addAll(world.watchdog().register().former());
+    SimWatchdog watchdog = world.watchdog();
+    List<Member> former = watchdog.register().former();
+    boolean isTakingOver = watchdog.isUp() && watchdog.protocol().isStandingBy();
+    List<Member> needed = new ArrayList<>(watchdog.view().members());
+    needed.addAll(isTakingOver ? newcomers() : former);
+    needed.addAll(isTakingOver ? former : newcomers());
+    return needed;
+  }
+
+  private List<Member> newcomers() {
+    List<Member> newcomers = new ArrayList<>();
     // A view that no node was told is lost with its watchdog: the next one goes by what they keep.
     long newest = 0;
     for (SimNode process : world.processes()) {
@@ -209,10 +221,10 @@ final class MixUps {
       SimKept kept = process.disk().kept();
       boolean isOfNow = kept.view().view().version() >= newest;
       if (isOfNow && kept.newcomer() != null && world.processOf(kept.newcomer()) != null) {
-        needed.add(kept.newcomer());
+        newcomers.add(kept.newcomer());
       }
     }
-    return needed;
+    return newcomers;
   }
 
   /**
@@ -231,9 +243,7 @@ final class MixUps {
     for (SimNode process : world.processes()) {
       boolean isHeard = process.incarnation() != 0 || watchdog.isWaiting();
       boolean isThere = process.isUp() && isHeard && !process.isObserver();
-      if (isThere
-          && isIntact(process)
-          && (best == null || process.disk().last() > best.disk().last())) {
+      if (isThere && isIntact(process) && (best == null || isAhead(process, best))) {
         best = process;
       }
     }
@@ -250,6 +260,13 @@ final class MixUps {
         // nothing waits for it, or not yet
       }
     }
+  }
+
+  /** By epoch first: a primary that was cut off has a long end that was never committed. */
+  private static boolean isAhead(SimNode one, SimNode other) {
+    long epoch = one.journal().epochs().lastEpoch();
+    long otherEpoch = other.journal().epochs().lastEpoch();
+    return epoch == otherEpoch ? one.disk().last() > other.disk().last() : epoch > otherEpoch;
   }
 
   /** Whether the watchdog may rightly refuse to go on without an operator. */

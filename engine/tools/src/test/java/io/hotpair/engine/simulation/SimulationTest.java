@@ -59,6 +59,18 @@ class SimulationTest {
     run(new SimulationOptions(444714940410000491L, 1, 3, Fault.all(), 1, false, Guest.NONE));
   }
 
+  /** A primary that was cut off has the longest journal, and not what was answered. */
+  @Test
+  void shouldForceTheNodeOfTheLatestEpoch() {
+    run(new SimulationOptions(700000621229L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
+  }
+
+  /** One process of a node is a former member, and another one is being admitted. */
+  @Test
+  void shouldStartTheProcessThatATakeoverWaitsFor() {
+    run(new SimulationOptions(700000550062L, 1, 2, Fault.all(), 1, false, Guest.NONE, 2));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());
