@@ -22,6 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** Runs simulated worlds, or the table of deliberate breaks. Exit code 0 only if all is well. */
@@ -37,6 +38,8 @@ final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
   private static final int MOST_OPERATIONS = 10_000;
   private static final long PROGRESS_INTERVAL = 5_000;
+  private static final Set<String> OF_THE_WORLD =
+      Set.of("--watchdogs", "--faults", "--service", "--jar", "--operations");
 
   @Option(
       names = "--seeds",
@@ -181,7 +184,21 @@ final class SimulateCommand extends Subcommand {
     result.trace().forEach(out()::println);
     printf(
         "again: hotpair simulate --from %d --seeds 1 --nodes %d%s --trace 400%n%n",
-        result.seed(), result.nodes(), watchdogs == 1 ? "" : " --watchdogs " + watchdogs);
+        result.seed(), result.nodes(), optionsOfTheWorld());
+  }
+
+  /** What was given beside seed and nodes that makes a world, as a shell takes it. */
+  private String optionsOfTheWorld() {
+    StringBuilder text = new StringBuilder();
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+      if (OF_THE_WORLD.contains(option.longestName())) {
+        String value = String.join(",", option.originalStringValues());
+        boolean isPlain = value.matches("[\\w,./:-]+");
+        text.append(' ').append(option.longestName()).append(' ');
+        text.append(isPlain ? value : "'" + value.replace("'", "'\\''") + "'");
+      }
+    }
+    return text.toString();
   }
 
   private boolean showBreaks(int[] counts) {

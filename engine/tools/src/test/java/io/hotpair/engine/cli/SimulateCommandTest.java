@@ -3,9 +3,12 @@ package io.hotpair.engine.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.process.FrameWriter;
+import io.hotpair.engine.tools.RandomAnswerService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +36,32 @@ class SimulateCommandTest {
     CommandRun run = simulate(missing);
     assertEquals(1, run.exitCode());
     assertTrue(run.err().contains(missing + ": no such file"), run.err());
+  }
+
+  @Test
+  void shouldSayAllThatMakesAFailedWorldAgain() throws IOException {
+    Path operations = dir.resolve("my operations");
+    try (FrameWriter writer = new FrameWriter(Files.newOutputStream(operations))) {
+      writer.write(new UnsafeBuffer(new byte[8]), 0, 8);
+    }
+    String service = RandomAnswerService.class.getName();
+    CommandRun run =
+        CommandRun.of(
+            "simulate",
+            "--seeds=1",
+            "--nodes=2",
+            "--faults=CRASH",
+            "--faults=LOSS,DELAY",
+            "--service=" + service,
+            "--operations=" + operations);
+    assertEquals(1, run.exitCode(), run.err());
+    String again =
+        "again: hotpair simulate --from 1 --seeds 1 --nodes 2 --faults CRASH,LOSS,DELAY --service "
+            + service
+            + " --operations '"
+            + operations
+            + "' --trace 400";
+    assertTrue(run.out().lines().anyMatch(again::equals), run.out());
   }
 
   private static CommandRun simulate(Path orders) {
