@@ -15,8 +15,7 @@ import picocli.CommandLine.Parameters;
       "Has other hosts carry all components whose primary is on a host, and keeps it free until its"
           + " node is started anew: before a reboot or an upgrade.",
       "Run it where the watchdog runs, with --system. Nothing is lost, whatever happens meanwhile."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class DrainCommand extends WatchdogRequestCommand {
   @Parameters(paramLabel = "HOST", description = "One of the system's hosts.")
   private String drained;

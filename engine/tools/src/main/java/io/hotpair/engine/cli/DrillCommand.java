@@ -20,14 +20,11 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs the main job: a pair of real processes, a load, a kill, and the proof. */
 @Command(
@@ -37,9 +34,8 @@ import picocli.CommandLine.Spec;
           + " them, restarts it, waits until it is hot again, and proves that nothing was lost.",
       "The exit code is 0 only if the verdict holds."
     },
-    mixinStandardHelpOptions = true,
     showDefaultValues = true)
-final class DrillCommand implements Callable<Integer> {
+final class DrillCommand extends Subcommand {
   private static final int RATE = 10_000;
   private static final int SYSTEM_RATE = 1_000;
   private static final int MAX_COUNT = 50_000_000;
@@ -54,7 +50,6 @@ final class DrillCommand implements Callable<Integer> {
   private static final int MAX_WATCHDOGS = 9;
   private static final String HERE = "127.0.0.1";
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
   @Mixin private FlowOptions flow;
@@ -180,7 +175,7 @@ final class DrillCommand implements Callable<Integer> {
     DrillPlan plan = plan();
     EndSignals.handle(Thread.currentThread()::interrupt);
     boolean isTerminal = System.getenv("HOTPAIR_TERMINAL") != null;
-    return Drill.run(plan, spec.commandLine().getOut(), isTerminal).isOk() ? 0 : 1;
+    return Drill.run(plan, out(), isTerminal).isOk() ? 0 : 1;
   }
 
   private boolean isOfSystem() {

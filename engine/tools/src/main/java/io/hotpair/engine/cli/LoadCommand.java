@@ -12,16 +12,12 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Loads a running pair as a remote client. */
 @Command(
@@ -31,13 +27,11 @@ import picocli.CommandLine.Spec;
           + " counted from the intended sending.",
       "The exit code is 0 only if every operation was answered."
     },
-    mixinStandardHelpOptions = true,
     showDefaultValues = true)
-final class LoadCommand implements Callable<Integer> {
+final class LoadCommand extends Subcommand {
   private static final int MAX_RATE = 10_000_000;
   private static final long SHOW_MS = 1_000;
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private FlowOptions flow;
@@ -72,7 +66,7 @@ final class LoadCommand implements Callable<Integer> {
     Optional<Path> file = flow.fileFor(service);
     Optional<String> remark = FlowSources.check(service.flow(), file);
     if (!isJson) {
-      remark.ifPresent(this::print);
+      remark.ifPresent(this::say);
     }
     long most = count == null ? Math.multiplyExact(rate, seconds) : count;
     LoadPlan plan = LoadPlan.of(most, rate);
@@ -105,7 +99,7 @@ final class LoadCommand implements Callable<Integer> {
     thread.start();
     for (thread.join(SHOW_MS); thread.isAlive(); thread.join(SHOW_MS)) {
       if (load.startNs() != 0 && !isJson) {
-        print(
+        say(
             String.format(
                 Locale.ROOT, "offered %,d  answered %,d", load.offered(), load.answered()));
       }
@@ -113,17 +107,11 @@ final class LoadCommand implements Callable<Integer> {
     if (load.trouble() != null && load.offered() == 0) {
       throw new CommandException(load.trouble());
     }
-    print(isJson ? json(load) : summary(load));
+    say(isJson ? json(load) : summary(load));
     if (load.trouble() != null) {
       throw new CommandException(load.trouble());
     }
     return load.result().lost() == 0 ? 0 : 1;
-  }
-
-  private void print(String line) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(line);
-    out.flush();
   }
 
   private static String summary(LoadRunner load) {

@@ -8,12 +8,9 @@ import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs the fault matrix. */
 @Command(
@@ -24,13 +21,11 @@ import picocli.CommandLine.Spec;
       "The exit code is 0 only if every run's verdict holds, and every history"
           + " is linearizable. Faults of links need Linux and root."
     },
-    mixinStandardHelpOptions = true,
     showDefaultValues = true)
-final class MatrixCommand implements Callable<Integer> {
+final class MatrixCommand extends Subcommand {
   private static final int MAX_RUNS = 10_000;
   private static final long MAX_RATE = 100_000;
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
@@ -70,6 +65,6 @@ final class MatrixCommand implements Callable<Integer> {
     FlowSources.check(ServiceKind.of(settings).flow(), played);
     Path kept = directory == null ? RunDirectory.fresh("matrix-") : directory;
     Matrix matrix = new Matrix(runs, isQuick, cells, rate, seed, kept, settings, played);
-    return matrix.run(spec.commandLine().getOut()) ? 0 : 1;
+    return matrix.run(out()) ? 0 : 1;
   }
 }

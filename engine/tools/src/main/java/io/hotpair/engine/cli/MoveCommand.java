@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
     name = "move",
     description =
         "Makes another node primary while all live, as before a reboot of a host. Run it where the"
-            + " watchdog runs, with its settings. Nothing is lost, whatever happens meanwhile.",
-    mixinStandardHelpOptions = true)
+            + " watchdog runs, with its settings. Nothing is lost, whatever happens meanwhile.")
 final class MoveCommand extends WatchdogRequestCommand {
   @Parameters(
       arity = "0..1",

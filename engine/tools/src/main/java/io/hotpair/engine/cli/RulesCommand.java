@@ -11,10 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Puts newer rules in force though nodes are away. */
 @Command(
@@ -23,12 +21,10 @@ import picocli.CommandLine.Spec;
       "Puts the rules of a newer build in force without nodes that are gone for good. Run it where"
           + " the primary runs, with its settings; the notice there names rules and nodes.",
       "An older build is not let in any more. Once the rules are in force it does nothing."
-    },
-    mixinStandardHelpOptions = true)
-final class RulesCommand implements Runnable {
+    })
+final class RulesCommand extends Subcommand {
   private static final Pattern VERSIONS = Pattern.compile("([0-9]{1,6})\\.([0-9]{1,9})");
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
 
   @Parameters(paramLabel = "RULES", description = "As the notice names them, such as 6.2.")
@@ -50,7 +46,7 @@ final class RulesCommand implements Runnable {
   private int seconds;
 
   @Override
-  public void run() {
+  public Integer call() {
     Matcher versions = VERSIONS.matcher(rules);
     if (!versions.matches()) {
       throw new CommandException("'" + rules + "' is no version of the rules, such as 6.2");
@@ -66,6 +62,7 @@ final class RulesCommand implements Runnable {
     for (String node : gone) {
       without |= 1L << options.nodeId(node);
     }
-    spec.commandLine().getOut().println(new RulesRequests(directory).ask(next, without, seconds));
+    out().println(new RulesRequests(directory).ask(next, without, seconds));
+    return 0;
   }
 }

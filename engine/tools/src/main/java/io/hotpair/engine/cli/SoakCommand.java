@@ -9,13 +9,10 @@ import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.ServiceKind;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Runs a pair under load for a while. */
 @Command(
@@ -28,9 +25,8 @@ import picocli.CommandLine.Spec;
           + " turns in one run.",
       "The exit code is 0 only if the verdict holds."
     },
-    mixinStandardHelpOptions = true,
     showDefaultValues = true)
-final class SoakCommand implements Callable<Integer> {
+final class SoakCommand extends Subcommand {
   private static final int MAX_RATE = 1_000_000;
   private static final int MAX_MINUTES = 24 * 60;
   private static final int MAX_WINDOWS = 100;
@@ -41,7 +37,6 @@ final class SoakCommand implements Callable<Integer> {
   private static final long LEAST_SEGMENT_RECORDS = 10_000;
   private static final int MOST_SAMPLES = 60;
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
@@ -106,7 +101,7 @@ final class SoakCommand implements Callable<Integer> {
     SoakPlan plan = plan();
     EndSignals.handle(Thread.currentThread()::interrupt);
     boolean isTerminal = System.getenv("HOTPAIR_TERMINAL") != null;
-    return Soak.run(plan, spec.commandLine().getOut(), isTerminal) ? 0 : 1;
+    return Soak.run(plan, out(), isTerminal) ? 0 : 1;
   }
 
   private SoakPlan plan() {

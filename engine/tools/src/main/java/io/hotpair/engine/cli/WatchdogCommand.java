@@ -11,16 +11,12 @@ import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.protocol.PlacementPolicy;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** Runs the watchdog. */
@@ -29,12 +25,10 @@ import picocli.CommandLine.TypeConversionException;
     description = {
       "Runs the watchdog until it is told to end (SIGTERM, Ctrl-C).",
       "With --system: one for all components."
-    },
-    mixinStandardHelpOptions = true)
-final class WatchdogCommand implements Callable<Integer> {
+    })
+final class WatchdogCommand extends Subcommand {
   private static final String NAME = "watchdog";
 
-  @Spec private CommandSpec spec;
   @Mixin private SettingsOptions options;
   @Mixin private OperatorDecisions decisions;
 
@@ -88,7 +82,7 @@ final class WatchdogCommand implements Callable<Integer> {
         servers.add(new Serving(title, each, watch.launcher(name), lifetime.part()));
       }
       watch.serveOperators();
-      new Servers(spec.commandLine().getErr()).serve(servers);
+      new Servers(err()).serve(servers);
     }
   }
 
@@ -130,12 +124,11 @@ final class WatchdogCommand implements Callable<Integer> {
     }
 
     private Throwable serve(ProcessLog log) throws Exception {
-      PrintWriter out = spec.commandLine().getOut();
       WatchdogErrors errors = new WatchdogErrors(log.events(), lifetime::fail);
       try (RunningWatchdog watchdog = launcher.launch(settings, log.events(), errors)) {
         log.events().event("serving", "counters", watchdog.driverDirectory());
-        StartLine.print(out, NAME, settings.all(), "view " + watchdog.view().version());
-        decisions.carryOut(watchdog, lifetime, out);
+        StartLine.print(out(), NAME, settings.all(), "view " + watchdog.view().version());
+        decisions.carryOut(watchdog, lifetime, out());
         return lifetime.await();
       }
     }

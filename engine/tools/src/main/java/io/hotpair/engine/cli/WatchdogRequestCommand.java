@@ -5,13 +5,10 @@ import io.hotpair.engine.process.CommandException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** A command that asks the watchdog on its host for something, and prints the answer. */
-abstract class WatchdogRequestCommand implements Runnable {
-  @Spec private CommandSpec spec;
+abstract class WatchdogRequestCommand extends Subcommand {
   @Mixin SettingsOptions options;
 
   @Option(
@@ -25,8 +22,9 @@ abstract class WatchdogRequestCommand implements Runnable {
   abstract String ask(int seconds);
 
   @Override
-  public final void run() {
-    spec.commandLine().getOut().println(ask(waitSeconds));
+  public final Integer call() {
+    out().println(ask(waitSeconds));
+    return 0;
   }
 
   /** The directory of the pair's watchdog, or of a component's. */

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
           + " the deciding watchdog runs, with its settings; the notice there names version and"
           + " processes.",
       "Once the pair has that version it does nothing."
-    },
-    mixinStandardHelpOptions = true)
+    })
 final class WireCommand extends WatchdogRequestCommand {
   @Parameters(
       index = "0",
