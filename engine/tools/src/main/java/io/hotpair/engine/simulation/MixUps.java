@@ -151,10 +151,12 @@ final class MixUps {
         }
       }
     }
+    Set<SimNode> mounted = new HashSet<>();
     for (Member member : needed()) {
       SimNode process = world.processOf(member);
       SimDisk served = process.past().diskOf(member.incarnation());
-      if (served != process.disk()) {
+      // A process may be needed with two directories: the first is the one that is waited for.
+      if (mounted.add(process) && served != process.disk()) {
         say(process, "mounts the volume of node-# on host #");
         process.restartOn(served);
       }

@@ -71,6 +71,12 @@ class SimulationTest {
     run(new SimulationOptions(700000550062L, 1, 2, Fault.all(), 1, false, Guest.NONE, 2));
   }
 
+  /** The same of one process, which was a member with its volume and a newcomer without. */
+  @Test
+  void shouldMountTheDirectoryThatATakeoverWaitsFor() {
+    run(new SimulationOptions(810000003430L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());
