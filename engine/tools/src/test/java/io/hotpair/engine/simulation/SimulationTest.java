@@ -77,6 +77,12 @@ class SimulationTest {
     run(new SimulationOptions(810000003430L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
   }
 
+  /** The primary has heard a dead process that a register of a higher ballot had let in. */
+  @Test
+  void shouldAdmitWhomTheFollowedRegisterHasLetIn() {
+    run(new SimulationOptions(820000000359L, 1, 2, Fault.all(), 1, false, Guest.NONE));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());

@@ -181,6 +181,7 @@ public final class Node implements AutoCloseable {
     register = kept;
     relay = new ViewRelay(kept, output::passOn);
     protocol.newcomers().noteIn(kept);
+    protocol.peers().letIn(kept::isHomeKnown);
   }
 
   /** What it keeps for another watchdog; null in a rehearsal. */

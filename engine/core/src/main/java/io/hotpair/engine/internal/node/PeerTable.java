@@ -2,10 +2,12 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.function.Predicate;
 
 /** When each node was last heard, in which incarnation, and what its last heartbeat said. */
 public final class PeerTable {
@@ -15,6 +17,7 @@ public final class PeerTable {
   private final long[] beats = new long[NodeIds.MAX];
   private final long[] versions = new long[NodeIds.MAX];
   private final RuleVersions[] rules = new RuleVersions[NodeIds.MAX];
+  private Predicate<Member> isLetIn = process -> false;
   private volatile long nodes = -1;
   private volatile GivenUp givenUp = new GivenUp(RuleVersions.FIRST, 0);
 
@@ -68,13 +71,18 @@ public final class PeerTable {
     }
   }
 
+  /** How it is known whom the followed register has let in. */
+  void letIn(Predicate<Member> processes) {
+    isLetIn = processes;
+  }
+
   /**
    * A node was heard. Returns false if it is ignored: an incarnation that is not the member's, or,
    * of a node that is none, an older one than heard before.
    */
   public boolean onHeard(int nodeId, long incarnation, long nowNs) {
     boolean isMember = named[nodeId] != 0;
-    if (isMember ? incarnation != named[nodeId] : incarnation < incarnations[nodeId]) {
+    if (isMember ? incarnation != named[nodeId] : isOlder(nodeId, incarnation)) {
       return false;
     }
     if (incarnation != incarnations[nodeId]) {
@@ -85,6 +93,18 @@ public final class PeerTable {
     }
     heardAtNs[nodeId] = nowNs;
     return true;
+  }
+
+  /**
+   * A register that was given up may have counted from a higher ballot than the followed one: a
+   * process of that one does not keep out whom this one has let in.
+   */
+  private boolean isOlder(int nodeId, long incarnation) {
+    long heard = incarnations[nodeId];
+    return incarnation < heard
+        && (Ballot.baseOf(incarnation) == Ballot.baseOf(heard)
+            || isLetIn.test(new Member(nodeId, heard))
+            || !isLetIn.test(new Member(nodeId, incarnation)));
   }
 
   /**

@@ -10,6 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PeerTableTest {
+  private static final long OF_LOWER_BALLOT = 11_682_020_000_002L;
+  private static final long OF_HIGHER_BALLOT = 41_609_650_000_001L;
+
   private final PeerTable peers = new PeerTable();
 
   @Test
@@ -41,5 +44,28 @@ class PeerTableTest {
     assertFalse(table.onHeard(1, 5, 0));
     table.onView(new View(2, 1, 0, List.of(other)));
     assertTrue(table.onHeard(1, 5, 0));
+  }
+
+  @Test
+  void shouldHearWhomTheRegisterHasLetInAfterAProcessOfAnotherRegister() {
+    peers.onHeard(1, OF_HIGHER_BALLOT, 0);
+    assertFalse(peers.onHeard(1, OF_LOWER_BALLOT, 1), "the register has not said so yet");
+    peers.letIn(process -> process.incarnation() == OF_LOWER_BALLOT);
+    assertTrue(peers.onHeard(1, OF_LOWER_BALLOT, 2));
+    assertEquals(OF_LOWER_BALLOT, peers.incarnation(1));
+  }
+
+  @Test
+  void shouldIgnoreTheOlderOfTwoThatTheRegisterKnows() {
+    peers.letIn(process -> true);
+    peers.onHeard(1, OF_HIGHER_BALLOT, 0);
+    assertFalse(peers.onHeard(1, OF_LOWER_BALLOT, 1));
+  }
+
+  @Test
+  void shouldIgnoreTheOlderOfOneBallotBeforeTheRegisterHasNamedTheNewer() {
+    peers.letIn(process -> process.incarnation() == OF_LOWER_BALLOT);
+    peers.onHeard(1, OF_LOWER_BALLOT + 1, 0);
+    assertFalse(peers.onHeard(1, OF_LOWER_BALLOT, 1));
   }
 }
