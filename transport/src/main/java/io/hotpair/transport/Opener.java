@@ -122,7 +122,8 @@ final class Opener {
 
   private static String adviceFor(String reason) {
     if (reason.contains("already in use")) {
-      return "stop the process that has the port, or choose another port base";
+      return "stop the process that has the port, or choose another port base, below the ports"
+          + " that the system gives to any socket (net.ipv4.ip_local_port_range)";
     }
     if (reason.contains("Cannot assign")) {
       return "the address is not of this host: correct the host in the topology";

@@ -31,6 +31,32 @@ class RefusalTest {
   }
 
   @Test
+  void shouldNameTheSystemsPortsWhenThatForClientsWasTakenWhileTheyWereNotHeard()
+      throws IOException {
+    try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
+      TestNode node = new TestNode(group, 0);
+      int port = group.topology.ingressPort(0);
+      node.transport.hearClients(false);
+      group.await("the port is given up", () -> isFree(port));
+      try (DatagramSocket socket = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+        node.transport.hearClients(true);
+        TransportException e =
+            assertThrows(TransportException.class, () -> group.await("a refusal", () -> false));
+        assertMessage(
+            e, "ingress at node 0", ":" + socket.getLocalPort(), "in use", "ip_local_port_range");
+      }
+    }
+  }
+
+  private static boolean isFree(int port) {
+    try (DatagramSocket socket = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Test
   void shouldNameTheInterfaceThatIsNotOfThisHost() {
     try (Group group = new Group(Topology.Mode.MULTICAST, 2)) {
       Topology topology =

@@ -88,7 +88,7 @@ public enum Setting {
       "hotpair.port.base",
       "20400",
       "first of 100 UDP ports: feeds, +50 watchdog, +60 ingress, +61 records; TCP +50: lifelines",
-      "another program uses them"),
+      "another program uses them; stay below net.ipv4.ip_local_port_range"),
   MTU(
       Task.NETWORK,
       "hotpair.mtu",
