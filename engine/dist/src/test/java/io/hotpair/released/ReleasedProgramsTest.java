@@ -9,6 +9,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderCommands;
 import io.hotpair.engine.orderbook.sbe.OrderType;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -59,7 +59,7 @@ class ReleasedProgramsTest {
         .with(Setting.IDLE, "backoff")
         .with(Setting.PATIENCE_FLOOR_US, 50_000)
         .with(Setting.SNAPSHOT_OPERATIONS, OPERATIONS / 2)
-        .with(Setting.PORT_BASE, 20_000 + 100 * ThreadLocalRandom.current().nextInt(300));
+        .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow());
   }
 
   private Settings in(Settings settings, String name) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.watchdog.Watchdog;
 import java.io.File;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -23,7 +23,7 @@ final class ProcessesOfPair implements AutoCloseable {
   private final Path directory;
   private final List<String> gatewayProperties;
   private final Path home = Path.of(System.getProperty("hotpair.home", "."));
-  private final int portBase = 20_000 + 100 * ThreadLocalRandom.current().nextInt(100);
+  private final int portBase = PortSearch.findBase(1).orElseThrow();
   private final Watchdog watchdog;
   private final Process[] nodes = new Process[2];
   private final int[] starts = new int[2];

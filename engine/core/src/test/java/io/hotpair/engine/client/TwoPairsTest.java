@@ -9,6 +9,7 @@ import io.aeron.driver.ThreadingMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.transport.AnswerPublisher;
 import io.hotpair.transport.CatchUpHandler;
 import io.hotpair.transport.ClusterId;
@@ -22,7 +23,6 @@ import io.hotpair.transport.NodeTransport;
 import io.hotpair.transport.sbe.AnswerStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -41,7 +41,7 @@ class TwoPairsTest implements AnswerListener {
       Settings.defaults()
           .with(Setting.CHANNEL, "multicast")
           .with(Setting.OPERATION_MAX_LENGTH, CLIENT_LENGTH)
-          .with(Setting.PORT_BASE, 20_000 + 100 * ThreadLocalRandom.current().nextInt(100));
+          .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow());
   private final PlayedNode red = new PlayedNode("red", 0x5ED);
   private final PlayedNode blue = new PlayedNode("blue", 0xB10E);
   private final List<String> lost = new ArrayList<>();

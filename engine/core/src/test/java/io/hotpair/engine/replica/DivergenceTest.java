@@ -48,7 +48,7 @@ class DivergenceTest {
     try (PairHarness pair =
         new PairHarness(directory, "unicast", 2, () -> new ClockReadingService(CLOCK_READ_AT))) {
       Replica[] replicas = {launch(pair, 0), launch(pair, 1)};
-      PairHarness.await("both in their places", () -> primary(replicas) >= 0 && isHot(replicas));
+      PairHarness.await("both in their places", () -> isWhole(replicas));
       int primary = primary(replicas);
       int hot = 1 - primary;
       long[] answered = new long[1];
@@ -158,8 +158,16 @@ class DivergenceTest {
         : replicas[1].role() == ReplicaRole.PRIMARY ? 1 : -1;
   }
 
-  private static boolean isHot(Replica[] replicas) {
-    return replicas[0].role() == ReplicaRole.HOT || replicas[1].role() == ReplicaRole.HOT;
+  /** A node that has ended never will be in its place: then its reason is the test's. */
+  private boolean isWhole(Replica[] replicas) {
+    for (int id = 0; id < replicas.length; id++) {
+      Throwable failure = failures.get(id);
+      if (failure != null) {
+        throw new AssertionError("node " + id + " has ended: " + failure, failure);
+      }
+    }
+    int primary = primary(replicas);
+    return primary >= 0 && replicas[1 - primary].role() == ReplicaRole.HOT;
   }
 
   private static AnswerListener counting(long[] answered) {

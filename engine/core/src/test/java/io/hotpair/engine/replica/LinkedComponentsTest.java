@@ -9,6 +9,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.watchdog.SystemWatchdog;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -133,7 +133,7 @@ class LinkedComponentsTest {
 
   @Test
   void shouldFeedOneComponentExactlyOnceThroughTheDeathOfAHost() throws IOException {
-    load(20_000 + 200 * ThreadLocalRandom.current().nextInt(150));
+    load(PortSearch.findBase(2).orElseThrow());
     LastAnswer counted = new LastAnswer();
     try (SystemWatchdog watchdog = SystemWatchdog.launch(system);
         Host first = new Host("a");

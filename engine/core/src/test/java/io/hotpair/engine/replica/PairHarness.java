@@ -9,6 +9,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
@@ -25,7 +26,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -76,7 +76,7 @@ public final class PairHarness implements AutoCloseable {
                 .with(Setting.IDLE, "backoff")
                 .with(Setting.PATIENCE_FLOOR_US, patienceNs / 1000)
                 .with(Setting.PATIENCE_CEILING_US, 2 * patienceNs / 1000)
-                .with(Setting.PORT_BASE, 20_000 + 100 * ThreadLocalRandom.current().nextInt(300)));
+                .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow()));
     try {
       watchdogLog = EventLog.open(directory.resolve("watchdog.jsonl"), "watchdog");
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.samples.TallyService;
 import io.hotpair.transport.ClusterId;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TwoPairsOnOneNetworkTest implements AnswerListener {
   private static final long PATIENCE_NS = 50_000_000;
 
-  private final int portBase = 20_000 + 100 * ThreadLocalRandom.current().nextInt(300);
+  private final int portBase = PortSearch.findBase(1).orElseThrow();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[8]);
   private final List<String> lost = new ArrayList<>();
   private int answers;

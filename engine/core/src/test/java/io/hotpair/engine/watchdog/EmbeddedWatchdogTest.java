@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
+import io.hotpair.engine.internal.host.PortSearch;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ class EmbeddedWatchdogTest {
   private static final int LIFELINES = 50;
 
   @TempDir private Path directory;
-  private final int portBase = 20_000 + 100 * ThreadLocalRandom.current().nextInt(300);
+  private final int portBase = PortSearch.findBase(1).orElseThrow();
 
   private Settings settings() {
     return Settings.defaults()
