@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +20,7 @@ final class FirstStart {
     this.nodes = nodes;
   }
 
-  Verdict judge(View view, long nowNs) {
+  Verdict judge(long registerId, long nowNs) {
     List<Integer> missing = new ArrayList<>();
     for (NodeWatch node : nodes.all()) {
       NodeReport report = node.report();
@@ -30,11 +30,10 @@ final class FirstStart {
                 Locale.ROOT,
                 "this register is new, but node %d has a journal (last epoch %d, sequence %d):"
                     + " give back the cluster's own register, or, to go on from a node's"
-                    + " journal, start the watchdog again with --force NODE@%d",
+                    + " journal, start the watchdog again with --force NODE@0",
                 node.nodeId(),
                 report.lastEpoch(),
-                report.held(),
-                view.version()));
+                report.held()));
       }
       if (!node.isAlive(report.incarnation(), nowNs)) {
         missing.add(node.nodeId());
@@ -44,6 +43,7 @@ final class FirstStart {
       return Verdict.waitFor(missing, "the first start needs every configured node");
     }
     NodeWatch first = nodes.all()[0];
-    return NextView.firstStart(view, new Member(first.nodeId(), first.report().incarnation()));
+    return NextView.firstStart(
+        Ballot.base(registerId), new Member(first.nodeId(), first.report().incarnation()));
   }
 }

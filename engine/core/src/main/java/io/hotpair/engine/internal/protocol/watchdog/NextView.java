@@ -12,33 +12,31 @@ import java.util.List;
  * AdmissionRule}, {@link ForceRule}.
  *
  * <pre>
- *   because                        epoch     primary            members
- *   FIRST_START                    next      the first node     it alone
- *   MEMBER_DROPPED                 the same  the same           those that live
- *   PRIMARY_REPLACED               next      the most advanced  those that live
- *   MOVED                          next      another member     the same
- *   ADMITTED                       the same  the same           and the newcomer
- *   ADMISSION_REFUSED, ROLL_CALL   the same  the same           the same
- *   COLD_START                     next      who has all        it alone
+ *   because                        epoch      primary            members
+ *   FIRST_START                    a ballot's the first node     it alone
+ *   MEMBER_DROPPED                 the same   the same           those that live
+ *   PRIMARY_REPLACED               next       the most advanced  those that live
+ *   MOVED                          next       another member     the same
+ *   ADMITTED                       the same   the same           and the newcomer
+ *   ADMISSION_REFUSED, ROLL_CALL   the same   the same           the same
+ *   COLD_START                     next       who has all        it alone
  *   FORCED                         a ballot's the node           it alone
  * </pre>
  *
- * <p>The version is the next one each time; a forced view begins another {@link Ballot}.
+ * <p>The version is the next one each time. The first view counts from the register's {@link
+ * Ballot}, and a forced one begins another.
  */
 final class NextView {
   private NextView() {}
 
-  static Verdict firstStart(View view, Member first) {
-    return alone(view, first, GrantReason.FIRST_START);
+  static Verdict firstStart(long base, Member first) {
+    View next = new View(base + 1, base + 1, first.nodeId(), List.of(first));
+    return Verdict.grant(next, GrantReason.FIRST_START, first.nodeId());
   }
 
   static Verdict coldStart(View view, Member primary) {
-    return alone(view, primary, GrantReason.COLD_START);
-  }
-
-  private static Verdict alone(View view, Member primary, GrantReason why) {
-    return Verdict.grant(
-        ofNextEpoch(view, primary.nodeId(), List.of(primary)), why, primary.nodeId());
+    View next = ofNextEpoch(view, primary.nodeId(), List.of(primary));
+    return Verdict.grant(next, GrantReason.COLD_START, primary.nodeId());
   }
 
   static Verdict dropped(View view, List<Member> kept, int droppedId) {

@@ -106,6 +106,15 @@ final class Takeover {
                 + register.read().version());
   }
 
+  /** The same of a register that a node has left for another one. */
+  static Verdict passedOver(Register register) {
+    return Verdict.refuse(
+        "a node follows another watchdog, and no node that is heard has kept a view: start the"
+            + " nodes with their directories; if they have them, and no other watchdog decides,"
+            + " start this one again with --force NODE@"
+            + register.read().version());
+  }
+
   boolean isStandingBy() {
     return isStandingBy;
   }
@@ -225,7 +234,7 @@ final class Takeover {
     }
     isDecidedElsewhere = isAnyone(nowNs, answer -> answer.promise.silentNs() < patienceNs);
     KeptView last = last();
-    if (last.view().version() == 0 && !isCopyOfNew()) {
+    if (last.view().version() == 0 && !isOfNewPair()) {
       boolean isLost = nowNs - sinceNs > LOST * patienceNs && !isDecidedElsewhere;
       verdict = isLost ? fallback : Verdict.NOT_YET;
       return null;
@@ -278,9 +287,10 @@ final class Takeover {
     return roster.objection(wireVersion());
   }
 
-  /** Whether this is a copy of a register that never granted a view. */
-  private boolean isCopyOfNew() {
-    return register.isMoved() && register.id() != 0 && register.read().version() == 0;
+  /** Whether this register never granted a view, and is a copy, or nodes follow a higher one. */
+  private boolean isOfNewPair() {
+    boolean isNew = register.id() != 0 && register.read().version() == 0;
+    return isNew && (register.isMoved() || highestId > register.id());
   }
 
   private void ask(long nowNs) {

@@ -113,7 +113,7 @@ public final class WatchdogProtocol {
     }
     takeover.onReport(report);
     if (report.registerId() > register.id() && !takeover.isStandingBy()) {
-      standBy(Verdict.NOT_YET, nowNs);
+      giveWay(nowNs);
     }
     if (takeover.isStandingBy()) {
       suspicion.onReport(node, report, view, nowNs);
@@ -146,7 +146,7 @@ public final class WatchdogProtocol {
       suspicion.onClaim(nowNs);
     }
     if (isOfNode && claim.registerId() > register.id() && !takeover.isStandingBy()) {
-      standBy(Verdict.NOT_YET, nowNs); // also of one whose promise came to nothing
+      giveWay(nowNs); // also of one whose promise came to nothing
     }
     String why = verdict.whyNobodyServes();
     if (!takeover.isStandingBy() || claim.nodeId() == beingForcedId) {
@@ -275,14 +275,16 @@ public final class WatchdogProtocol {
    */
   public void carryOut(OperatorDecision decision, long nowNs) {
     takeover.checkThatNobodyElseDecides(decision, nowNs);
-    if (takeover.isStandingBy() && decision.version() > view.version()) {
+    boolean isUnderWay =
+        decision.kind() == OperatorDecision.Kind.FORCE && decision.nodeId() == beingForcedId;
+    if (!isUnderWay && takeover.isStandingBy() && decision.version() > view.version()) {
       throw new IllegalStateException(
           "no node that is heard has kept version "
               + decision.version()
               + ": start the nodes, or give the version that this watchdog names");
     }
     boolean isServed = isServed(nowNs);
-    if (decision.kind() != OperatorDecision.Kind.FORCE || decision.nodeId() != beingForcedId) {
+    if (!isUnderWay) {
       DecisionRule.check(
           decision, unchangedSince, view, takeover.forcedNodeId(), isServed, verdict.isWaiting());
     }
@@ -376,10 +378,19 @@ public final class WatchdogProtocol {
     wire.raise(next, without, nowNs);
   }
 
-  private void standBy(Verdict withoutAnswers, long nowNs) {
+  /** A node follows a higher ballot, which is no cause for concern while the nodes keep a view. */
+  private void giveWay(long nowNs) {
+    standBy(Takeover.passedOver(register), "", nowNs);
+  }
+
+  private void standBy(Verdict refusal, long nowNs) {
+    standBy(refusal, refusal.why(), nowNs);
+  }
+
+  private void standBy(Verdict withoutAnswers, String why, long nowNs) {
     takeover.standBy(withoutAnswers, nowNs);
     wire.standBy();
-    events.standsBy(withoutAnswers.why(), nowNs);
+    events.standsBy(why, nowNs);
   }
 
   /** This register takes the place of every other one. */
@@ -416,13 +427,14 @@ public final class WatchdogProtocol {
       return Verdict.NOT_YET;
     }
     if (ahead != null) {
-      Verdict first = view.version() == 0 ? firstStart.judge(view, nowNs) : Verdict.NOT_YET;
+      Verdict first =
+          view.version() == 0 ? firstStart.judge(register.id(), nowNs) : Verdict.NOT_YET;
       boolean isRefused = first.kind() == Verdict.Kind.REFUSE;
       standBy(isRefused ? first : RegisterCheck.refusal(ahead, view), nowNs);
       return takeover.verdict();
     }
     return view.version() == 0
-        ? firstStart.judge(view, nowNs)
+        ? firstStart.judge(register.id(), nowNs)
         : survivors.judge(view, register.former(), grantedAtNs, nowNs);
   }
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,10 @@ class TakeoverTest {
     loseRegister(site);
     site.start(1);
     site.run(SECOND);
+    assertForced(site, version);
+  }
+
+  private static void assertForced(FakeSite site, long version) {
     OperatorDecision force = new OperatorDecision(OperatorDecision.Kind.FORCE, 1, version);
     for (int i = 0; i < 100 && !site.node(1).isPrimary(); i++) {
       try {
@@ -110,6 +116,42 @@ class TakeoverTest {
     assertEquals(register.read(), deciding.view());
     site.run(SECOND);
     assertTrue(standby.view().version() > register.read().version(), site.events.toString());
+  }
+
+  /** A watchdog has a node promise to follow it, and ends. */
+  private static void promiseToAnother(FakeSite site, int nodeId) {
+    site.node(nodeId).onQuestion(Ballot.above(site.register.id(), 100, 0), site.nowNs);
+  }
+
+  @Test
+  void shouldBeginAPairThoughANodeHasPromisedToAWatchdogThatIsGone() {
+    FakeSite site = new FakeSite(2);
+    site.start(0);
+    site.run(50 * MS);
+    promiseToAnother(site, 0);
+    site.run(SECOND);
+    assertEquals(0, site.view().version(), "all nodes count");
+    site.start(1);
+    site.run(2 * SECOND);
+    assertTrue(site.isWhole(), site.events.toString());
+    assertEquals(Ballot.base(site.register.id()) + 1, site.view().epoch(), "by its own ballot");
+  }
+
+  @Test
+  void shouldSayHowToGoOnWhereANodeFollowsAnotherWatchdogAndNoneKeepsAView() {
+    FakeSite site = FakeSite.whole(2);
+    long version = site.view().version();
+    promiseToAnother(site, 0);
+    site.killAll();
+    for (FakeDirectory directory : site.directories) {
+      directory.kept = KeptView.NONE;
+    }
+    site.startAll();
+    site.run(5 * SECOND);
+    assertEquals(version, site.view().version(), "the other one may have granted views");
+    assertTrue(site.hasEvent("refused", "--force NODE@" + version), site.events.toString());
+    site.startWatchdog();
+    assertForced(site, version);
   }
 
   /** New hosts, a backup, a copy for a test: one word for all of it. */
