@@ -14,7 +14,7 @@ import java.util.Set;
  * What happens in operation (I1, I2, I5, I8): a node id is typed twice, a volume is not mounted, a
  * directory is put back from a copy, a register is copied, a command stays in a start script. And
  * the operator, who puts right in the end what the watchdog names, and is never needed but where a
- * directory was destroyed.
+ * directory was destroyed, or the nodes follow another watchdog and keep no view.
  */
 final class MixUps {
   private static final String NAME = "operator";
@@ -122,7 +122,7 @@ final class MixUps {
     boolean isServed =
         protocol.report(primaryId).incarnation() == view.incarnationOf(primaryId)
             && !protocol.isSuspected(primaryId);
-    if (!isServed || watchdog.isWaiting()) {
+    if (!isServed || watchdog.isWaiting() || watchdog.hasWrongBuild()) {
       return;
     }
     try {
@@ -238,12 +238,13 @@ final class MixUps {
     if (watchdog.isWaiting()) {
       heal();
     }
-    if (!isDestroyed || !watchdog.isUp()) {
+    if (!(isDestroyed || watchdog.isPassedOver()) || !watchdog.isUp()) {
       return;
     }
     SimNode best = null;
     for (SimNode process : world.processes()) {
-      boolean isHeard = process.incarnation() != 0 || watchdog.isWaiting();
+      boolean isHeard =
+          process.incarnation() != 0 || watchdog.isWaiting() || watchdog.isPassedOver();
       boolean isThere = process.isUp() && isHeard && !process.isObserver();
       if (isThere && isIntact(process) && (best == null || isAhead(process, best))) {
         best = process;

@@ -21,6 +21,7 @@ import java.util.function.IntPredicate;
 /** The watchdog: its register for good, and the production protocol as long as it lives. */
 final class SimWatchdog implements WatchdogEvents, ViewSender {
   private static final int LIMIT = 64;
+  private static final String PASSED_OVER = "a node follows another watchdog";
 
   private final World world;
   private final int turn;
@@ -36,6 +37,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private boolean isAccepted;
   private boolean isOfCopy;
   private boolean isWaiting;
+  private boolean isPassedOver;
   private long nextNs;
   private Roster roster;
   private SimClock clock;
@@ -118,6 +120,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   private void begin() {
     isWaiting = false;
+    isPassedOver = false;
     isOfCopy &= register.isMoved();
     isAccepted = !isOfCopy;
     protocol =
@@ -409,30 +412,44 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     return isWaiting;
   }
 
+  /** Whether it has asked for an operator's word, as nodes that keep no view have left it. */
+  boolean isPassedOver() {
+    return isPassedOver;
+  }
+
   @Override
   public void resumed(long atNs) {
     isWaiting = false;
+    isPassedOver = false;
   }
 
   @Override
   public void waitingFor(List<Integer> nodeIds, String why, long atNs) {
     isWaiting = true;
+    isPassedOver = false;
     world.line(name, "waits for " + nodeIds + ": " + why);
   }
 
   @Override
   public void refused(String why, long atNs) {
-    // A moved register waits for its nodes; a destroyed directory, or a wrong build, for an
-    // operator.
+    isPassedOver = why.startsWith(PASSED_OVER) && register.read().version() > 0;
+    // A moved register waits for its nodes; a destroyed directory, a wrong build, or a promise to
+    // another watchdog, for an operator.
     boolean isRight =
         hasMoved()
+            || (isPassedOver && world.watchdogs().size() > 1)
             || world.faults().mixUps().isDestroyed()
-            || roster.objection(register.ledger().wireVersion()) != null
-            || roster.objection(protocol.wireVersion()) != null;
+            || hasWrongBuild();
     if (!isRight) {
       throw new Violation("register-is-newest", "the watchdog refuses to go on: " + why);
     }
     world.line(name, "refuses: " + why);
+  }
+
+  /** Whether it does not speak the pair's version of the wire. */
+  boolean hasWrongBuild() {
+    return roster.objection(register.ledger().wireVersion()) != null
+        || roster.objection(protocol.wireVersion()) != null;
   }
 
   @Override

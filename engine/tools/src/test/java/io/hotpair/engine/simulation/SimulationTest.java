@@ -83,6 +83,25 @@ class SimulationTest {
     run(new SimulationOptions(820000000359L, 1, 2, Fault.all(), 1, false, Guest.NONE));
   }
 
+  /** A node has promised to follow a register that is gone, and no view was ever granted. */
+  @ParameterizedTest
+  @ValueSource(longs = {920000013673L, 920000013791L})
+  void shouldBeginAPairUnderAHigherBallot(long seed) {
+    run(new SimulationOptions(seed, 1, 2, Fault.all(), 1, false, Guest.NONE));
+  }
+
+  /** The same after a view, which only processes that have ended were told. */
+  @Test
+  void shouldAskForAnOperatorWhereNoNodeKeepsAView() {
+    run(new SimulationOptions(910000000393L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
+  }
+
+  /** A force is left in the start script of a watchdog that refuses to decide with its build. */
+  @Test
+  void shouldNotExpectAWatchdogOfAWrongBuildToHearThePrimary() {
+    run(new SimulationOptions(920000011005L, 1, 2, Fault.all(), 1, false, Guest.NONE));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());
