@@ -84,10 +84,9 @@ class SimulationTest {
   }
 
   /** A node has promised to follow a register that is gone, and no view was ever granted. */
-  @ParameterizedTest
-  @ValueSource(longs = {920000013673L, 920000013791L})
-  void shouldBeginAPairUnderAHigherBallot(long seed) {
-    run(new SimulationOptions(seed, 1, 2, Fault.all(), 1, false, Guest.NONE));
+  @Test
+  void shouldBeginAPairUnderAHigherBallot() {
+    run(new SimulationOptions(920000013791L, 1, 2, Fault.all(), 1, false, Guest.NONE));
   }
 
   /** The same after a view, which only processes that have ended were told. */

@@ -46,6 +46,9 @@ final class Takeover {
       "; nodes %s are heard in other places than those that served, as when a pair is moved or"
           + " restored: if they have their directories, and nothing runs any more where they were,"
           + " start this watchdog again with %s";
+  private static final String NEVER_BEGUN =
+      "; nodes that were never let in follow no copy: for those make a register here, with --create"
+          + " and an empty hotpair.dir";
 
   private final Register register;
   private final Roster roster;
@@ -95,6 +98,7 @@ final class Takeover {
 
   /** What is to be said of a register that may be a copy, or is empty, if no node knows more. */
   static Verdict unknown(Register register) {
+    long version = register.read().version();
     return Verdict.refuse(
         register.id() == 0
             ? "the register is missing, and no node that is heard has kept it: give the right"
@@ -103,7 +107,8 @@ final class Takeover {
             : "the register was opened in another place than the one that it served in, so it may"
                 + " be a copy: this watchdog decides once no other one does and all members of the"
                 + " view follow it; if it is the one from now on, at once with --accept-register "
-                + register.read().version());
+                + version
+                + (version == 0 ? NEVER_BEGUN : ""));
   }
 
   /** The same of a register that a node has left for another one. */

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 import static io.hotpair.engine.internal.protocol.watchdog.FakeSite.MS;
 import static io.hotpair.engine.internal.protocol.watchdog.FakeSite.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -152,6 +153,15 @@ class TakeoverTest {
     assertTrue(site.hasEvent("refused", "--force NODE@" + version), site.events.toString());
     site.startWatchdog();
     assertForced(site, version);
+  }
+
+  @Test
+  void shouldAdviseToCreateARegisterOnlyInPlaceOfACopyThatNeverGrantedAView() {
+    MemoryRegister unused = new FakeSite(2).register.copiedElsewhere();
+    MemoryRegister used = FakeSite.whole(2).register.copiedElsewhere();
+
+    assertTrue(Takeover.unknown(unused).why().contains("--create"));
+    assertFalse(Takeover.unknown(used).why().contains("--create"));
   }
 
   /** New hosts, a backup, a copy for a test: one word for all of it. */
