@@ -101,6 +101,12 @@ class SimulationTest {
     run(new SimulationOptions(920000011005L, 1, 2, Fault.all(), 1, false, Guest.NONE));
   }
 
+  /** A watchdog that was started anew hears a late heartbeat of a process that is long dead. */
+  @Test
+  void shouldBeginWithNoProcessWhosePlaceIsForgotten() {
+    run(new SimulationOptions(354935648751000241L, 1, 3, Fault.all(), 1, false, Guest.NONE));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
@@ -38,9 +39,15 @@ final class Precedence {
     return !isMemberHere || !isElsewhere(node.nodeId(), present, incarnation);
   }
 
-  /** Whether a process was let in by another register only: nobody knows which directory it has. */
+  /**
+   * Whether nobody knows which directory a process has, so that none could prove it dead: another
+   * register has let it in, or later ones have taken its seat.
+   */
   private boolean isStranger(Member process) {
-    return register.id() >>> Integer.SIZE != 0 && register.ledger().home(process) == null;
+    Ledger ledger = register.ledger();
+    boolean hasTakenOver = register.id() >>> Integer.SIZE != 0;
+    return ledger.home(process) == null
+        && (hasTakenOver || process.incarnation() < ledger.latestIncarnation(process.nodeId()));
   }
 
   private boolean isElsewhere(int nodeId, long earlier, long later) {

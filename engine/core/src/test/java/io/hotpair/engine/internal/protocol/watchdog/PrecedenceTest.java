@@ -60,6 +60,13 @@ class PrecedenceTest {
   }
 
   @Test
+  void shouldNotListenToAReplacedProcessWhosePlaceIsForgotten() {
+    NodeWatch unheard = new NodeWatch(1, FakeCluster.timings(), NOW_NS);
+    assertFalse(precedence.isHeard(unheard, 4, View.NONE, NOW_NS));
+    assertTrue(precedence.isHeard(unheard, 5, View.NONE, NOW_NS), "its place is known");
+  }
+
+  @Test
   void shouldNotListenToWhomOnlyTheRegisterBeforeAMoveLetIn() {
     assertTrue(precedence.isHeard(heardAs(8), 9, WITHOUT_IT, NOW_NS));
     register.takeOver(2L << 32, 7, register.read(), List.of(), register.ledger());
