@@ -122,7 +122,7 @@ final class MixUps {
     boolean isServed =
         protocol.report(primaryId).incarnation() == view.incarnationOf(primaryId)
             && !protocol.isSuspected(primaryId);
-    if (!isServed || watchdog.isWaiting() || watchdog.hasWrongBuild()) {
+    if (!isServed || watchdog.isWaiting()) {
       return;
     }
     try {
@@ -134,6 +134,11 @@ final class MixUps {
       throw new Violation("decisions-count-once", "node " + nodeId + " was forced in " + view);
     } catch (SpentDecisionException | IllegalStateException e) {
       // it does nothing, as it should
+    } catch (IllegalArgumentException e) {
+      // Only a watchdog that does not speak the pair's wire refuses so.
+      if (!watchdog.hasWrongBuild()) {
+        throw e;
+      }
     }
   }
 
