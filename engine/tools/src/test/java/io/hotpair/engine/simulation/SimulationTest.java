@@ -107,6 +107,12 @@ class SimulationTest {
     run(new SimulationOptions(354935648751000241L, 1, 3, Fault.all(), 1, false, Guest.NONE));
   }
 
+  /** A takeover has found an old view, and then a node comes back with a later epoch. */
+  @Test
+  void shouldAskForAnOperatorInsteadOfTakingOverAgainAndAgain() {
+    run(new SimulationOptions(993599723157000059L, 1, 3, Fault.all(), 1, false, Guest.NONE));
+  }
+
   private static void run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
     System.out.println(options.nodes() + " nodes: " + report.summary());

@@ -43,9 +43,11 @@ final class RegisterCheck {
   }
 
   static boolean isAhead(NodeReport report, View view) {
-    return report.version() > view.version()
-        || report.epoch() > view.epoch()
-        || report.lastEpoch() > view.epoch();
+    return report.version() > view.version() || isOfLaterEpoch(report, view);
+  }
+
+  static boolean isOfLaterEpoch(NodeReport report, View view) {
+    return report.epoch() > view.epoch() || report.lastEpoch() > view.epoch();
   }
 
   /** What a node says that is ahead of the register, null if none is. */

@@ -227,8 +227,11 @@ final class Takeover {
     }
   }
 
-  /** Time passes; returns what to go on with once this watchdog decides, null until then. */
-  Found onTick(long nowNs) {
+  /**
+   * Time passes; returns what to go on with once this watchdog decides, null until then. With what
+   * a node says that is ahead of this register, null if none is.
+   */
+  Found onTick(NodeReport ahead, long nowNs) {
     boolean isToAsk = nowNs - askedAtNs >= intervalNs;
     if (!isToAsk && !isNews) {
       return null;
@@ -264,6 +267,13 @@ final class Takeover {
       agreedSinceNs = NEVER;
       boolean isWaiting = !isDecidedElsewhere && isAnyone(nowNs, answer -> true);
       verdict = isWaiting ? waitingFor(missing) : Verdict.NOT_YET;
+      return null;
+    }
+    View own = register.read();
+    boolean isNothingNewer = last.view().version() <= own.version();
+    if (ahead != null && isNothingNewer && RegisterCheck.isOfLaterEpoch(ahead, own)) {
+      // A takeover keeps the epoch, so this watchdog would stand by again at once.
+      verdict = RegisterCheck.refusal(ahead, own);
       return null;
     }
     agreedSinceNs = agreedSinceNs == NEVER ? nowNs : agreedSinceNs;

@@ -247,7 +247,7 @@ public final class WatchdogProtocol {
     boolean isNew = suspicion.onTick(view, nowNs);
     isNew |= progress.onTick(view, suspicion.audibleNs(nowNs), nowNs);
     if (takeover.isStandingBy()) {
-      Takeover.Found found = takeover.onTick(nowNs);
+      Takeover.Found found = takeover.onTick(registerCheck.find(view), nowNs);
       note(takeover.isDecidedElsewhere() ? Verdict.KEEP : takeover.verdict(), nowNs);
       View newest = takeover.newest(view);
       unchangedSince = newest == view ? unchangedSince : newest.version();
