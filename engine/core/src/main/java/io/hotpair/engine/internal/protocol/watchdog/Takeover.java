@@ -270,9 +270,9 @@ final class Takeover {
       return null;
     }
     View own = register.read();
-    boolean isNothingNewer = last.view().version() <= own.version();
-    if (ahead != null && isNothingNewer && RegisterCheck.isOfLaterEpoch(ahead, own)) {
-      // A takeover keeps the epoch, so this watchdog would stand by again at once.
+    boolean isRepeated = Ballot.base(register.id()) != 0 && last.view().version() <= own.version();
+    if (ahead != null && isRepeated && RegisterCheck.isOfLaterEpoch(ahead, own)) {
+      // Another takeover keeps the epoch, too, so this watchdog would stand by again at once.
       verdict = RegisterCheck.refusal(ahead, own);
       return null;
     }
