@@ -32,8 +32,7 @@
     <disruptor.version>4.0.0</disruptor.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <!-- The version that Chronicle brings along. -->
-    <jna.version>5.5.0</jna.version>
+    <jna.version>5.19.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
     <junit.version>5.14.4</junit.version>
@@ -164,6 +163,11 @@
       <dependency>
         <groupId>net.java.dev.jna</groupId>
         <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna-platform</artifactId>
         <version>${jna.version}</version>
       </dependency>
       <dependency>

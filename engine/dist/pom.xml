@@ -51,6 +51,7 @@
             <manifestEntries>
               <Add-Opens>${added.opens}</Add-Opens>
               <Add-Exports>${added.exports}</Add-Exports>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
         </configuration>
