@@ -2,30 +2,85 @@
 groups:
   - name: hotpair
     rules:
+      # The clusters that at least one console reports on. A process that was stopped in order leaves
+      # no series, and an aggregate over no series is empty, not 0: the rules below start from this.
+      - record: hotpair:clusters
+        expr: group by (cluster) (hotpair_cluster_nodes or hotpair_process_up)
+      # The size of the view, as each primary or hot standby reports it.
+      - record: hotpair:view_members
+        expr: >-
+          hotpair_node_members
+          and on (cluster, instance, process) hotpair_node_role{role=~"primary|hot"} == 1
+      # The members that are known to run, by their own report or by any watchdog's.
+      - record: hotpair:live_members
+        expr: >-
+          count by (cluster) (group by (cluster, node) (
+            label_replace(hotpair:view_members, "node", "$1", "process", "node-(.+)")
+            or hotpair_watchdog_node_serving == 1))
+      # The nodes that serve, from the best source that is available:
+      # 1. the active watchdog, if it hears any member;
+      # 2. a member that hears the active watchdog, which would have removed a dead member;
+      # 3. the live members, unless one is missing: without a watchdog the others then wait for it;
+      # 4. none.
+      - record: hotpair:serving_nodes
+        expr: >-
+          max by (cluster) (sum by (cluster, instance) (
+            hotpair_watchdog_node_serving unless on (cluster, instance) hotpair_watchdog_standby == 1)) > 0
+          or min by (cluster) (
+            hotpair:view_members and on (cluster, instance, process) hotpair_node_watchdog_silent_seconds < 1)
+          or (hotpair:live_members unless hotpair:live_members < max by (cluster) (hotpair:view_members))
+          or 0 * hotpair:clusters
       - alert: HotpairNobodyServes
-        expr: sum by (cluster) (hotpair_watchdog_node_serving) == 0
+        expr: hotpair:serving_nodes == 0
         for: 5s
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.cluster }}: clients wait, no node serves"
-          action: Start the nodes; the console says for whom they wait.
+          action: Start the nodes and the watchdog; the console shows which are missing.
           page: docs/paged/nobody-serves.md
       - alert: HotpairNoSpare
-        expr: sum by (cluster) (hotpair_watchdog_node_serving) == 1
+        expr: hotpair:serving_nodes == 1
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.cluster }}: one node carries on alone, if it dies clients wait"
+          summary: "{{ $labels.cluster }}: the primary has no hot standby; if it dies, clients wait"
           action: Start the other node, or see on its host what keeps it out.
           page: docs/paged/no-spare.md
+      # A member does not hear the watchdog, or there is no sign of a watchdog at all.
       - alert: HotpairNoWatchdog
-        expr: max by (cluster) (hotpair_node_watchdog_silent_seconds) > 5
+        expr: >-
+          group by (cluster) (
+            hotpair_node_watchdog_silent_seconds > 5 and on (cluster, instance, process) hotpair:view_members)
+          or (hotpair:clusters
+            unless on (cluster) hotpair_node_watchdog_silent_seconds <= 5
+            unless on (cluster) hotpair_process_silent_seconds{process="watchdog"} <= 5)
         for: 10s
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.cluster }}: no watchdog, so nobody takes the primary's place"
           action: Start the watchdog; if its host is gone, anywhere, with an empty directory.
           page: docs/paged/no-watchdog.md
+      # All consoles of a cluster are down, or Prometheus has no metrics of any cluster.
+      - alert: HotpairNoConsole
+        expr: >-
+          (group by (cluster) (last_over_time(hotpair_cluster_nodes[1d]) and on (instance) up == 0)
+            unless hotpair:clusters)
+          or on () absent(hotpair:clusters)
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ or $labels.cluster \"Hotpair\" }}: no console answers, so the cluster may be down"
+          action: Check the hosts and the network, then start the consoles.
+          page: docs/paged/no-console.md
+      - alert: HotpairWatchdogMissing
+        expr: >-
+          count by (cluster) (hotpair_process_silent_seconds{process="watchdog"} <= 5)
+          < max by (cluster) (hotpair_cluster_watchdogs)
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.cluster }}: one of the configured watchdogs is down, or its console is"
+          action: Start the missing watchdog or console. The remaining watchdog still performs failovers.
       - alert: HotpairDiskHangs
         expr: hotpair_disk_wait_seconds > 1
         for: 5s
