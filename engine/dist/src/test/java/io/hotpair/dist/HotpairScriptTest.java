@@ -60,6 +60,7 @@ class HotpairScriptTest {
   void checkOut() throws IOException {
     home = Files.createDirectory(directory.toRealPath().resolve("check out"));
     write("hotpair", Files.readString(SCRIPT));
+    write(".mvn/checkout.sh", Files.readString(SCRIPT.resolveSibling(".mvn/checkout.sh")));
     write("bin/mvn", MAVEN);
     write("jdk/bin/java", JAVA);
     write("jdk/release", "JAVA_VERSION=\"17.0.1\"\n");
