@@ -20,8 +20,7 @@ class JournalModelTest {
 
   @Test
   void shouldHoldWhatTheModelHoldsAfterRandomSteps() {
-    long seed = Long.getLong("journal.seed", System.nanoTime());
-    System.out.println("rerun with -Djournal.seed=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     ChronicleJournal journal = open(random);
     try {

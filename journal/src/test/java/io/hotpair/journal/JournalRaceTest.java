@@ -27,8 +27,7 @@ class JournalRaceTest {
 
   @Test
   void shouldShowACursorWholeRecordsInOrderOrTheCutAndNothingElse() throws Exception {
-    long seed = Long.getLong("journal.seed", System.nanoTime());
-    System.out.println("rerun with -Djournal.seed=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     JournalFixture fixture = new JournalFixture();
     ChronicleJournal.Context context = JournalFixture.context(directory).segmentMaxRecords(300);

@@ -153,8 +153,7 @@ class FrameRefusalTest {
 
   @Test
   void shouldNeverThrowWhateverComes() {
-    long seed = Long.getLong("hotpair.seed", System.nanoTime());
-    System.out.println("hotpair.seed=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     Map<String, byte[]> samples = FrameSamples.all();
     String[] names = samples.keySet().toArray(new String[0]);

@@ -128,6 +128,7 @@ class KeysTest {
           group.await("b has it", () -> b.records.size() == all);
         }
       }
+      group.await("each change is reported", () -> group.errors.size() >= 6);
       assertEquals(6, group.errors.size(), group.errors::toString);
       assertTrue(
           group.errors.stream().allMatch(error -> error.contains("keys have changed: signs with")));

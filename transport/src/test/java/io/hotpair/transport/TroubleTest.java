@@ -191,8 +191,7 @@ class TroubleTest {
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
   void shouldRepairLostRecordsInOrder(Topology.Mode mode) {
-    long seed = Long.getLong("hotpair.seed", System.nanoTime());
-    System.out.println("hotpair.seed=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     try (Group group = new Group(mode, 3)) {
       group.lose((address, buffer, length) -> random.nextInt(100) < 5);

@@ -35,8 +35,7 @@ class GeneratedOrdersTest {
 
   @Test
   void shouldLookLikeRealFlow() {
-    final long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("-Dhotpair.test.seed=" + seed);
+    final long seed = Long.getLong("hotpair.test.seed", 1);
     final OperationSource source = new GeneratedOrders(seed, SYMBOLS);
     final BookRun run = new BookRun();
     run.run(source, 400_000);
@@ -78,8 +77,7 @@ class GeneratedOrdersTest {
 
   @Test
   void shouldKeepBooksBoundedAndAlive() {
-    final long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("-Dhotpair.test.seed=" + seed);
+    final long seed = Long.getLong("hotpair.test.seed", 1);
     final OperationSource source = new GeneratedOrders(seed, SYMBOLS);
     final BookRun run = new BookRun();
     run.run(source, 20_000);

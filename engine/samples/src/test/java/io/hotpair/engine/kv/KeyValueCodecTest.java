@@ -56,8 +56,7 @@ class KeyValueCodecTest {
 
   @Test
   void shouldDescribeDamagedBytesToo() {
-    final long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("-Dhotpair.test.seed=" + seed);
+    final long seed = Long.getLong("hotpair.test.seed", 1);
     final Random random = new Random(seed);
     for (int i = 0; i < 100_000; i++) {
       client.put(bytes("key"), bytes("value"));

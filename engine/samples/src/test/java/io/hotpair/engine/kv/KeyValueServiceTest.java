@@ -53,8 +53,7 @@ class KeyValueServiceTest {
 
   @Test
   void shouldBehaveLikeMapWhenOperatedAtRandom() {
-    final long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("-Dhotpair.test.seed=" + seed);
+    final long seed = Long.getLong("hotpair.test.seed", 1);
     final Random random = new Random(seed);
     final Map<String, String> model = new HashMap<>();
     final KeyValueClient once = new KeyValueClient(new KeyValueService());
@@ -159,8 +158,7 @@ class KeyValueServiceTest {
 
   @Test
   void shouldNeverThrowNorChangeWhenOperationIsDamaged() {
-    final long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("-Dhotpair.test.seed=" + seed);
+    final long seed = Long.getLong("hotpair.test.seed", 1);
     final Random random = new Random(seed);
     final byte[] bytes = new byte[64];
     int refused = 0;

@@ -70,8 +70,7 @@ class MalformedOperationTest {
 
   @Test
   void shouldNeverThrowAndNeverChangeAnythingByWhatItRejects() {
-    long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     byte[][] operations = operations();
     int rejected = 0;

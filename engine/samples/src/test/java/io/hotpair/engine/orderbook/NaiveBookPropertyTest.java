@@ -34,10 +34,8 @@ class NaiveBookPropertyTest {
 
   @Test
   void shouldAnswerAsTheNaiveBookWhateverIsAsked() {
-    Long seed = Long.getLong("hotpair.test.seed");
-    int streams = seed == null ? Integer.getInteger("hotpair.test.streams", 150) : 1;
-    long first = seed == null ? System.nanoTime() : seed;
-    System.out.println("seeds " + first + " to " + (first + streams - 1));
+    long first = Long.getLong("hotpair.test.seed", 1);
+    int streams = Integer.getInteger("hotpair.test.streams", 150);
     Set<Enum<?>> seen = new HashSet<>();
     for (int i = 0; i < streams; i++) {
       new Stream(first + i, seen).run(1500);

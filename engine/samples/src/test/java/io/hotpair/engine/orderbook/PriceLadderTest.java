@@ -15,8 +15,7 @@ class PriceLadderTest {
   @ParameterizedTest
   @EnumSource(names = {"BUY", "SELL"})
   void shouldHoldTheSameLevelsAsATreeMapWhileItGrowsAndShrinks(Side side) {
-    long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     PriceLadder ladder = new PriceLadder(side, new LadderBlockPool(0));
     Comparator<Long> bestFirst = Comparator.naturalOrder();

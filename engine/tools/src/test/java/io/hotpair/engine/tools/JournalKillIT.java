@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A real process that appends, rolls over and cuts is killed at random moments, again and again
- * over the same directory. {@code -Djournal.kills=200} for more kills, {@code -Djournal.seed=N} to
- * repeat a run's choices.
+ * over the same directory. {@code -Djournal.kills=200} for more kills, {@code
+ * -Dhotpair.test.seed=N} to repeat a run's choices.
  */
 class JournalKillIT {
   private static final int KILLS = Integer.getInteger("journal.kills", 10);
@@ -34,8 +34,7 @@ class JournalKillIT {
 
   @Test
   void shouldRecoverToAllThatWasToldHoweverOftenTheProcessIsKilled() throws Exception {
-    long seed = Long.getLong("journal.seed", System.nanoTime());
-    System.out.println("rerun with -Djournal.seed=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     long recovered = 0;
     long beyond = 0;

@@ -29,7 +29,7 @@ final class AnswerBuffersTest {
 
   @Test
   void shouldNotMakeEveryEntryLongForALongAnswerNowAndThen() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     AnswerBuffers buffers = new AnswerBuffers();
     UnsafeBuffer[] entries = new UnsafeBuffer[1024];

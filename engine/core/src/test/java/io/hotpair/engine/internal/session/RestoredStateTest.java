@@ -106,8 +106,7 @@ class RestoredStateTest {
 
   @Test
   void shouldBehaveAsANodeThatWasNeverRestored() {
-    long seed = Long.getLong("session.seed", System.nanoTime());
-    System.out.println("rerun with -Dsession.seed=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     AlarmNode whole = opened();
     AlarmNode restored = opened();

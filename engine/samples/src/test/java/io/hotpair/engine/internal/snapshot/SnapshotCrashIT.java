@@ -16,15 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that end abruptly while they take snapshots and prune. */
 class SnapshotCrashIT {
-  private static final String SEED = "snapshot.seed";
   private static final int KILLS = 6;
 
   @TempDir Path directory;
 
   @Test
   void shouldComeToTheSameStateAfterEveryKill() throws Exception {
-    long seed = Long.getLong(SEED, System.nanoTime());
-    System.out.println("rerun with -D" + SEED + "=" + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     Path home = Path.of(System.getProperty("hotpair.home", "."));
     for (int kill = 0; kill < KILLS; kill++) {

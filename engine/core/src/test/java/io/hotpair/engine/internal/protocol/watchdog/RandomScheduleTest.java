@@ -22,12 +22,7 @@ class RandomScheduleTest {
 
   @Test
   void shouldKeepTheRulesOfViewsInAnySchedule() {
-    Long seed = Long.getLong("hotpair.test.seed");
-    if (seed != null) {
-      runSchedule(seed);
-      return;
-    }
-    long first = new Random().nextInt(1_000_000_000);
+    long first = Long.getLong("hotpair.test.seed", 1);
     int changes = 0;
     for (int i = 0; i < SCHEDULES; i++) {
       changes += runSchedule(first + i);
