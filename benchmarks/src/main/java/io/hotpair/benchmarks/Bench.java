@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
       RateCommand.Cost.class,
       RigCommand.Stages.class,
       RateCommand.Outputs.class,
+      RigCommand.Crowd.class,
       ReportCommand.class
     })
 public final class Bench {

@@ -3,12 +3,14 @@ package io.hotpair.benchmarks;
 import io.hotpair.benchmarks.report.Markdown;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Machine;
+import io.hotpair.benchmarks.rig.CrowdRig;
 import io.hotpair.benchmarks.rig.Findings;
 import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.trace.StageRig;
 import io.hotpair.benchmarks.trace.TracedNode;
+import io.hotpair.engine.config.Setting;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -83,6 +85,29 @@ abstract class RigCommand implements Runnable {
     public void run() {
       HotpairSystem hotpair = failover.needsLab() ? load.hotpair().inLab() : load.hotpair();
       measure(List.of(hotpair), failover.rig(load, 1, rate));
+    }
+  }
+
+  /** A pair at its limit of sessions and subscribers. */
+  @Command(
+      name = "crowd",
+      description =
+          "Connects many sessions and subscribers, trades in each session, and kills the primary"
+              + " twice. Each node needs 5 MB of shared memory per session.")
+  static final class Crowd extends RigCommand {
+    private static final int MAX_COUNT = Integer.parseInt(Setting.CLIENTS_MAX.defaultValue());
+
+    @Option(
+        names = "--count",
+        description = "Number of sessions, and of subscribers. Default: ${DEFAULT-VALUE}.")
+    private int count = MAX_COUNT;
+
+    @Override
+    public void run() {
+      if (count < 1 || count > MAX_COUNT) {
+        throw new IllegalArgumentException("--count must be from 1 to " + MAX_COUNT);
+      }
+      measure(List.of(load.hotpair().forCrowd(count)), new CrowdRig(load.options(1), count));
     }
   }
 

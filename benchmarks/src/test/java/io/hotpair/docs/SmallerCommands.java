@@ -65,6 +65,7 @@ final class SmallerCommands {
     LOADS.put("bench report", "");
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 0.2 --warm-up 0 --start 1 --p99-us 0.001");
+    LOADS.put("bench crowd", "--runs 1 --count 2");
     // With this seed the random moment comes at once.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
     LOADS.put("bench", bench);

@@ -65,6 +65,11 @@ class HotpairProcesses extends RunningSystem {
   }
 
   @Override
+  public Settings clientSettings() {
+    return site.clientSettings();
+  }
+
+  @Override
   public int leader() {
     observer.poll();
     return observer.primary();

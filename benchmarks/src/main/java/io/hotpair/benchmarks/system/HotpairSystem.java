@@ -28,6 +28,14 @@ public record HotpairSystem(
 
   private static final String NAME = "hotpair";
   private static final String HOME = "pair";
+  private static final Map<Setting, String> CROWD_DEFAULTS =
+      Map.of(
+          Setting.PATIENCE_FLOOR_US,
+          "3000000",
+          Setting.PROGRESS_TIMEOUT_MS,
+          "5000",
+          Setting.IDLE,
+          "backoff");
 
   /**
    * One with Hotpair's defaults, but for what is given; where that names a core, that one counts.
@@ -79,6 +87,20 @@ public record HotpairSystem(
             ? pair
             : pair.with(Setting.PATIENCE_FLOOR_US, EmbeddedSystem.PATIENCE_US);
     return new EmbeddedSystem(new HotpairSystem(name, patient, null, cores, false), isAlone);
+  }
+
+  /**
+   * The same for a crowd of this many sessions and subscribers. Unless they are given, it has the
+   * timeouts that docs/deploy.md recommends, and idle threads that leave the cores to the crowd.
+   */
+  public HotpairSystem forCrowd(int count) {
+    Settings settings = pair.with(Setting.CLIENTS_MAX, count);
+    for (Map.Entry<Setting, String> entry : CROWD_DEFAULTS.entrySet()) {
+      if (!settings.isGiven(entry.getKey())) {
+        settings = settings.with(entry.getKey(), entry.getValue());
+      }
+    }
+    return new HotpairSystem(name, settings, nodeClass, cores, isInLab);
   }
 
   /** The floor of this pair, with 3 hops or 4. */

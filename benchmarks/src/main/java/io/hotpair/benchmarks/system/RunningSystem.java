@@ -1,5 +1,6 @@
 package io.hotpair.benchmarks.system;
 
+import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.ChildProcess;
 import io.hotpair.engine.harness.Polling;
 import io.hotpair.engine.harness.ProcessFleet;
@@ -39,6 +40,11 @@ public class RunningSystem implements AutoCloseable {
   /** Connects a client and waits until operations can be offered. */
   public LoadTarget connect(LoadTarget.AnswerSink sink) {
     return connector.apply(sink);
+  }
+
+  /** The settings with which a Hotpair client reaches this system. */
+  public Settings clientSettings() {
+    throw new UnsupportedOperationException("it is not a Hotpair cluster");
   }
 
   /** The node that leads now, which is the first where nobody is elected; -1 if none is known. */

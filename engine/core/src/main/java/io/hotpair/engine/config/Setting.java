@@ -135,6 +135,12 @@ public enum Setting {
       "30000",
       "milliseconds of silence after which a client loses its session",
       "the engine cancels the orders of clients that are gone, and should do so sooner"),
+  CLIENTS_MAX(
+      Task.CLIENTS,
+      "hotpair.clients.max",
+      "1024",
+      "most client sessions, and most subscribers, that a node accepts at a time, 1 to 1024",
+      ""),
   SECOND_ANSWER_US(
       Task.CLIENTS,
       "hotpair.second.answer.us",

@@ -20,7 +20,7 @@ import org.agrona.BitUtil;
 /** What the settings say about a replica: read and checked once, before anything is started. */
 final class ReplicaSettings {
   private static final int PENDING_CAPACITY = 1 << 21;
-  private static final int MAX_SESSIONS = 1024;
+  private static final int MAX_CLIENTS = 1024;
   private static final long SEND_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** A duty cycle has some stages, and a heartbeat is due behind it. */
@@ -96,7 +96,7 @@ final class ReplicaSettings {
             maxLength,
             readPowerOfTwo(Setting.SESSION_WINDOW, 1),
             all.getLong(Setting.DIGEST_INTERVAL, 1, Integer.MAX_VALUE)),
-        MAX_SESSIONS,
+        all.getInt(Setting.CLIENTS_MAX, 1, MAX_CLIENTS),
         TimeUnit.MILLISECONDS.toNanos(
             all.getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE)),
         all.getEnum(Setting.DURABILITY, Durability.class),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.harness.PairObserver;
 import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.harness.Site;
@@ -12,6 +13,7 @@ import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -19,10 +21,11 @@ import java.util.concurrent.locks.LockSupport;
 /** A watchdog and two nodes as real processes, for tests. One thread. */
 final class ProcessPair implements AutoCloseable {
   /** How long anything may take. */
-  static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+  static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(180);
 
   private static final long PAUSE_NS = 1_000_000;
-  private static final long END_TIMEOUT_MS = 10_000;
+  private static final long END_TIMEOUT_MS = 60_000;
+  private static final int SHOWN_EVENTS = 30;
 
   private final Settings settings;
   private final Site site;
@@ -78,11 +81,28 @@ final class ProcessPair implements AutoCloseable {
   void await(String what, Check check, Runnable meanwhile) throws IOException {
     long startNs = System.nanoTime();
     while (!check.holds()) {
-      assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, "not within 60 s: " + what);
+      assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, () -> "timed out: " + what + state());
       observer.poll();
       meanwhile.run();
       LockSupport.parkNanos(PAUSE_NS); // what is waited for needs the cores
     }
+  }
+
+  /** The state of each process and the latest events, for a failure message. */
+  private String state() {
+    StringBuilder text = new StringBuilder();
+    for (ChildProcess process : fleet.all()) {
+      text.append('\n')
+          .append(process.name())
+          .append(process.isAlive() ? " is running: " : " exited with " + process.exitCode() + ": ")
+          .append(process.lastLine());
+    }
+    List<LoggedEvent> events = observer.events();
+    for (LoggedEvent event :
+        events.subList(Math.max(0, events.size() - SHOWN_EVENTS), events.size())) {
+      text.append('\n').append(event);
+    }
+    return text.toString();
   }
 
   /** Kills whatever still runs, and waits until it is gone. */

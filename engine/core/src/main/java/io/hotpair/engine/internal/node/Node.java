@@ -159,7 +159,13 @@ public final class Node implements AutoCloseable {
   public void keepOutputs(Journal log, LateFeeds late, LinkHolds holds) {
     OutputLog kept = log == null ? null : new OutputLog(log);
     outputs =
-        new OutputSender(replicated().outputStreams(), kept, output::openAnswers, late, holds);
+        new OutputSender(
+            replicated().outputStreams(),
+            kept,
+            output::openAnswers,
+            late,
+            holds,
+            settings.maxSessions());
     egress.outputs(outputs);
     if (kept != null) {
       catchUp.withOutputs(kept, log);

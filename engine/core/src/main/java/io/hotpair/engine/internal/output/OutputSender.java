@@ -18,9 +18,6 @@ import org.agrona.collections.Long2ObjectHashMap;
 public final class OutputSender {
   private static final long SILENT_NS = 5 * OutputMerge.FOLLOW_INTERVAL_NS;
 
-  /** Each costs memory: whoever comes later is refused, and told so. */
-  static final int MOST_FOLLOWERS = 1024;
-
   /** Followers that are told so at a time. */
   private static final int MOST_REFUSED = 64;
 
@@ -65,6 +62,10 @@ public final class OutputSender {
   private final AnswerChannel.Opener opener;
   private final LateFeeds late;
   private final LinkHolds holds;
+
+  /** Each subscriber costs memory, so any beyond this number is refused. */
+  private final int maxFollowers;
+
   private final Queue<FollowRequest> requests = new ConcurrentLinkedQueue<>();
   private final List<Follower> followers = new ArrayList<>();
   private final Long2ObjectHashMap<Follower> byId = new Long2ObjectHashMap<>();
@@ -82,7 +83,9 @@ public final class OutputSender {
       OutputLog log,
       AnswerChannel.Opener opener,
       LateFeeds late,
-      LinkHolds holds) {
+      LinkHolds holds,
+      int maxFollowers) {
+    this.maxFollowers = maxFollowers;
     this.holds = holds;
     this.streams = streams;
     this.log = log;
@@ -219,7 +222,7 @@ public final class OutputSender {
   private void onNewcomer(FollowRequest request, long nowNs) {
     String noRoom = whyNoRoom();
     boolean isServed = request.ask() > 0; // by another node, and may come here once there is room
-    if (noRoom != null && (isServed || followers.size() >= MOST_FOLLOWERS + MOST_REFUSED)) {
+    if (noRoom != null && (isServed || followers.size() >= maxFollowers + MOST_REFUSED)) {
       return;
     }
     if (followers.isEmpty()) {
@@ -272,9 +275,9 @@ public final class OutputSender {
       return "this node has no room for another follower: " + lack;
     }
     long served = followers.stream().filter(follower -> follower.refusal == null).count();
-    return served < MOST_FOLLOWERS
+    return served < maxFollowers
         ? null
-        : "the nodes have as many followers as they can (" + MOST_FOLLOWERS + "): close some";
+        : "the nodes have as many followers as they can (" + maxFollowers + "): close some";
   }
 
   private String whyRefused(FollowRequest request, long streamId) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Followers come for whom a node has no room. */
 class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   private static final String STREAM = "trades";
-  private static final int MOST = OutputSender.MOST_FOLLOWERS;
+  private static final int MOST = 1024;
   private static final long LATER_NS = 1_000_000_000;
 
   @TempDir private Path directory;
@@ -62,7 +62,8 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
             new OutputLog(journal),
             (streamId, channel) -> this,
             late,
-            LinkHolds.NONE);
+            LinkHolds.NONE,
+            MOST);
   }
 
   @AfterEach

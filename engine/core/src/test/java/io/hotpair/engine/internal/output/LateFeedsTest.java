@@ -134,7 +134,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   @Test
   void shouldLeaveAtOnceWhereAFollowerGoesElsewhere() {
     OutputSender sender =
-        new OutputSender(streams, log, (streamId, channel) -> this, late, LinkHolds.NONE);
+        new OutputSender(streams, log, (streamId, channel) -> this, late, LinkHolds.NONE, 1024);
     sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, ""));
     sender.poll(0, true, null);
     late.work();
