@@ -51,6 +51,10 @@
     <!-- The JVM that runs the tests: -Dtest.jvm=/path/to/another/bin/java runs them on another JDK. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
     <java.options>${maven.multiModuleProjectDirectory}/.mvn/java-options</java.options>
+    <!-- The quick tier: classes named *Test, without the tests that are tagged "slow". -->
+    <test.tags>!slow</test.tags>
+    <skipITs>true</skipITs>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencyManagement>
@@ -250,51 +254,6 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.5.1</version>
-          <executions>
-            <!-- Modules with an SBE schema bind this execution and set sbe.schema. -->
-            <execution>
-              <id>generate-codecs</id>
-              <phase>generate-sources</phase>
-              <goals>
-                <goal>java</goal>
-              </goals>
-              <configuration>
-                <includeProjectDependencies>false</includeProjectDependencies>
-                <includePluginDependencies>true</includePluginDependencies>
-                <mainClass>uk.co.real_logic.sbe.SbeTool</mainClass>
-                <systemProperties>
-                  <systemProperty>
-                    <key>sbe.output.dir</key>
-                    <value>${project.build.directory}/generated-sources/sbe</value>
-                  </systemProperty>
-                  <systemProperty>
-                    <key>sbe.target.language</key>
-                    <value>Java</value>
-                  </systemProperty>
-                  <systemProperty>
-                    <key>sbe.validation.stop.on.error</key>
-                    <value>true</value>
-                  </systemProperty>
-                  <systemProperty>
-                    <key>sbe.validation.warnings.fatal</key>
-                    <value>true</value>
-                  </systemProperty>
-                  <systemProperty>
-                    <key>sbe.java.generate.interfaces</key>
-                    <value>false</value>
-                  </systemProperty>
-                </systemProperties>
-                <sourceRoot>${project.build.directory}/generated-sources/sbe</sourceRoot>
-              </configuration>
-            </execution>
-          </executions>
-          <dependencies>
-            <dependency>
-              <groupId>uk.co.real-logic</groupId>
-              <artifactId>sbe-tool</artifactId>
-              <version>${sbe.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -303,22 +262,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.0</version>
-        <configuration>
-          <showWarnings>true</showWarnings>
-          <compilerArgs>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -336,14 +279,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <!-- For those who embed it: sources and documentation beside each jar in the repository. Not in
            the phase package, which the hotpair script waits for. -->
@@ -390,6 +325,7 @@
         <configuration>
           <jvm>${test.jvm}</jvm>
           <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC</argLine>
+          <groups>${test.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -423,4 +359,235 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Generates the codecs of a module's SBE schemas. It does so only after a change, because new
+         sources would make Maven compile this module and all that depend on it again. -->
+    <profile>
+      <id>codecs</id>
+      <activation>
+        <file>
+          <exists>src/main/sbe</exists>
+        </file>
+      </activation>
+      <properties>
+        <sbe.output>${project.build.directory}/generated-sources/sbe</sbe.output>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>generate-codecs</id>
+                <phase>generate-sources</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target xmlns:unless="ant:unless" combine.self="override">
+                    <fileset id="schemas" dir="${project.basedir}/src/main/sbe" includes="*.xml"/>
+                    <uptodate property="codecs.current" targetfile="${sbe.output}/generated-by-${sbe.version}">
+                      <srcresources>
+                        <fileset refid="schemas"/>
+                      </srcresources>
+                    </uptodate>
+                    <sequential unless:set="codecs.current">
+                      <delete dir="${sbe.output}"/>
+                      <pathconvert property="schema.arguments" refid="schemas" pathsep="&quot; &quot;"/>
+                      <java classname="uk.co.real_logic.sbe.SbeTool" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                        <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"/>
+                        <sysproperty key="sbe.output.dir" value="${sbe.output}"/>
+                        <sysproperty key="sbe.validation.stop.on.error" value="true"/>
+                        <sysproperty key="sbe.validation.warnings.fatal" value="true"/>
+                        <arg line="&quot;${schema.arguments}&quot;"/>
+                      </java>
+                      <touch file="${sbe.output}/generated-by-${sbe.version}"/>
+                    </sequential>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+            <dependencies>
+              <dependency>
+                <groupId>uk.co.real-logic</groupId>
+                <artifactId>sbe-tool</artifactId>
+                <version>${sbe.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${sbe.output}</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- mvn verify -Pslow: both tiers. It adds the tests tagged "slow", the classes named *IT, and the Javadoc. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <test.tags/>
+        <skipITs>false</skipITs>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
+    </profile>
+    <!-- -Dtest=Name runs that test, whichever tier it is in. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags/>
+      </properties>
+    </profile>
+    <!-- Every build that runs tests also runs the formatter and Error Prone, and reports skipped tests. -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:DefaultLocale:ERROR -Xep:StringCaseLocaleUsage:ERROR</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <!-- The skips of an earlier run must not be reported again. -->
+              <execution>
+                <id>delete-test-reports</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*-reports/*</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>report-skips</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${maven.multiModuleProjectDirectory}/.mvn/report-skips</executable>
+                  <arguments>
+                    <argument>${project.build.directory}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -DskipTests builds only the product: it compiles no tests and runs no checks. -->
+    <profile>
+      <id>product-only</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <maven.compiler.showWarnings>false</maven.compiler.showWarnings>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <!-- Without this list the next build compiles everything again, so that Error Prone sees it. -->
+              <execution>
+                <id>mark-unchecked</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -42,7 +42,7 @@ build() {
   mkdir -p "$target"
   rm -f "$target"/hotpair-*.jar # a jar of another version would remain
   local log="$target/hotpair-build.log"
-  if ! (cd "$home" && mvn -q -B -pl "$module" -am -DskipTests -Dspotless.check.skip=true \
+  if ! (cd "$home" && mvn -q -B -pl "$module" -am -DskipTests \
     -Dassembly.skipAssembly=true -Dhotpair.lock=/dev/null package) >"$log" 2>&1 </dev/null; then
     cat "$log" >&2
     fail "the build failed; its output is above and in $log"

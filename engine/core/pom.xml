@@ -59,19 +59,8 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>generate-codecs</id>
             <configuration>
-              <arguments>
-                <argument>${project.basedir}/src/main/sbe/snapshot.xml</argument>
-              </arguments>
+              <skip>${skipTests}</skip>
             </configuration>
           </execution>
         </executions>

@@ -115,6 +115,7 @@
               <target>
                 <delete file="${project.build.directory}/hotpair-built"/>
                 <delete dir="${project.build.directory}/lib"/>
+                <mkdir dir="${project.build.outputDirectory}"/>
                 <loadfile property="added.opens" srcFile="${java.options}">
                   <filterchain>
                     <tokenfilter>

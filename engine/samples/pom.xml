@@ -41,22 +41,8 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>generate-codecs</id>
             <configuration>
-              <arguments>
-                <argument>${project.basedir}/src/main/sbe/orderbook.xml</argument>
-                <argument>${project.basedir}/src/main/sbe/kv.xml</argument>
-                <argument>${project.basedir}/src/main/sbe/risk.xml</argument>
-                <argument>${project.basedir}/src/main/sbe/clearing.xml</argument>
-              </arguments>
+              <skip>${skipTests}</skip>
             </configuration>
           </execution>
         </executions>

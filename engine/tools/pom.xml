@@ -67,7 +67,7 @@
       <id>fixtures</id>
       <activation>
         <property>
-          <name>!maven.test.skip</name>
+          <name>!skipTests</name>
         </property>
       </activation>
       <dependencies>
