@@ -51,9 +51,9 @@
     <!-- The JVM that runs the tests: -Dtest.jvm=/path/to/another/bin/java runs them on another JDK. -->
     <test.jvm>${java.home}/bin/java</test.jvm>
     <java.options>${maven.multiModuleProjectDirectory}/.mvn/java-options</java.options>
-    <!-- The quick tier: classes named *Test, without the tests that are tagged "slow". -->
+    <!-- The quick tier: classes named *Test unless tagged "slow", and *IT only if tagged "quick". -->
     <test.tags>!slow</test.tags>
-    <skipITs>true</skipITs>
+    <it.tags>quick</it.tags>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
@@ -280,8 +280,8 @@
           </java>
         </configuration>
       </plugin>
-      <!-- For those who embed it: sources and documentation beside each jar in the repository. Not in
-           the phase package, which the hotpair script waits for. -->
+      <!-- Sources and Javadoc for the local repository. They are built after the package phase, which
+           is all that the hotpair script waits for. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
@@ -342,6 +342,7 @@
           <!-- The processes that these tests start have it from here. They live for seconds, of which C2
                would take the half. -->
           <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
+          <groups>${it.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
@@ -437,12 +438,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Pslow: both tiers. It adds the tests tagged "slow", the classes named *IT, and the Javadoc. -->
+    <!-- mvn verify -Pslow: both tiers. It also builds the Javadoc. -->
     <profile>
       <id>slow</id>
       <properties>
         <test.tags/>
-        <skipITs>false</skipITs>
+        <it.tags/>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
     </profile>
@@ -456,6 +457,7 @@
       </activation>
       <properties>
         <test.tags/>
+        <skipITs>true</skipITs>
       </properties>
     </profile>
     <!-- Every build that runs tests also runs the formatter and Error Prone, and reports skipped tests. -->

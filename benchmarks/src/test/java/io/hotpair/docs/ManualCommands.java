@@ -37,7 +37,8 @@ final class ManualCommands {
 
   /** All of them, page by page, in their order. */
   static List<ManualCommand> read(Path home) throws IOException {
-    List<Path> pages = new ArrayList<>(List.of(home.resolve("README.md")));
+    List<Path> pages =
+        new ArrayList<>(List.of(home.resolve("README.md"), home.resolve("CONTRIBUTING.md")));
     for (String directory :
         List.of("transport", "journal", "engine", "benchmarks", "docs", "docs/paged")) {
       try (Stream<Path> files = Files.list(home.resolve(directory))) {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import net.openhft.chronicle.queue.ChronicleQueue;
 import net.openhft.chronicle.queue.ExcerptTailer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class JournalLiveReadTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldOpenAndVerifyAJournalThatRollsMeanwhile() throws Exception {
     whileOwned(
         JournalFixture.context(directory).segmentMaxRecords(700), this::appendAll, this::readWhole);
@@ -63,6 +65,7 @@ class JournalLiveReadTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeWhatIsCutOrPrunedMeanwhileForNoDamage() throws Exception {
     whileOwned(
         JournalFixture.context(directory).segmentMaxRecords(300),

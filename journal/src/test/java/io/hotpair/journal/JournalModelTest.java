@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random appends, cuts, forces and openings, compared with a list. */
+@Tag("slow")
 class JournalModelTest {
   private static final int STEPS = 250;
 

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ class JournalRaceTest {
   @TempDir Path directory;
 
   @Test
+  @Tag("slow")
   void shouldShowACursorWholeRecordsInOrderOrTheCutAndNothingElse() throws Exception {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);

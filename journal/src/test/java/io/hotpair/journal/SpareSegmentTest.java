@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,6 +149,7 @@ class SpareSegmentTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLeaveNothingOpenWhenItIsClosedWhileASpareIsMade() throws Exception {
     for (int round = 0; round < 50; round++) {
       AtomicBoolean isClosed = new AtomicBoolean();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +103,7 @@ class BufferNeedTest {
 
   @Test
   @Timeout(60)
+  @Tag("slow")
   void shouldTakeNoClientsWhoseSparseBuffersCouldFillTheMemory() throws Exception {
     mount(64);
     MediaDriverContext context =

@@ -16,12 +16,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochClock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The system's clock is set while a media driver and its client look at each other's times. */
 @Timeout(60)
+@Tag("slow")
 class ClockStepTest {
   private static final long STEP_MS = TimeUnit.HOURS.toMillis(2);
 

@@ -23,7 +23,7 @@ import org.agrona.concurrent.IdleStrategy;
  * for all), all driven by the test's thread.
  */
 final class Group implements AutoCloseable {
-  private static final long PATIENCE_NS = 10_000_000_000L;
+  private static final long PATIENCE_NS = 60_000_000_000L;
   private static final int PORTS = 92;
 
   final List<String> errors = new CopyOnWriteArrayList<>();

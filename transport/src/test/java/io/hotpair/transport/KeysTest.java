@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,6 +109,7 @@ class KeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldChangeKeysWithoutLosingAnything() {
     List<List<WireKey>> keys = new ArrayList<>(List.of(List.of(OLD), List.of(OLD)));
     try (Group group = new Group(Topology.Mode.MULTICAST, 2)) {
@@ -142,6 +144,7 @@ class KeysTest {
   /** Without keys it works, which shows that the datagrams are as they were. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void shouldNotBelieveWhatWasRecorded(boolean hasKeys) throws IOException {
     try (Group group = new Group(Topology.Mode.MULTICAST, 2);
         Recorder recorder = new Recorder(group.topology)) {

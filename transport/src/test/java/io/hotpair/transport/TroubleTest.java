@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -40,6 +41,7 @@ class TroubleTest {
 
   @ParameterizedTest
   @EnumSource(Topology.Mode.class)
+  @Tag("slow")
   void shouldKeepSendingWhenAReceiverStopsReading(Topology.Mode mode) {
     try (Group group = new Group(mode, 3)) {
       TestNode sender = new TestNode(group, 0);
@@ -131,6 +133,7 @@ class TroubleTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
+  @Tag("slow")
   void shouldHearARestartedProcessAndBeHeardByIt(Topology.Mode mode) {
     try (Group group = new Group(mode, 3)) {
       TestNode first = new TestNode(group, 0);
@@ -159,6 +162,7 @@ class TroubleTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
+  @Tag("slow")
   void shouldBeHeardAgainAfterAPause(Topology.Mode mode) {
     try (Group group = new Group(mode, 3)) {
       TestNode a = new TestNode(group, 0);
@@ -190,6 +194,7 @@ class TroubleTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
+  @Tag("slow")
   void shouldRepairLostRecordsInOrder(Topology.Mode mode) {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.hotpair.engine.replica.PairHarness;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class SamplesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldAnswerInProcessOperationsOnThePrimary() {
     // The only node is the primary of its own; the sample starts it.
     try (PairHarness pair = new PairHarness(directory, "multicast", 1, TallyService::new)) {

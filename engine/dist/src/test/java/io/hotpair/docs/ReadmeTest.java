@@ -36,7 +36,7 @@ class ReadmeTest {
 
   /** The README, the manual and the page of each module. */
   private static List<Path> documents() throws IOException {
-    List<Path> documents = new ArrayList<>(List.of(README));
+    List<Path> documents = new ArrayList<>(List.of(README, HOME.resolve("CONTRIBUTING.md")));
     for (String module : List.of("transport", "journal", "engine", "benchmarks")) {
       documents.add(HOME.resolve(module).resolve("README.md"));
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.SettingsException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BadPairTest {
@@ -24,6 +25,7 @@ class BadPairTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayThatAServiceIsNotDeterministic() {
     AtomicInteger instances = new AtomicInteger();
     try (TestPair pair = TestPair.of(() -> new TallyService(instances.getAndIncrement())).start();

@@ -34,10 +34,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pair with a key, beside processes that do not have it. */
+@Tag("slow")
 class KeyedPairTest implements AnswerListener {
   private static final List<String> PROCESSES = List.of("node-0", "node-1", "watchdog");
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +36,7 @@ class TestPairTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReplaceAPrimaryThatStandsStill() {
     try (TallyClient client = new TallyClient(pair)) {
       int first = pair.primary();
@@ -48,6 +50,7 @@ class TestPairTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldServeWhileTheWatchdogDoesNotHearThePrimary() {
     int first = pair.primary();
     for (int tally = 1; tally <= 300; tally++) {
@@ -63,6 +66,7 @@ class TestPairTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldGoOnWithThePrimaryWhenTheNodesDoNotHearEachOther() {
     try (TallyClient client = new TallyClient(pair)) {
       int first = pair.primary();

@@ -12,10 +12,12 @@ import io.hotpair.engine.replica.PairHarness;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who finds no pair is told why by a node that runs, and need not look at the network. */
+@Tag("slow")
 class WaitingPairTest {
   private static final AnswerListener NOBODY =
       new AnswerListener() {

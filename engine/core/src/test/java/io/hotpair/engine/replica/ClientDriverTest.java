@@ -12,12 +12,14 @@ import io.hotpair.samples.SharedDriverSample;
 import io.hotpair.samples.TallyService;
 import java.io.File;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients of one program share a media driver, which lasts as long as any of them. */
+@Tag("slow")
 class ClientDriverTest {
   @TempDir private Path directory;
   @TempDir private Path memory;

@@ -10,10 +10,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is started with settings that the pair refuses, and with right ones after that. */
+@Tag("slow")
 class CorrectedSettingsTest {
   private static final long PATIENCE_NS = 500_000_000;
 

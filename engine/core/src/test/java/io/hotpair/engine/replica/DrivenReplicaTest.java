@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Engines that own their loop drive the replica with it. */
+@Tag("slow")
 class DrivenReplicaTest {
   private static final long REST_NS = 20_000;
 

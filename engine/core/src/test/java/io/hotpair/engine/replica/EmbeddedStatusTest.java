@@ -12,10 +12,12 @@ import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a program embeds is shown, and moved, as what the commands serve. */
+@Tag("slow")
 class EmbeddedStatusTest {
   @TempDir private Path directory;
 

@@ -5,12 +5,14 @@ import io.aeron.driver.status.ReceiveChannelStatus;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Seen from outside: by the sockets that a node's media driver has. */
 @Timeout(60)
+@Tag("slow")
 class HearingClientsTest {
   @TempDir private Path directory;
 

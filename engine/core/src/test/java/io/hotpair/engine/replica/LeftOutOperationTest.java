@@ -20,10 +20,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operation on which the service throws stops the pair, until an operator leaves it out. */
+@Tag("slow")
 class LeftOutOperationTest implements AnswerListener {
   private static final long POISON = -1;
   private static final int OPERATIONS = 50;

@@ -22,10 +22,12 @@ import java.util.List;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two components on two hosts, one of which feeds the other, in one process. */
+@Tag("slow")
 class LinkedComponentsTest {
   private static final int OPERATIONS = 3_000;
 

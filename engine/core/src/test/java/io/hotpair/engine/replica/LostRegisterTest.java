@@ -7,10 +7,12 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A watchdog without a register goes on from what the nodes keep. */
+@Tag("slow")
 class LostRegisterTest {
   private static final int COUNT = 500;
 

@@ -6,10 +6,12 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.samples.TallyService;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The primary's place goes to and fro under load, and nothing is lost or applied twice. */
+@Tag("slow")
 class MoveUnderLoadTest {
   private static final int MOVES = 6;
   private static final int OPERATIONS = 2_000;

@@ -12,11 +12,13 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that only watches answers questions, and nobody misses it. */
+@Tag("slow")
 class ObserverTest implements AnswerListener {
   private static final int OBSERVER = 7;
   private static final int ROUNDS = 50;

@@ -16,10 +16,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that served while the other one was away comes back after an operator forced that one. */
+@Tag("slow")
 class OtherHistoryTest {
   private static final int COUNT = 3_000;
   private static final long PATIENCE_NS = 500_000_000;

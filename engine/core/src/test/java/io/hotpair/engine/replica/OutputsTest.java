@@ -16,10 +16,12 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a service says unasked reaches whom it concerns once, in order, whoever dies. */
+@Tag("slow")
 class OutputsTest implements AnswerListener {
   private static final long OWNER = 17;
   private static final int OPERATIONS = 2_000;

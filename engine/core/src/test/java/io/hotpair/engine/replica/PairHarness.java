@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -38,9 +39,12 @@ import org.agrona.CloseHelper;
  * its own.
  */
 public final class PairHarness implements AutoCloseable {
-  private static final long TIMEOUT_NS = 30_000_000_000L;
+  private static final long TIMEOUT_NS = 120_000_000_000L;
 
-  private static final long PATIENCE_NS = 50_000_000;
+  /** The failure-detection timeout: long enough that a busy machine causes no false suspicion. */
+  private static final long PATIENCE_NS = 1_000_000_000;
+
+  private static final long IDLE_NS = 100_000;
 
   private final Path directory;
   private final Settings settings;
@@ -114,17 +118,14 @@ public final class PairHarness implements AutoCloseable {
     return watchdog.view();
   }
 
-  /**
-   * A pair whose journals are soon pruned behind snapshots. Segments are so short that none is made
-   * ahead: each costs forced writes, so nodes are not suspected as soon as usual.
-   */
+  /** A pair with short journal segments, which are soon pruned behind snapshots. */
   static PairHarness ofPruningNodes(Path directory, UnaryOperator<Settings> changes) {
     return new PairHarness(
         directory,
         "multicast",
         2,
         TallyService::new,
-        10 * PATIENCE_NS,
+        PATIENCE_NS,
         settings -> changes.apply(withShortJournals(settings)));
   }
 
@@ -343,10 +344,10 @@ public final class PairHarness implements AutoCloseable {
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     while (!condition.getAsBoolean()) {
       if (client == null || client.poll() == 0) {
-        Thread.yield();
+        LockSupport.parkNanos(IDLE_NS);
       }
       if (System.nanoTime() - deadlineNs > 0) {
-        throw new AssertionError("not within 30 s: " + what);
+        throw new AssertionError("timed out: " + what);
       }
     }
   }

@@ -9,9 +9,11 @@ import io.hotpair.transport.Topology;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class PassedOnViewTest {
   @TempDir private Path directory;
 

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Questions beside the log see what their client has seen, whichever node answers. */
+@Tag("slow")
 class QueryTest implements AnswerListener {
   private static final int OPERATIONS = 2_000;
 

@@ -15,10 +15,12 @@ import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pair whose nodes are given a build with newer rules, and the older one back. */
+@Tag("slow")
 class RulesUpgradeTest {
   private static final long PATIENCE_NS = 500_000_000;
 

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class EmbeddedWatchdogTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayHowToCreateAMissingRegisterAndThenDoIt() throws Exception {
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
     WatchdogContext context = new WatchdogContext().settings(settings());

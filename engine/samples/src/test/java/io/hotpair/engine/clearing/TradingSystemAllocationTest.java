@@ -8,8 +8,10 @@ import io.hotpair.engine.orderbook.OrderCommands;
 import io.hotpair.engine.orderbook.RandomFlow;
 import java.lang.management.ManagementFactory;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TradingSystemAllocationTest {
   private static final int OPERATIONS = 200_000;
 

@@ -17,11 +17,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the journals of a pair that ran for real replay to. */
+@Tag("slow")
 class ReplayOfPairTest {
   private static final int COUNT = 5_000;
   private static final long SEED = 11;

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Java under systemd and with {@code LC_ALL=C} names files in ASCII only. */
+@Tag("slow")
 class AsciiLocaleTest {
   @TempDir Path directory;
 

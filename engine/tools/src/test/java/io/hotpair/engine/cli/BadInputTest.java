@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -158,6 +159,7 @@ class BadInputTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseAWatchdogWithoutARegister() {
     CommandRun run = CommandRun.of("watchdog", "--set", "hotpair.dir=" + directory);
     assertRefused(1, run, "register", "is missing");

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ class DrillIT {
   @TempDir private Path directory;
 
   @Test
+  @Tag("quick")
   void shouldLoseNothingWhenThePrimaryIsKilled() throws IOException {
     Map<String, Object> verdict = drill("--kill", "primary");
     assertEquals(1, failovers(verdict).size());

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class SimulateCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayAllThatMakesAFailedWorldAgain() throws IOException {
     Path operations = dir.resolve("my operations");
     try (FrameWriter writer = new FrameWriter(Files.newOutputStream(operations))) {

@@ -3,6 +3,7 @@ package io.hotpair.engine.plan;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class AvailabilityTest {
   /** They fail so often that a simulated run sees enough of everything. */
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "3, 1", "4, 1", "2, 2", "3, 2", "2, 3"})
+  @Tag("slow")
   void shouldAgreeWithASimulationOfEachHost(int replicas, int watchdogs) {
     HotSystem system =
         new HotSystem(replicas, new Machine(100, 20), watchdogs, new Machine(150, 30), 0.05, 0.5);

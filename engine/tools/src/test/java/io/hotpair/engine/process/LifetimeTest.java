@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
@@ -26,6 +27,7 @@ class LifetimeTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldCollectWhatTheStartLeftBehindBeforeItWaits() throws InterruptedException {
     Lifetime lifetime = new Lifetime(false);
     IllegalStateException cause = new IllegalStateException("over");

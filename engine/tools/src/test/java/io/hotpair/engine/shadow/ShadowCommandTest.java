@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -142,6 +143,7 @@ class ShadowCommandTest {
    * Orders at one price are to be served in the order in which they came, not the last one first.
    */
   @Test
+  @Tag("slow")
   void shouldNameTheOrderThatATieServesOtherwise() throws IOException {
     recordOrders(new OrderBookService().rulesVersion());
     String append =

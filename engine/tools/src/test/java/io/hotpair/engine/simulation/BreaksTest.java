@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * The proof that the simulator's checks can fail: each rule that is broken on purpose is missed.
  */
+@Tag("slow")
 class BreaksTest {
   private static final long MOST_SEEDS = 20_000;
 

@@ -15,9 +15,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A user's service in the simulator's worlds. */
+@Tag("slow")
 class GuestTest {
   private static final int SEEDS = 40;
   private static final List<byte[]> OPERATIONS =

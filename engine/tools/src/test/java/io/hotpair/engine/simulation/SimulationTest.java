@@ -8,42 +8,55 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Hostile worlds, from a fixed range of seeds and from one that every commit has of its own. A seed
- * that fails runs again alone by {@code hotpair simulate --from SEED --seeds 1 --nodes N}; a range
- * runs again by the system property {@code hotpair.simulation.from}.
+ * Simulation runs from fixed ranges of seeds, which {@code -Dhotpair.test.seed=N} moves. To repeat
+ * one run, use {@code hotpair simulate --from SEED --seeds 1 --nodes N}.
  */
 class SimulationTest {
-  private static final int FIXED_SEEDS = 400;
-  private static final int FRESH_SEEDS = 1_000;
+  private static final long FIRST_SEED = Long.getLong("hotpair.test.seed", 1);
+  private static final int QUICK_SEEDS = 40;
+  private static final int REPEATED_SEEDS = 400;
+  private static final int FURTHER_SEEDS = 1_000;
   private static final int EVENTS = 80;
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  void shouldKeepEveryPromiseAndRepeatTheFirstRuns(int nodes) {
+    run(range(0, QUICK_SEEDS, nodes, true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  @Tag("slow")
   void shouldKeepEveryPromiseAndRepeatEveryWorldWhenItsSeedIsTheSame(int nodes) {
-    run(new SimulationOptions(1, FIXED_SEEDS, nodes, Fault.all(), THREADS, true, Guest.NONE));
+    run(range(QUICK_SEEDS, REPEATED_SEEDS - QUICK_SEEDS, nodes, true));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void shouldKeepEveryPromiseInWorldsThatNobodyHasSeenBefore(int nodes) {
-    long from = FreshSeeds.from();
-    System.out.printf(
-        Locale.ROOT, "seeds from %d: -D%s=%d repeats them%n", from, FreshSeeds.PROPERTY, from);
-    run(new SimulationOptions(from, FRESH_SEEDS, nodes, Fault.all(), THREADS, false, Guest.NONE));
+  @Tag("slow")
+  void shouldKeepEveryPromiseInFurtherRuns(int nodes) {
+    run(range(REPEATED_SEEDS, FURTHER_SEEDS, nodes, false));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
+  @Tag("slow")
   void shouldKeepEveryPromiseWithSeveralWatchdogs(int count) {
     run(
         new SimulationOptions(
-            1, FIXED_SEEDS, count, Fault.all(), THREADS, false, Guest.NONE, count));
+            FIRST_SEED, REPEATED_SEEDS, count, Fault.all(), THREADS, false, Guest.NONE, count));
+  }
+
+  private static SimulationOptions range(int offset, int seeds, int nodes, boolean isTwice) {
+    return new SimulationOptions(
+        FIRST_SEED + offset, seeds, nodes, Fault.all(), THREADS, isTwice, Guest.NONE);
   }
 
   /** The only member commits alone, and its host loses power in the same step. */

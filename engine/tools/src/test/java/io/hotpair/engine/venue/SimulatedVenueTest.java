@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulator passes an engine whose timer never ends, and finds what is wrong with others. */
+@Tag("slow")
 class SimulatedVenueTest {
   private static Simulation simulate(Supplier<ReplicatedService> services) {
     return Simulation.of(services).operations(VenueOrders.list(500)).seeds(1, 25);

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A pair in a JUnit test that carries an engine with timers, owners, streams and sessions. */
+@Tag("slow")
 class VenuePairTest {
   private static final List<byte[]> ORDERS = VenueOrders.list(500);
 

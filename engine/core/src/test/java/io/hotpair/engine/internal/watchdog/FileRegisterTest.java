@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -161,6 +162,7 @@ class FileRegisterTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNeverReadAWrongViewWhenAnyByteIsFlipped() throws IOException {
     write(FIRST, SECOND, THIRD);
     byte[] whole = Files.readAllBytes(file);
@@ -186,6 +188,7 @@ class FileRegisterTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSurviveAnyFlipInASlotOnceItIsMirrored() throws IOException {
     write(FIRST, SECOND);
     try (FileRegister register = open()) {

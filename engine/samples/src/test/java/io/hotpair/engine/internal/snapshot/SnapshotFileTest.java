@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.NanoClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -306,6 +307,7 @@ class SnapshotFileTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTakeASnapshotOfManyRecordsPieceByPiece() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       List<Long> replayed = new ArrayList<>();

@@ -10,10 +10,12 @@ import java.util.Set;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each look at the clock is a slice later, so a rest shows the share of a core. */
+@Tag("slow")
 class SnapshotKeeperTest {
   private static final long SLICE_NS = 100_000;
   private static final int PERCENT = 25;

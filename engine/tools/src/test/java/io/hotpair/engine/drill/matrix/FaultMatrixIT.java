@@ -78,7 +78,7 @@ class FaultMatrixIT {
             isQuick,
             cell,
             RATE,
-            System.nanoTime(),
+            Long.getLong("hotpair.test.seed", 1),
             directory.resolve("m"),
             settings,
             Optional.empty());

@@ -15,6 +15,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class OpenLoopTest {
@@ -155,6 +156,7 @@ final class OpenLoopTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldBeginToCountOnlyWhenTheWarmUpIsAnswered() {
     long longNs = TimeUnit.SECONDS.toNanos(1);
     try (OpenLoop loop = loop(sink -> new StallingTarget(sink, 200, longNs))) {
