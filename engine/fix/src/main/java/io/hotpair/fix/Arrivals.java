@@ -19,6 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class Arrivals {
   private static final int MOST_EARLY = 1 << 14;
+  private static final int MAX_EARLY_BYTES = 1 << 23;
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
   /** Offers a message to the pair. */
@@ -30,6 +31,7 @@ final class Arrivals {
 
   private final Offer offer;
   private final Long2ObjectHashMap<UnsafeBuffer> early = new Long2ObjectHashMap<>();
+  private int earlyBytes;
   private long next;
   private boolean isAsked;
   private long progressNs;
@@ -78,12 +80,19 @@ final class Arrivals {
       isAsked = true;
       progressNs = nowNs;
     }
-    if (early.size() < MOST_EARLY) {
+    if (early.size() < MOST_EARLY && earlyBytes + length <= MAX_EARLY_BYTES) {
+      removeEarly(sequence);
+      earlyBytes += length;
       byte[] copy = new byte[length];
       buffer.getBytes(offset, copy);
       early.put(sequence, new UnsafeBuffer(copy));
     }
     return true;
+  }
+
+  private void removeEarly(long sequence) {
+    UnsafeBuffer removed = early.remove(sequence);
+    earlyBytes -= removed == null ? 0 : removed.capacity();
   }
 
   /**
@@ -102,12 +111,13 @@ final class Arrivals {
   private void advance(FIXMessage message, boolean isReset, long nowNs) {
     long before = next;
     if (!isReset) {
-      early.remove(next);
+      removeEarly(next);
       next++;
     }
     if (Fields.type(message) == SequenceReset) {
       next = Math.max(next, Fields.wholeOrNone(message, NewSeqNo));
       early.keySet().removeIf(number -> number < next);
+      earlyBytes = early.values().stream().mapToInt(UnsafeBuffer::capacity).sum();
     }
     if (next > before) {
       isAsked = !early.isEmpty();

@@ -147,6 +147,11 @@ final class Deliveries implements OutputListener {
     stopped = reason;
   }
 
+  /** Whether the message that answers the Logon has been passed to the sender. */
+  boolean hasAnsweredLogon() {
+    return sent >= connection;
+  }
+
   /** Whether the counterparty was told that the connection ends. */
   boolean isLoggedOut() {
     return isLoggedOut;

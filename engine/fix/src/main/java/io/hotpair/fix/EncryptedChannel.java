@@ -3,22 +3,63 @@ package io.hotpair.fix;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
-import java.nio.channels.SocketChannel;
 import javax.net.ssl.SSLContext;
 import tlschannel.ServerTlsChannel;
 import tlschannel.TlsChannel;
 import tlschannel.TlsChannelFlowControlException;
 
-/** TLS over a socket that does not wait: what cannot go on now is 0 bytes, as with TCP. */
+/**
+ * TLS over a non-blocking socket, with the contract of the socket: a call transfers what it can,
+ * possibly nothing, and the caller passes the unwritten bytes again.
+ */
 final class EncryptedChannel implements ByteChannel {
-  private final TlsChannel tls;
+  private static final int MAX_SOCKET_READS_PER_CALL = 8;
 
-  EncryptedChannel(SocketChannel socket, SSLContext context) {
-    tls = ServerTlsChannel.newBuilder(socket, context).build();
+  /**
+   * tls-channel reads until it has plaintext. A peer that streams records without any would keep
+   * the calling thread forever, so the socket appears empty after a few reads.
+   */
+  private final class RationedSocket implements ByteChannel {
+    private final ByteChannel socket;
+
+    RationedSocket(ByteChannel socket) {
+      this.socket = socket;
+    }
+
+    @Override
+    public int read(ByteBuffer buffer) throws IOException {
+      return socketReadsLeft-- > 0 ? socket.read(buffer) : 0;
+    }
+
+    @Override
+    public int write(ByteBuffer buffer) throws IOException {
+      return socket.write(buffer);
+    }
+
+    @Override
+    public boolean isOpen() {
+      return socket.isOpen();
+    }
+
+    @Override
+    public void close() throws IOException {
+      socket.close();
+    }
+  }
+
+  private final TlsChannel tls;
+  private int socketReadsLeft;
+
+  /** Bytes that are already encrypted, but that the caller will pass again: 0 or 1. */
+  private int heldBack;
+
+  EncryptedChannel(ByteChannel socket, SSLContext context) {
+    tls = ServerTlsChannel.newBuilder(new RationedSocket(socket), context).build();
   }
 
   @Override
   public int read(ByteBuffer buffer) throws IOException {
+    socketReadsLeft = MAX_SOCKET_READS_PER_CALL;
     try {
       return tls.read(buffer);
     } catch (TlsChannelFlowControlException e) {
@@ -26,13 +67,27 @@ final class EncryptedChannel implements ByteChannel {
     }
   }
 
+  /**
+   * When the socket is full, tls-channel throws after it has consumed bytes, and keeps their last
+   * record until the next write. The last consumed byte is therefore reported as unwritten: the
+   * caller then writes again, and does not close the connection, until that record is sent.
+   */
   @Override
   public int write(ByteBuffer buffer) throws IOException {
-    try {
-      return tls.write(buffer);
-    } catch (TlsChannelFlowControlException e) {
+    if (!buffer.hasRemaining()) {
       return 0;
     }
+    socketReadsLeft = MAX_SOCKET_READS_PER_CALL;
+    int start = buffer.position();
+    buffer.position(start + heldBack);
+    try {
+      tls.write(buffer);
+      heldBack = 0;
+    } catch (TlsChannelFlowControlException e) {
+      heldBack = Math.min(1, buffer.position() - start);
+      buffer.position(buffer.position() - heldBack);
+    }
+    return buffer.position() - start;
   }
 
   @Override

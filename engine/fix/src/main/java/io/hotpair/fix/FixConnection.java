@@ -1,22 +1,16 @@
 package io.hotpair.fix;
 
-import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.ResendRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.BeginSeqNo;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.EndSeqNo;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.HeartBtInt;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.Password;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
-import static com.paritytrading.philadelphia.fix44.FIX44Tags.Username;
 
 import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.fix.FixOperation.Kind;
+import io.hotpair.fix.PendingConnection.Authenticated;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.charset.StandardCharsets;
@@ -28,24 +22,25 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A counterparty's connection: offers what it says to the pair, and sends it what the pair says to
+ * An authenticated connection: offers what it says to the pair, and sends it what the pair says to
  * its session. Whatever ends it, the next connection goes on from what the pair knows.
  */
 final class FixConnection implements AutoCloseable {
-  private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final long ANSWER_TIMEOUT_S = 60;
   private static final long MOST_HEARTBEAT_S = TimeUnit.DAYS.toSeconds(1);
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(0, 0);
 
   private final FixGateway gateway;
   private final ByteChannel channel;
-  private final InetAddress from;
-  private final FixFrames frames = new FixFrames();
+  private final FixFrames frames;
+  private final MessageFilter filter = new MessageFilter();
   private final FIXMessage message = new FIXMessage(64, FixOutput.VALUE_CAPACITY);
   private final Arrivals arrivals = new Arrivals(this::offer);
-  private String name = "a counterparty";
-  private CompletableFuture<Boolean> passwordCheck;
-  private boolean isLoggingOn;
-  private long logonSequence;
+  private final String name;
+  private final DirectBuffer logonText;
+  private final long logonSequence;
+  private final long answerDeadlineNs;
+  private boolean isLogonOffered;
   private LogonAnswer session;
   private FixSender sender;
   private Deliveries deliveries;
@@ -54,18 +49,26 @@ final class FixConnection implements AutoCloseable {
   private CompletableFuture<StreamFollower> follower = CompletableFuture.completedFuture(null);
 
   /** 0 if the counterparty wants no heartbeats. */
-  private long heartbeatNs;
+  private final long heartbeatNs;
 
   private long receivedNs;
   private long sentNs;
   private boolean isHeartbeatDue;
   private boolean isTestDue;
   private boolean isEnding;
+  private volatile boolean isClosed;
 
-  FixConnection(FixGateway gateway, ByteChannel channel, InetAddress from, long nowNs) {
+  FixConnection(FixGateway gateway, Authenticated authenticated, long nowNs) {
     this.gateway = gateway;
-    this.channel = channel;
-    this.from = from;
+    channel = authenticated.channel();
+    frames = authenticated.frames();
+    LogonRequest logon = authenticated.logon();
+    name = logon.compId();
+    logonText = logon.text();
+    logonSequence = logon.sequence();
+    long heartbeatSeconds = Math.min(logon.heartbeatSeconds(), MOST_HEARTBEAT_S);
+    heartbeatNs = TimeUnit.SECONDS.toNanos(Math.max(0, heartbeatSeconds));
+    answerDeadlineNs = nowNs + TimeUnit.SECONDS.toNanos(ANSWER_TIMEOUT_S);
     receivedNs = nowNs;
   }
 
@@ -84,8 +87,11 @@ final class FixConnection implements AutoCloseable {
       receivedNs = nowNs;
       isTestDue = false;
     }
+    if (isLoggingOn() && nowNs - answerDeadlineNs > 0) {
+      throw new IOException("the pair did not answer its Logon within " + ANSWER_TIMEOUT_S + " s");
+    }
     if (session == null) {
-      logOn(nowNs);
+      offerLogon();
       return work;
     }
     work += takeMessages(nowNs) + deliver(nowNs);
@@ -93,52 +99,21 @@ final class FixConnection implements AutoCloseable {
     return work;
   }
 
-  private void logOn(long nowNs) throws IOException {
-    if (isLoggingOn || !frames.hasNext()) {
-      if (nowNs - receivedNs > LOGON_TIMEOUT_NS) {
-        throw new IOException("no Logon of FIX 4.4 was answered within 10 s");
-      }
-      return;
-    }
-    parse(frames.buffer(), frames.offset(), frames.length());
-    FIXValue sender = message.valueOf(SenderCompID);
-    FIXValue target = message.valueOf(TargetCompID);
-    if (Fields.type(message) != Logon || sender == null || target == null) {
-      throw new IOException("its first message is no Logon");
-    }
-    name = sender.toString();
-    boolean isDropCopy = gateway.options().dropCopies().contains(name);
-    if (!target.contentEquals(gateway.options().compId())
-        || !(isDropCopy || gateway.options().sessions().contains(name))) {
-      throw new IOException("SenderCompID " + name + " to " + target + " is no session here");
-    }
-    if (gateway.passwords() != null && !isPasswordRight()) {
-      return;
-    }
-    logonSequence = Fields.wholeOrNone(message, MsgSeqNum);
-    long heartbeatSeconds = Math.min(Fields.wholeOrNone(message, HeartBtInt), MOST_HEARTBEAT_S);
-    heartbeatNs = TimeUnit.SECONDS.toNanos(Math.max(0, heartbeatSeconds));
-    Kind kind = isDropCopy ? Kind.DROP_COPY_LOGON : Kind.LOGON;
-    isLoggingOn = gateway.logOn(this, kind, frames.buffer(), frames.offset(), frames.length());
-    if (isLoggingOn) {
-      frames.take();
+  private void offerLogon() {
+    if (!isLogonOffered) {
+      boolean isDropCopy = gateway.options().dropCopies().contains(name);
+      Kind kind = isDropCopy ? Kind.DROP_COPY_LOGON : Kind.LOGON;
+      isLogonOffered = gateway.logOn(this, kind, logonText);
     }
   }
 
-  /** False while it is checked. */
-  private boolean isPasswordRight() throws IOException {
-    if (passwordCheck == null) {
-      String user = String.valueOf(message.valueOf(Username));
-      String password = String.valueOf(message.valueOf(Password));
-      passwordCheck = gateway.passwords().check(from, name, user, password);
-    }
-    if (passwordCheck == null || !passwordCheck.isDone()) {
-      return false;
-    }
-    if (!passwordCheck.join()) {
-      throw new IOException("Username or Password is wrong, from " + from.getHostAddress());
-    }
-    return true;
+  String compId() {
+    return name;
+  }
+
+  /** Whether the answer to the Logon is still to be sent. */
+  boolean isLoggingOn() {
+    return deliveries == null || !deliveries.hasAnsweredLogon();
   }
 
   /**
@@ -161,7 +136,11 @@ final class FixConnection implements AutoCloseable {
     sentNs = nowNs;
     follower =
         CompletableFuture.supplyAsync(
-            () -> gateway.follow(answer.owner(), answer.connection() - 1, deliveries));
+            () ->
+                isClosed
+                    ? null
+                    : gateway.follow(answer.owner(), answer.connection() - 1, deliveries),
+            gateway.followerThread());
   }
 
   private static UnsafeBuffer ascii(String text) {
@@ -189,13 +168,14 @@ final class FixConnection implements AutoCloseable {
         if (!frames.hasNext()) {
           break;
         }
-        parse(frames.buffer(), frames.offset(), frames.length());
+        int length = filter.filter(frames.buffer(), frames.offset(), frames.length());
+        parse(filter.result(), 0, length);
         FIXValue target = message.valueOf(TargetCompID);
         if (target != null && !target.contentEquals(gateway.options().compId())) {
           endSession("TargetCompID is " + target + ", but this is " + gateway.options().compId());
           break;
         }
-        if (!arrivals.take(message, frames.buffer(), frames.offset(), frames.length(), nowNs)) {
+        if (!arrivals.take(message, filter.result(), 0, length, nowNs)) {
           break;
         }
         frames.take();
@@ -291,7 +271,11 @@ final class FixConnection implements AutoCloseable {
 
   @Override
   public void close() {
+    isClosed = true;
     CloseHelper.quietClose(channel);
-    follower.thenAcceptAsync(CloseHelper::quietClose);
+    // That thread runs its tasks in order, so the follower has been opened by then.
+    gateway
+        .followerThread()
+        .execute(() -> CloseHelper.quietClose(follower.exceptionally(failure -> null).join()));
   }
 }

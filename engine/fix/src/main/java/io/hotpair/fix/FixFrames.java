@@ -28,6 +28,7 @@ final class FixFrames {
   private int start;
   private int bodyOffset;
   private int bodyLength;
+  private boolean hasSkippedBytes;
 
   /** Takes what has come, if there is room; -1 at the end of the stream. */
   int read(ReadableByteChannel channel) throws IOException {
@@ -49,9 +50,15 @@ final class FixFrames {
       }
       if (needed == 0) {
         start++;
+        hasSkippedBytes = true;
       }
     }
     return bodyLength > 0;
+  }
+
+  /** Whether anything garbled has arrived so far. */
+  boolean hasSkippedBytes() {
+    return hasSkippedBytes;
   }
 
   private boolean isAt(int offset, byte[] text) {
@@ -75,7 +82,13 @@ final class FixFrames {
     if (body + length + TRAILER_LENGTH > end) {
       return 1;
     }
-    if (length < "35=0\001".length() || !isIntact(body, body + length)) {
+    int trailer = body + length;
+    if (length < "35=0\001".length() || !isFramed(body, trailer)) {
+      return 0;
+    }
+    if (!hasChecksum(trailer)) {
+      // Skip all of it: to sum the same bytes again for each header nested in it takes too long.
+      start = trailer;
       return 0;
     }
     bodyOffset = body;
@@ -83,16 +96,17 @@ final class FixFrames {
     return -1;
   }
 
-  private boolean isIntact(int body, int trailer) {
+  private boolean isFramed(int body, int trailer) {
+    return isAt(body, TYPE) && bytes[trailer - 1] == SOH && isAt(trailer, CHECKSUM);
+  }
+
+  private boolean hasChecksum(int trailer) {
     int sum = 0;
     for (int i = start; i < trailer; i++) {
       sum += bytes[i];
     }
     sum &= 0xff;
-    return isAt(body, TYPE)
-        && bytes[trailer - 1] == SOH
-        && isAt(trailer, CHECKSUM)
-        && bytes[trailer + 3] == '0' + sum / 100
+    return bytes[trailer + 3] == '0' + sum / 100
         && bytes[trailer + 4] == '0' + sum / 10 % 10
         && bytes[trailer + 5] == '0' + sum % 10
         && bytes[trailer + 6] == SOH;

@@ -8,18 +8,13 @@ import io.hotpair.engine.client.OutputListener;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.fix.FixOperation.Kind;
+import io.hotpair.fix.PendingConnection.Authenticated;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.nio.channels.ByteChannel;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -29,8 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Takes FIX connections for a pair that carries a {@link FixService}. It keeps nothing: when it is
- * killed, start it again, here or on another host, and counterparties go on where they were. One
- * thread does all.
+ * killed, start it again, here or on another host, and counterparties go on where they were. The
+ * thread that calls {@link #poll} serves all sessions; background threads authenticate new
+ * connections.
  */
 public final class FixGateway implements AnswerListener, AutoCloseable {
   /** An operation may always be as long as this. */
@@ -43,13 +39,13 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   private final Settings settings;
   private final GatewayOptions options;
-  private final SSLContext tls;
-  private final PasswordDesk passwords;
-  private final ServerSocketChannel server;
+  private final LogonAcceptor acceptor;
+  private final ExecutorService followerThread = BackgroundThreads.create("fix-followers");
   private final List<FixConnection> connections = new ArrayList<>();
   private final Long2ObjectHashMap<FixConnection> loggingOn = new Long2ObjectHashMap<>();
   private final UnsafeBuffer operation =
-      new UnsafeBuffer(new byte[FixOperation.TEXT + FixFrames.MAX_BODY_LENGTH]);
+      new UnsafeBuffer(new byte[FixOperation.TEXT + MessageFilter.MAX_LENGTH]);
+  private final ThrottledLog refusalLog = new ThrottledLog(FixGateway::log);
   private HotpairClient client;
   private String lost;
   private String complaint;
@@ -58,19 +54,16 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   private FixGateway(Settings settings, GatewayOptions options) throws IOException {
     this.settings = settings;
     this.options = options;
-    tls = options.access().tls();
-    Path file = options.access().passwords();
-    passwords = file == null ? null : new PasswordDesk(new Passwords(file));
-    server = ServerSocketChannel.open();
+    acceptor =
+        new LogonAcceptor(
+            options, LogonAcceptor.maxPending(options), System::nanoTime, FixGateway::log);
     try {
-      server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      server.bind(new InetSocketAddress(options.host(), options.port()));
-      server.configureBlocking(false);
       client = connect();
-    } catch (IOException | RuntimeException e) {
-      server.close();
+    } catch (RuntimeException e) {
+      acceptor.close();
       throw e;
     }
+    acceptor.start();
   }
 
   /**
@@ -83,6 +76,10 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
    */
   public static FixGateway launch(Settings settings, GatewayOptions options) throws IOException {
     return new FixGateway(settings, options);
+  }
+
+  private static void log(String line) {
+    System.err.println("fix gateway: " + line);
   }
 
   private HotpairClient connect() {
@@ -98,7 +95,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   public int poll() throws IOException {
     int work = client.poll();
     if (lost != null) {
-      System.err.println("fix gateway: lost the pair: " + lost);
+      log("lost the pair: " + lost);
       endAll();
       client.close();
       client = connect();
@@ -108,20 +105,28 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     if (!isOpen()) {
       complain(nowNs);
     }
-    SocketChannel channel = isOpen() ? server.accept() : null;
-    if (channel != null) {
-      channel.configureBlocking(false);
-      channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-      ByteChannel spoken = tls == null ? channel : new EncryptedChannel(channel, tls);
-      InetAddress from = channel.socket().getInetAddress();
-      connections.add(new FixConnection(this, spoken, from, nowNs));
-      work++;
-    }
+    refusalLog.poll(nowNs);
+    acceptor.accepting(isOpen());
     for (int i = connections.size() - 1; i >= 0; i--) {
       work += poll(connections.get(i), nowNs);
     }
+    Authenticated authenticated = isOpen() ? acceptor.poll() : null;
+    if (authenticated != null) {
+      add(authenticated, nowNs);
+      work++;
+    }
     return work;
+  }
+
+  /** One Logon per CompID is in progress at a time, which bounds the number of connections. */
+  private void add(Authenticated authenticated, long nowNs) {
+    String compId = authenticated.logon().compId();
+    if (connections.stream().anyMatch(each -> each.compId().equals(compId) && each.isLoggingOn())) {
+      refusalLog.log(compId + " is disconnected: another Logon of it is in progress", nowNs);
+      CloseHelper.quietClose(authenticated.channel());
+    } else {
+      connections.add(new FixConnection(this, authenticated, nowNs));
+    }
   }
 
   /**
@@ -142,7 +147,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     if (isNews || nowNs - nextComplaintNs >= 0) {
       complaint = why;
       nextComplaintNs = nowNs + COMPLAINT_INTERVAL_NS;
-      System.err.println("fix gateway: counterparties wait: " + (why == null ? UNHEARD : why));
+      log("counterparties wait: " + (why == null ? UNHEARD : why));
     }
   }
 
@@ -151,12 +156,15 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       return connection.poll(nowNs);
     } catch (IOException e) {
       end(connection, e.getMessage());
-      return 1;
+    } catch (RuntimeException e) {
+      // The TLS libraries report some malformed records with unchecked exceptions.
+      end(connection, e.toString());
     }
+    return 1;
   }
 
   private void end(FixConnection connection, String reason) {
-    System.err.println("fix gateway: " + connection + " is disconnected: " + reason);
+    log(connection + " is disconnected: " + reason);
     connections.remove(connection);
     connection.end();
   }
@@ -167,9 +175,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     loggingOn.clear();
   }
 
-  /** Null if no password is asked for. */
-  PasswordDesk passwords() {
-    return passwords;
+  /** Opens and closes the connections' followers, one at a time: each has a media driver. */
+  Executor followerThread() {
+    return followerThread;
   }
 
   GatewayOptions options() {
@@ -177,8 +185,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /** Offers a Logon; its answer goes to the connection. False if that is not possible now. */
-  boolean logOn(FixConnection connection, Kind kind, DirectBuffer text, int offset, int length) {
-    long sequence = offer(kind, 0, options.dayEnd().toSecondOfDay(), text, offset, length);
+  boolean logOn(FixConnection connection, Kind kind, DirectBuffer text) {
+    long sequence = offer(kind, 0, options.dayEnd().toSecondOfDay(), text, 0, text.capacity());
     if (sequence > 0) {
       loggingOn.put(sequence, connection);
     }
@@ -189,9 +197,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   long offer(Kind kind, long owner, long connection, DirectBuffer text, int offset, int length) {
     FixOperation.begin(operation, kind, owner, connection);
     operation.putBytes(FixOperation.TEXT, text, offset, length);
-    int end = LogonText.withoutPasswords(operation, FixOperation.TEXT, length);
     try {
-      return client.offer(operation, 0, end);
+      return client.offer(operation, 0, FixOperation.TEXT + length);
     } catch (IllegalArgumentException e) {
       FixOperation.begin(operation, Kind.TOO_LONG, owner, connection);
       return client.offer(operation, 0, endOfField(SHORT));
@@ -222,6 +229,16 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       connection.onLogon(LogonAnswer.read(buffer, offset, length), System.nanoTime());
     } catch (IOException e) {
       end(connection, e.getMessage());
+      return;
+    } catch (RuntimeException e) {
+      end(connection, e.toString());
+      return;
+    }
+    // A replaced connection whose peer has stopped reading would never notice by itself.
+    for (FixConnection other : List.copyOf(connections)) {
+      if (other != connection && other.compId().equals(connection.compId())) {
+        end(other, "it has logged on again on another connection");
+      }
     }
   }
 
@@ -233,7 +250,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   @Override
   public void close() {
     endAll();
-    CloseHelper.quietCloseAll(client, server, passwords);
+    CloseHelper.quietCloseAll(client, acceptor);
+    BackgroundThreads.finish(followerThread);
   }
 
   /**

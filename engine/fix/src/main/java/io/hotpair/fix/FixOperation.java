@@ -5,8 +5,8 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * What the gateway offers to the pair: three letters that no operation of the order book begins
- * with, what it is, the session, its connection, and text. The text of a message is as the
- * counterparty wrote it, from MsgType on up to the checksum.
+ * with, what it is, the session, its connection, and text. The text of a message runs from MsgType
+ * up to the checksum, after {@link MessageFilter} or {@link LogonRequest}.
  */
 final class FixOperation {
   /** Where the text begins. */

@@ -2,11 +2,13 @@ package io.hotpair.fix;
 
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.BusinessRejectReasonValues.NotAuthorized;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.BusinessRejectReasonValues.UnsupportedMessageType;
+import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.Other;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.SessionRejectReasonValues.ValueIsIncorrect;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.BusinessMessageReject;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.NewOrderSingle;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelReplaceRequest;
 import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.OrderCancelRequest;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.Account;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.BusinessRejectReason;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
 import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
@@ -31,9 +33,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The order book with its FIX sessions. Messages of counterparties are operations, in the text in
- * which they came; messages to them are outputs to the session's owner, numbered as FIX wants it.
- * Other clients use the order book beside them, as if there were no FIX.
+ * The order book with its FIX sessions. Messages of counterparties are operations, as FIX text
+ * without credentials; messages to them are outputs to the session's owner, numbered as FIX wants
+ * it. Other clients use the order book beside them, as if there were no FIX.
  */
 public final class FixService implements ReplicatedService {
   /**
@@ -42,7 +44,17 @@ public final class FixService implements ReplicatedService {
    */
   private static final int FIX_44 = 3;
 
+  /** From this version on, a malformed message is rejected as such, and so is an empty Account. */
+  private static final int STRICT = 4;
+
   private static final int MOST_FIELDS = 64;
+
+  /** Whether all fields of a message could be read, and if not, why. */
+  private enum Form {
+    COMPLETE,
+    TOO_LONG,
+    MALFORMED
+  }
 
   /** The book asks for the outputs, and both say theirs. */
   private final class SharedContext implements ServiceContext {
@@ -84,6 +96,7 @@ public final class FixService implements ReplicatedService {
   private final FIXMessage message = new FIXMessage(MOST_FIELDS, FixOutput.VALUE_CAPACITY);
   private ByteBuffer text = ByteBuffer.allocate(1 << 12);
   private boolean isFix44;
+  private boolean isStrict;
   private Kind lastKind;
   private OrderRules orderRules;
 
@@ -99,7 +112,7 @@ public final class FixService implements ReplicatedService {
 
   @Override
   public int rulesVersion() {
-    return FIX_44;
+    return STRICT;
   }
 
   @Override
@@ -110,6 +123,7 @@ public final class FixService implements ReplicatedService {
       sessions.all().forEach(session -> session.isLoggedOn = session.connection > 0);
     }
     isFix44 = version >= FIX_44;
+    isStrict = version >= STRICT;
     rules.fix44(isFix44);
     reports.fix44(isFix44);
     lastKind = isFix44 ? Kind.CLOSED : Kind.GONE;
@@ -127,7 +141,7 @@ public final class FixService implements ReplicatedService {
       orders.onOthersAnswer(answer);
       return length;
     }
-    boolean isWhole = read(buffer, offset + FixOperation.TEXT, operation.length());
+    Form form = read(buffer, offset + FixOperation.TEXT, operation.length());
     Kind kind = FixOperation.kind(buffer, offset);
     if (kind == Kind.LOGON || kind == Kind.DROP_COPY_LOGON) {
       return onLogon(
@@ -144,7 +158,7 @@ public final class FixService implements ReplicatedService {
           rules.logout(
               session, new String(text.array(), 0, text.limit(), StandardCharsets.US_ASCII));
       case CLOSED -> session.isLoggedOn = false;
-      default -> onMessage(session, operation, isWhole && kind == Kind.MESSAGE);
+      default -> onMessage(session, operation, kind == Kind.MESSAGE ? form : Form.TOO_LONG);
     }
     return 0;
   }
@@ -154,8 +168,8 @@ public final class FixService implements ReplicatedService {
     return sessions.of(owner);
   }
 
-  /** Reads the text's fields; false if not all can be. */
-  private boolean read(DirectBuffer buffer, int offset, int operationLength) {
+  /** Reads the text's fields, as far as possible. */
+  private Form read(DirectBuffer buffer, int offset, int operationLength) {
     int length = operationLength - FixOperation.TEXT;
     if (length > text.capacity()) {
       text = ByteBuffer.allocate(2 * length);
@@ -163,9 +177,9 @@ public final class FixService implements ReplicatedService {
     text.clear().limit(length);
     buffer.getBytes(offset, text.array(), 0, length);
     try {
-      return message.get(text);
+      return message.get(text) ? Form.COMPLETE : Form.MALFORMED;
     } catch (IOException e) {
-      return false;
+      return Form.TOO_LONG;
     }
   }
 
@@ -195,7 +209,7 @@ public final class FixService implements ReplicatedService {
     return new LogonAnswer(session.owner, number, session.next).write(answer);
   }
 
-  private void onMessage(FixSession session, Operation operation, boolean isWhole) {
+  private void onMessage(FixSession session, Operation operation, Form form) {
     if (isFix44) {
       session.ids.at(operation.timestampNs());
     }
@@ -203,11 +217,22 @@ public final class FixService implements ReplicatedService {
       if (!rules.takes(session, message)) {
         return;
       }
-      if (!isWhole) {
+      if (isStrict && form == Form.MALFORMED) {
+        throw new Refusal(
+            0,
+            Other,
+            "the message is malformed: a tag is not a number, a header tag is repeated, or a data"
+                + " field does not have its stated length");
+      }
+      if (form != Form.COMPLETE) {
         throw new Refusal(0, ValueIsIncorrect, "the message, or a field of it, is too long");
       }
       Fields.required(message, MsgType);
       Fields.required(message, SendingTime);
+      if (isStrict && message.valueOf(Account) != null) {
+        // Reports repeat the Account, and FIX engines reject a report with an empty field.
+        Fields.required(message, Account);
+      }
       if (session.isDropCopy) {
         refuse(session, NotAuthorized, "this session gets copies only");
         return;

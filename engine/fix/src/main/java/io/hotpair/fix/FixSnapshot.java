@@ -20,6 +20,7 @@ final class FixSnapshot {
   private static final int IS_DROP_COPY = 1;
   private static final int IS_LOGGED_ON = 2;
   private static final int HAS_ALL_IDS = 4;
+  private static final long HAS_EMPTY_ACCOUNT = 1;
 
   private final FixSessions sessions;
   private final FixOrders orders;
@@ -85,6 +86,10 @@ final class FixSnapshot {
     if (isFix44) {
       text(order.symbol);
       text(order.account == null ? "" : order.account);
+      if (order.account != null && order.account.isEmpty()) {
+        // Reports tell an empty Account from none. Older readers ignore the rest of a frame.
+        longs(HAS_EMPTY_ACCOUNT);
+      }
     }
     end(out);
   }
@@ -183,7 +188,8 @@ final class FixSnapshot {
     if (!isFirst) {
       order.end = (char) symbolOrEnd;
       String account = text();
-      order.account = account.isEmpty() ? null : account;
+      boolean hasAccount = !account.isEmpty() || (at < length && number() == HAS_EMPTY_ACCOUNT);
+      order.account = hasAccount ? account : null;
     }
     return order;
   }

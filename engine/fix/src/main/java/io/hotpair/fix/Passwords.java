@@ -38,12 +38,24 @@ final class Passwords {
         throw new IllegalArgumentException("it has " + fields.length + " fields, and not 5");
       }
       Base64.Decoder base64 = Base64.getDecoder();
-      int iterations = Integer.parseInt(fields[2]);
-      byte[] salt = base64.decode(fields[3]);
-      if (iterations < 1 || salt.length == 0) {
+      Entry entry;
+      try {
+        int iterations = Integer.parseInt(fields[2]);
+        entry =
+            new Entry(
+                fields[0],
+                fields[1],
+                iterations,
+                base64.decode(fields[3]),
+                base64.decode(fields[4]));
+      } catch (IllegalArgumentException e) {
+        // Without the cause, which quotes the field: the line may hold a password in plain text.
+        throw new IllegalArgumentException("its iteration count, salt or hash is malformed");
+      }
+      if (entry.iterations < 1 || entry.salt.length == 0) {
         throw new IllegalArgumentException("without iterations or salt it protects nothing");
       }
-      return new Entry(fields[0], fields[1], iterations, salt, base64.decode(fields[4]));
+      return entry;
     }
 
     boolean fits(char[] password) {

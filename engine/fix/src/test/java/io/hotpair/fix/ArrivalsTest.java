@@ -72,6 +72,24 @@ class ArrivalsTest {
   }
 
   @Test
+  void shouldKeepAtMostEightMebibytesBehindAGap() {
+    UnsafeBuffer large = new UnsafeBuffer(new byte[1 << 20]);
+    Arrivals bounded = new Arrivals((buffer, offset, length) -> true);
+    bounded.begin(1, true, 0);
+    for (int gap : new int[] {1, 10}) {
+      for (int number = gap + 1; number < gap + 20; number++) {
+        bounded.take(FIXMessage.fromString("35=D|34=" + number), large, 0, large.capacity(), 0);
+      }
+      bounded.take(FIXMessage.fromString("35=D|34=" + gap), large, 0, 1, 0);
+      int kept = 0;
+      for (; bounded.early() != null; kept++) {
+        bounded.take(FIXMessage.fromString("35=D|34=" + (gap + 1 + kept)), large, 0, 1, 0);
+      }
+      assertEquals(8, kept);
+    }
+  }
+
+  @Test
   void shouldWaitWhileThePairTakesNothing() {
     arrivals.begin(2, false, 0);
     isFull = true;

@@ -24,6 +24,7 @@ import quickfix.field.ExecID;
 import quickfix.field.ExecType;
 import quickfix.field.GapFillFlag;
 import quickfix.field.MsgType;
+import quickfix.field.NewPassword;
 import quickfix.field.OrdType;
 import quickfix.field.OrderQty;
 import quickfix.field.Password;
@@ -33,10 +34,14 @@ import quickfix.field.Symbol;
 import quickfix.field.TransactTime;
 import quickfix.field.Username;
 import quickfix.fix44.NewOrderSingle;
+import quickfix.fix44.UserRequest;
 
 /** A counterparty with a FIX engine that nobody here wrote, and its own file store. */
 final class Counterparty implements Application, AutoCloseable {
   static final String STORE_PASSWORD = "open sesame";
+
+  /** So long that no stall of the machine ends a connection. */
+  private static final int PATIENT_HEARTBEAT_S = 120;
 
   /** How often each execution came. */
   final Map<Integer, Integer> executions = new ConcurrentHashMap<>();
@@ -52,17 +57,23 @@ final class Counterparty implements Application, AutoCloseable {
   private final Initiator initiator;
 
   Counterparty(String compId, int port, Path store) throws ConfigError {
-    this(compId, port, store, null, null);
+    this(compId, port, store, PATIENT_HEARTBEAT_S);
+  }
+
+  Counterparty(String compId, int port, Path store, int heartbeatSeconds) throws ConfigError {
+    this(compId, port, store, heartbeatSeconds, null, null);
   }
 
   /** One that trusts a gateway's certificate, and says a password. */
   static Counterparty encrypted(
       String compId, int port, Path directory, Path certificate, String password)
       throws ConfigError {
-    return new Counterparty(compId, port, directory.resolve(compId), certificate, password);
+    return new Counterparty(
+        compId, port, directory.resolve(compId), PATIENT_HEARTBEAT_S, certificate, password);
   }
 
-  private Counterparty(String compId, int port, Path store, Path certificate, String password)
+  private Counterparty(
+      String compId, int port, Path store, int heartbeatSeconds, Path certificate, String password)
       throws ConfigError {
     this.password = password;
     session = new SessionID("FIX.4.4", compId, "HOTPAIR");
@@ -71,7 +82,8 @@ final class Counterparty implements Application, AutoCloseable {
     settings.setString("SocketConnectHost", "127.0.0.1");
     settings.setString("SocketConnectPort", Integer.toString(port));
     settings.setString("ReconnectInterval", "1");
-    settings.setString("HeartBtInt", "5");
+    settings.setString("HeartBtInt", Integer.toString(heartbeatSeconds));
+    settings.setString("LogonTimeout", "120");
     settings.setString("NonStopSession", "Y");
     settings.setString("DataDictionary", "FIX44.xml");
     settings.setString("FileStorePath", store.toString());
@@ -107,6 +119,13 @@ final class Counterparty implements Application, AutoCloseable {
     order.set(new OrderQty(1));
     order.set(new Price(10.25));
     Session.sendToTarget(order, session);
+  }
+
+  void changePassword(String from, String to) throws SessionNotFound {
+    UserRequest request = new UserRequest();
+    request.set(new Password(from));
+    request.set(new NewPassword(to));
+    Session.sendToTarget(request, session);
   }
 
   /** The numbers of the orders in its store, in which none may be missing. */

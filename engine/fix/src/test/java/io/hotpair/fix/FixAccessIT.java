@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ class FixAccessIT {
     Process maker =
         new ProcessBuilder(
                 System.getProperty("hotpair.java", "java"),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 FixPassword.class.getName(),
@@ -38,32 +40,8 @@ class FixAccessIT {
     assertEquals(0, maker.waitFor());
   }
 
-  private Path keystore() throws IOException, InterruptedException {
-    Path file = directory.resolve("gateway.p12");
-    Process keytool =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair",
-                "-alias",
-                "gateway",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=localhost",
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                Counterparty.STORE_PASSWORD,
-                "-keystore",
-                file.toString())
-            .inheritIO()
-            .start();
-    assertEquals(0, keytool.waitFor());
-    return file;
-  }
-
   /** In what the node has journaled; other files come and go while it runs. */
-  private boolean isInTheJournal(String text) throws IOException {
+  private boolean isInTheJournal(String text) {
     Path segments = directory.resolve("node-0/segments");
     try (DirectoryStream<Path> all = Files.newDirectoryStream(segments, "[0-9]*")) {
       for (Path segment : all) {
@@ -76,6 +54,8 @@ class FixAccessIT {
           }
         }
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     return false;
   }
@@ -83,17 +63,16 @@ class FixAccessIT {
   @Test
   void shouldLetThoseInWhoseUsernameAndPasswordAreRight() throws Exception {
     Path passwords = directory.resolve("passwords");
+    Files.writeString(passwords, Passwords.line("AUDIT", "alice", PASSWORD.toCharArray()) + "\n");
     makePassword(passwords, "ALICE");
-    makePassword(passwords, "AUDIT");
-    Path storePassword = directory.resolve("store-password");
-    Files.writeString(storePassword, Counterparty.STORE_PASSWORD + "\n");
-    Path keystore = keystore();
+    GatewayAccess tls = TestKeystore.create(directory);
+    Path keystore = tls.keystore();
     try (ProcessesOfPair pair =
             new ProcessesOfPair(
                 directory,
                 "-Dfix.passwords=" + passwords,
                 "-Dfix.keystore=" + keystore,
-                "-Dfix.keystore.password.file=" + storePassword);
+                "-Dfix.keystore.password.file=" + tls.keystorePassword());
         Counterparty audit =
             Counterparty.encrypted("AUDIT", pair.port, directory, keystore, "a guess");
         Counterparty alice =
@@ -106,7 +85,10 @@ class FixAccessIT {
       FixGatewayIT.await("the other one is refused", () -> pair.hasSaid("AUDIT is disconnected"));
       assertTrue(pair.hasSaid("Username or Password is wrong, from 127.0.0.1"));
       assertFalse(audit.isLoggedOn());
+      alice.changePassword(PASSWORD, "the next password");
+      FixGatewayIT.await("her UserRequest is journaled", () -> isInTheJournal("35=BE"));
       assertTrue(isInTheJournal("553=alice"));
+      assertFalse(isInTheJournal("925="), "a new password is");
       assertFalse(isInTheJournal("554="), "a password is");
     }
   }

@@ -74,6 +74,12 @@ class FixFramesTest {
   }
 
   @Test
+  void shouldNotLookForMessagesInsideOneWithAWrongChecksum() throws IOException {
+    String outer = framed("35=0|34=7|96=" + FIRST).replace("34=7", "34=8");
+    assertEquals(List.of("35=0|34=2|"), found(outer + SECOND, 7));
+  }
+
+  @Test
   void shouldNotWaitForEverForALengthThatIsTooLong() throws IOException {
     String wrong = FIRST.replace("\0019=10", "\0019=60");
     assertEquals(List.of("35=0|34=2|", "35=0|34=2|"), found(wrong + SECOND + SECOND, 7));

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,21 +22,42 @@ import org.junit.jupiter.api.io.TempDir;
 class FixGatewayIT {
   private static final int ORDERS = Integer.getInteger("fix.orders", 10_000);
 
-  @TempDir private Path directory;
+  private static final long TIMEOUT_S = 180;
+
+  /** Only the next heartbeat reveals that the last orders before it were not transmitted. */
+  private static final int HEARTBEAT_S = 5;
+
+  @TempDir private static Path directory;
+
+  /** Shared: each test has sessions of its own, and leaves the order book empty. */
+  private static ProcessesOfPair pair;
+
+  @BeforeAll
+  static void start() throws IOException {
+    pair = new ProcessesOfPair(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (pair != null) {
+      pair.close();
+    }
+  }
 
   static void await(String what, BooleanSupplier condition) {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
     while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < deadlineNs, "not within 60 s: " + what);
+      assertTrue(System.nanoTime() < deadlineNs, "not within " + TIMEOUT_S + " s: " + what);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
   }
 
   @Test
   void shouldExecuteEachOrderOnceWhoeverDies() throws Exception {
-    try (ProcessesOfPair pair = new ProcessesOfPair(directory);
-        Counterparty alice = new Counterparty("ALICE", pair.port, directory.resolve("alice"));
-        Counterparty audit = new Counterparty("AUDIT", pair.port, directory.resolve("audit"))) {
+    try (Counterparty alice =
+            new Counterparty("ALICE", pair.port, directory.resolve("alice"), HEARTBEAT_S);
+        Counterparty audit =
+            new Counterparty("AUDIT", pair.port, directory.resolve("audit"), HEARTBEAT_S)) {
       await("both are logged on", () -> alice.isLoggedOn() && audit.isLoggedOn());
       for (int order = 1; order <= ORDERS; order++) {
         alice.order(order, order % 2 == 0);
@@ -60,13 +83,10 @@ class FixGatewayIT {
   }
 
   /** Logs on beside a counterparty, as a second process of it would, and gives what is answered. */
-  private static String logOn(int port, String rest) throws IOException {
-    String body = "35=A|49=ALICE|56=HOTPAIR|34=1|52=20261222-10:00:00|98=0|" + rest;
-    String text = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', '\1');
-    int sum = 1000 + (text.chars().sum() & 0xff);
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      String whole = text + "10=" + Integer.toString(sum).substring(1) + '\1';
-      socket.getOutputStream().write(whole.getBytes(StandardCharsets.US_ASCII));
+  private static String logOn(String rest) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port)) {
+      socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(TIMEOUT_S));
+      socket.getOutputStream().write(FixText.framed("35=A|49=BOB|56=HOTPAIR|52=x|98=0|" + rest));
       byte[] answer = socket.getInputStream().readAllBytes();
       return new String(answer, StandardCharsets.US_ASCII).replace('\1', '|');
     }
@@ -74,19 +94,18 @@ class FixGatewayIT {
 
   @Test
   void shouldLeaveACounterpartyAloneWhereAnotherLogonOfItIsRefused() throws Exception {
-    try (ProcessesOfPair pair = new ProcessesOfPair(directory);
-        Counterparty alice = new Counterparty("ALICE", pair.port, directory.resolve("alice"))) {
-      await("she is logged on", alice::isLoggedOn);
-      String reset = logOn(pair.port, "108=30|141=Y|");
+    try (Counterparty bob = new Counterparty("BOB", pair.port, directory.resolve("bob"))) {
+      await("he is logged on", bob::isLoggedOn);
+      String reset = logOn("34=1|108=30|141=Y|");
       assertTrue(reset.contains("|35=5|"), reset);
       assertTrue(reset.contains("|58=ResetSeqNumFlag: numbers go on here"), reset);
-      String low = logOn(pair.port, "108=30|");
+      String low = logOn("34=1|108=30|");
       assertTrue(low.contains("|58=MsgSeqNum too low, expecting "), low);
-      alice.order(1, true);
-      alice.order(2, false);
-      await("her orders trade", () -> alice.executions.size() == 4);
-      assertTrue(alice.isLoggedOn());
-      assertEquals(List.of(), alice.surprises);
+      bob.order(1, true);
+      bob.order(2, false);
+      await("his orders trade", () -> bob.executions.size() == 4);
+      assertTrue(bob.isLoggedOn());
+      assertEquals(List.of(), bob.surprises);
     }
   }
 }

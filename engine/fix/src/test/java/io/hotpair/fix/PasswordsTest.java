@@ -54,6 +54,15 @@ class PasswordsTest {
   }
 
   @Test
+  void shouldNotQuoteAPasswordThatWasWrittenIntoTheFile() throws IOException {
+    Path file = file("ALICE alice correct horse battery");
+    Throwable error = assertThrows(IOException.class, () -> new Passwords(file));
+    for (; error != null; error = error.getCause()) {
+      assertFalse(error.getMessage().contains("correct"), error.getMessage());
+    }
+  }
+
+  @Test
   void shouldNameTheLineThatItCannotRead() throws IOException {
     Path file = file("# traders", "ALICE alice secret");
     assertEquals(

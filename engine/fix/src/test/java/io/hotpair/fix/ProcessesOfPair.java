@@ -19,6 +19,11 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Two nodes and a gateway as processes that can be killed, and a watchdog in this one. */
 final class ProcessesOfPair implements AutoCloseable {
+  /** A killed node is detected at once, by its liveness connection; a slow one never is. */
+  private static final long FAILURE_TIMEOUT_MS = 60_000;
+
+  private static final long HEARTBEAT_INTERVAL_US = 10_000;
+
   final int port;
   private final Path directory;
   private final List<String> gatewayProperties;
@@ -40,12 +45,20 @@ final class ProcessesOfPair implements AutoCloseable {
         Watchdog.launch(
             Settings.defaults()
                 .with(Setting.PORT_BASE, portBase)
+                .with(Setting.PATIENCE_FLOOR_US, 1_000 * FAILURE_TIMEOUT_MS)
+                .with(Setting.PROGRESS_TIMEOUT_MS, FAILURE_TIMEOUT_MS)
+                .with(Setting.HEARTBEAT_INTERVAL_US, HEARTBEAT_INTERVAL_US)
                 .with(Setting.DIR, directory.resolve("watchdog"))
                 .with(Setting.REGISTER_CREATE, true));
-    startNode(0);
-    startNode(1);
-    startGateway();
-    awaitWhole();
+    try {
+      startNode(0);
+      startNode(1);
+      startGateway();
+      awaitWhole();
+    } catch (IOException | AssertionError e) {
+      close();
+      throw e;
+    }
   }
 
   private Process start(String name, Class<?> main, String... properties) throws IOException {
@@ -54,6 +67,10 @@ final class ProcessesOfPair implements AutoCloseable {
     command.add("@" + home.resolve(".mvn/java-options"));
     command.add("-Xmx256m");
     command.add("-XX:+UseSerialGC");
+    command.add("-XX:TieredStopAtLevel=1");
+    command.add("-Dhotpair.patience.floor.us=" + 1_000 * FAILURE_TIMEOUT_MS);
+    command.add("-Dhotpair.progress.timeout.ms=" + FAILURE_TIMEOUT_MS);
+    command.add("-Dhotpair.heartbeat.interval.us=" + HEARTBEAT_INTERVAL_US);
     command.add("-Dhotpair.port.base=" + portBase);
     command.addAll(List.of(properties));
     command.add("-cp");
@@ -80,7 +97,7 @@ final class ProcessesOfPair implements AutoCloseable {
   private void startGateway() throws IOException {
     List<String> properties = new ArrayList<>(gatewayProperties);
     properties.add("-Dfix.port=" + port);
-    properties.add("-Dfix.sessions=ALICE");
+    properties.add("-Dfix.sessions=ALICE,BOB");
     properties.add("-Dfix.drop.copies=AUDIT");
     gatewayName = "gateway-" + System.nanoTime();
     gateway = start(gatewayName, FixGateway.class, properties.toArray(String[]::new));
@@ -98,7 +115,7 @@ final class ProcessesOfPair implements AutoCloseable {
   private String role(int id) {
     try {
       List<String> lines = Files.readAllLines(directory.resolve(nodeName(id) + ".log"));
-      return lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+      return lines.stream().filter(line -> line.startsWith("fix node: ")).reduce("", (a, b) -> b);
     } catch (IOException e) {
       return "";
     }
@@ -110,7 +127,7 @@ final class ProcessesOfPair implements AutoCloseable {
 
   /** Waits until one node is primary and the other one hot. */
   void awaitWhole() {
-    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
     while (!role(primary()).endsWith("PRIMARY") || !role(1 - primary()).endsWith("HOT")) {
       assertTrue(System.nanoTime() < deadlineNs, () -> "roles: " + role(0) + ", " + role(1));
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
@@ -135,10 +152,10 @@ final class ProcessesOfPair implements AutoCloseable {
   }
 
   @Override
-  public void close() throws InterruptedException {
+  public void close() {
     for (Process process : new Process[] {gateway, nodes[0], nodes[1]}) {
       if (process != null) {
-        process.destroyForcibly().waitFor();
+        process.destroyForcibly().onExit().join();
       }
     }
     watchdog.close();

@@ -1,0 +1,281 @@
+package io.hotpair.fix;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.hotpair.fix.PendingConnection.Authenticated;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+
+/**
+ * Accepts connections and authenticates their Logons on a thread of its own, so that nothing an
+ * unauthenticated peer does takes time from the thread that serves the sessions. The number of such
+ * peers is bounded, and so is the time that each has for its Logon.
+ */
+class LogonAcceptor implements AutoCloseable {
+  private static final int SPARE_PENDING = 256;
+  private static final int BACKLOG = 1024;
+  private static final int ACCEPTS_PER_ROUND = 16;
+  private static final int HANDOVER_CAPACITY = 16;
+  private static final long TICK_MS = 100;
+
+  /** Connections that compete with each other for room; see {@link #evict}. */
+  private record Group(InetAddress from, boolean hasLogon) {
+    static Group of(PendingConnection connection) {
+      return new Group(connection.from(), connection.hasLogon());
+    }
+  }
+
+  private final GatewayOptions options;
+  private final int maxPending;
+  private final NanoClock clock;
+  private final ThrottledLog connectionLog;
+  private final Consumer<String> log;
+  private final SSLContext tls;
+  private final PasswordChecker passwords;
+  private final ExecutorService passwordThread = BackgroundThreads.create("fix-passwords");
+  private final ExecutorService thread = BackgroundThreads.create("fix-logons");
+  private final Selector selector;
+  private final ServerSocketChannel server;
+  private final SelectionKey serverKey;
+
+  /** Oldest first. */
+  private final List<PendingConnection> pending = new ArrayList<>();
+
+  private final Queue<Authenticated> authenticated =
+      new OneToOneConcurrentArrayQueue<>(HANDOVER_CAPACITY);
+  private long nextAcceptNs;
+  private long nextAcceptErrorNs;
+  private volatile boolean isAccepting;
+  private volatile boolean isClosed;
+  private volatile Throwable failure;
+
+  /** Binds the port. Call {@link #start} next. */
+  LogonAcceptor(GatewayOptions options, int maxPending, NanoClock clock, Consumer<String> log)
+      throws IOException {
+    this.options = options;
+    this.maxPending = maxPending;
+    this.clock = clock;
+    this.log = log;
+    connectionLog = new ThrottledLog(log);
+    nextAcceptNs = clock.nanoTime();
+    nextAcceptErrorNs = nextAcceptNs;
+    tls = options.access().tls();
+    Path file = options.access().passwords();
+    passwords =
+        file == null ? null : new PasswordChecker(new Passwords(file)::areRight, passwordThread);
+    selector = Selector.open();
+    ServerSocketChannel opened = null;
+    try {
+      opened = ServerSocketChannel.open();
+      opened.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+      opened.bind(new InetSocketAddress(options.host(), options.port()), BACKLOG);
+      opened.configureBlocking(false);
+      serverKey = opened.register(selector, 0);
+    } catch (IOException | RuntimeException e) {
+      CloseHelper.quietCloseAll(opened, selector);
+      throw e;
+    }
+    server = opened;
+  }
+
+  /**
+   * Room for all counterparties to connect at once, but at most a quarter of the process's file
+   * descriptors: sessions need the rest.
+   */
+  static int maxPending(GatewayOptions options) {
+    int wanted = SPARE_PENDING + options.sessions().size() + options.dropCopies().size();
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+        && unix.getMaxFileDescriptorCount() > 0) {
+      return (int) Math.min(wanted, unix.getMaxFileDescriptorCount() / 4);
+    }
+    return wanted;
+  }
+
+  void start() {
+    thread.execute(this::run);
+  }
+
+  int port() {
+    return server.socket().getLocalPort();
+  }
+
+  /** While this is off, as it is at first, new connections wait in the kernel's backlog. */
+  void accepting(boolean isOn) {
+    if (isAccepting != isOn) {
+      isAccepting = isOn;
+      selector.wakeup();
+    }
+  }
+
+  /**
+   * Hands over the next authenticated connection, which the caller must close.
+   *
+   * @return null if there is none.
+   * @throws IOException if the acceptor's thread has failed.
+   */
+  Authenticated poll() throws IOException {
+    if (failure != null) {
+      throw new IOException("the gateway can no longer accept connections; restart it", failure);
+    }
+    return authenticated.poll();
+  }
+
+  private void run() {
+    try {
+      while (!isClosed) {
+        boolean mayAccept = isAccepting && clock.nanoTime() - nextAcceptNs >= 0;
+        serverKey.interestOps(mayAccept ? SelectionKey.OP_ACCEPT : 0);
+        selector.select(TICK_MS);
+        long nowNs = clock.nanoTime();
+        if (selector.selectedKeys().contains(serverKey)) {
+          acceptSome(nowNs);
+        }
+        selector.selectedKeys().clear();
+        // All are polled, ready or not: that also drives timeouts and blocked handshake writes.
+        pending.removeIf(connection -> advance(connection, nowNs));
+        if (passwords != null) {
+          passwords.poll(selector::wakeup);
+        }
+        connectionLog.poll(nowNs);
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      failure = e;
+    } finally {
+      CloseHelper.quietCloseAll(pending);
+    }
+  }
+
+  /** Tests override this to fail as a process without free file descriptors does. */
+  SocketChannel accept() throws IOException {
+    return server.accept();
+  }
+
+  private void acceptSome(long nowNs) {
+    // Fewer than there is room for, so that each connection is read before it can be evicted.
+    for (int i = Math.min(ACCEPTS_PER_ROUND, Math.max(1, maxPending / 4)); i > 0; i--) {
+      SocketChannel socket;
+      try {
+        socket = accept();
+      } catch (IOException e) {
+        onAcceptFailed(e, nowNs);
+        return;
+      }
+      if (socket == null) {
+        return;
+      }
+      add(socket, nowNs);
+    }
+  }
+
+  private void onAcceptFailed(IOException cause, long nowNs) {
+    nextAcceptNs = nowNs + TimeUnit.MILLISECONDS.toNanos(TICK_MS);
+    if (nowNs - nextAcceptErrorNs >= 0) {
+      nextAcceptErrorNs = nowNs + TimeUnit.MINUTES.toNanos(1);
+      log.accept(
+          "cannot accept a connection: "
+              + cause.getMessage()
+              + ". Sessions that are logged on continue, and the gateway retries. If it is out of"
+              + " file descriptors, raise its limit (ulimit -n, LimitNOFILE).");
+    }
+    if (!pending.isEmpty()) {
+      evict(nowNs);
+    }
+  }
+
+  private void add(SocketChannel socket, long nowNs) {
+    if (pending.size() >= maxPending) {
+      evict(nowNs);
+    }
+    InetAddress from = socket.socket().getInetAddress();
+    try {
+      socket.configureBlocking(false);
+      socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+      ByteChannel channel = tls == null ? socket : new EncryptedChannel(socket, tls);
+      SelectionKey key = socket.register(selector, SelectionKey.OP_READ);
+      pending.add(new PendingConnection(channel, key, from, nowNs));
+    } catch (IOException e) {
+      logClosed("a counterparty", e.getMessage(), from, nowNs);
+      CloseHelper.quietClose(socket);
+    }
+  }
+
+  /**
+   * Closes the oldest connection of the largest group. Refusing the newcomer instead would let idle
+   * connections lock every counterparty out.
+   */
+  private void evict(long nowNs) {
+    Map<Group, Integer> sizes = new HashMap<>();
+    pending.forEach(connection -> sizes.merge(Group.of(connection), 1, Integer::sum));
+    int largest = Collections.max(sizes.values());
+    PendingConnection victim =
+        pending.stream()
+            .filter(connection -> sizes.get(Group.of(connection)) == largest)
+            .findFirst()
+            .orElseThrow();
+    pending.remove(victim);
+    drop(victim, "too many connections have not logged on yet", nowNs);
+  }
+
+  /** Returns whether the connection is no longer pending. */
+  private boolean advance(PendingConnection connection, long nowNs) {
+    try {
+      Authenticated result = connection.poll(options, passwords, nowNs);
+      return result != null && authenticated.offer(result);
+    } catch (IOException e) {
+      drop(connection, e.getMessage(), nowNs);
+    } catch (RuntimeException e) {
+      // The TLS libraries report some malformed records with unchecked exceptions.
+      drop(connection, e.toString(), nowNs);
+    }
+    return true;
+  }
+
+  private void drop(PendingConnection connection, String reason, long nowNs) {
+    logClosed(connection.toString(), reason, connection.from(), nowNs);
+    connection.close();
+  }
+
+  private void logClosed(String who, String reason, InetAddress from, long nowNs) {
+    // A TLS error may quote the peer's bytes.
+    String printable = String.valueOf(reason).replaceAll("\\p{Cc}", "?");
+    connectionLog.log(
+        who + " is disconnected: " + printable + ", from " + from.getHostAddress(), nowNs);
+  }
+
+  @Override
+  public void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    selector.wakeup();
+    BackgroundThreads.finish(thread);
+    passwordThread.shutdownNow();
+    for (Authenticated left = authenticated.poll(); left != null; left = authenticated.poll()) {
+      CloseHelper.quietClose(left.channel());
+    }
+    CloseHelper.quietCloseAll(server, selector);
+  }
+}

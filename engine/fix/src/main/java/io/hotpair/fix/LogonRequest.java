@@ -1,0 +1,130 @@
+package io.hotpair.fix;
+
+import static com.paritytrading.philadelphia.fix44.FIX44MsgTypes.Logon;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.EncryptMethod;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.HeartBtInt;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.Password;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.ResetSeqNumFlag;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.Username;
+
+import com.paritytrading.philadelphia.FIXMessage;
+import com.paritytrading.philadelphia.FIXValue;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The Logon that opens a connection, parsed once. The gateway authenticates these values, and the
+ * pair receives a {@link #text} that is rebuilt from the same values. The counterparty's own bytes
+ * go no further, so the session that is opened is always the one that was authenticated.
+ */
+final class LogonRequest {
+  /** An allowlist, because counterparties also put credentials into tags of their own. */
+  private static final Set<Integer> FORWARDED_TAGS =
+      Set.of(
+          MsgType,
+          SenderCompID,
+          TargetCompID,
+          MsgSeqNum,
+          SendingTime,
+          EncryptMethod,
+          HeartBtInt,
+          ResetSeqNumFlag,
+          Username);
+
+  private final FIXMessage fields = new FIXMessage(FORWARDED_TAGS.size(), FixOutput.VALUE_CAPACITY);
+  private String password = "";
+
+  private LogonRequest() {}
+
+  /**
+   * Parses a message body, from MsgType up to the checksum.
+   *
+   * @throws ProtocolException if it is not a well-formed Logon. The message quotes no value.
+   */
+  static LogonRequest parse(DirectBuffer body, int offset, int length) throws ProtocolException {
+    LogonRequest logon = new LogonRequest();
+    FieldReader reader = new FieldReader();
+    reader.wrap(body, offset, length);
+    while (reader.next()) {
+      if (reader.tag() == Password) {
+        logon.password = value(body, reader);
+      } else if (FORWARDED_TAGS.contains(reader.tag())) {
+        logon.fields.addField(reader.tag()).setString(value(body, reader));
+      }
+    }
+    if (Fields.type(logon.fields) != Logon) {
+      throw new ProtocolException("its first message is not a Logon");
+    }
+    if (reader.defect() != null) {
+      throw malformed(reader.defect());
+    }
+    if (logon.compId().isEmpty() || logon.targetCompId().isEmpty()) {
+      throw malformed("SenderCompID or TargetCompID is missing");
+    }
+    return logon;
+  }
+
+  private static String value(DirectBuffer body, FieldReader reader) throws ProtocolException {
+    if (reader.valueLength() >= FixOutput.VALUE_CAPACITY) {
+      throw malformed(
+          "tag " + reader.tag() + " is longer than " + (FixOutput.VALUE_CAPACITY - 1) + " bytes");
+    }
+    byte[] bytes = new byte[reader.valueLength()];
+    body.getBytes(reader.valueOffset(), bytes);
+    return new String(bytes, StandardCharsets.US_ASCII);
+  }
+
+  private static ProtocolException malformed(String defect) {
+    return new ProtocolException("its Logon is malformed: " + defect);
+  }
+
+  private String string(int tag) {
+    FIXValue value = fields.valueOf(tag);
+    return value == null ? "" : value.toString();
+  }
+
+  String compId() {
+    return string(SenderCompID);
+  }
+
+  String targetCompId() {
+    return string(TargetCompID);
+  }
+
+  /** Empty if there is none. */
+  String username() {
+    return string(Username);
+  }
+
+  /** Empty if there is none. */
+  String password() {
+    return password;
+  }
+
+  /** MsgSeqNum, or -1 if it is missing or malformed; the pair then refuses the Logon. */
+  long sequence() {
+    return Fields.wholeOrNone(fields, MsgSeqNum);
+  }
+
+  /** HeartBtInt, or -1 if it is missing or malformed; the pair then refuses the Logon. */
+  long heartbeatSeconds() {
+    return Fields.wholeOrNone(fields, HeartBtInt);
+  }
+
+  /** The Logon as the pair receives and journals it, without credentials. */
+  DirectBuffer text() {
+    ByteBuffer text =
+        ByteBuffer.allocate(FORWARDED_TAGS.size() * ("553=".length() + FixOutput.VALUE_CAPACITY));
+    fields.put(text);
+    return new UnsafeBuffer(text.array(), 0, text.position());
+  }
+}

@@ -1,0 +1,76 @@
+package io.hotpair.fix;
+
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgSeqNum;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.MsgType;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.NewPassword;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.Password;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.PossDupFlag;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.SenderCompID;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.SendingTime;
+import static com.paritytrading.philadelphia.fix44.FIX44Tags.TargetCompID;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Reduces a message of a logged-on counterparty to the fields that may be journaled. The gateway
+ * and the pair both read only the result, so they cannot disagree about a message.
+ *
+ * <p>Passwords and data fields are removed from every message. Data fields carry signatures and
+ * tokens, may contain delimiters, and mean nothing to the service. Of a Logon or a UserRequest only
+ * the header is kept, because counterparties put credentials into tags of their own there.
+ */
+final class MessageFilter {
+  /**
+   * Replaces everything from a malformed field on. The service cannot read past it, so it rejects
+   * the message and still counts its MsgSeqNum.
+   */
+  private static final String MALFORMED = "0=";
+
+  /** Maximum length of a result. */
+  static final int MAX_LENGTH = FixFrames.MAX_BODY_LENGTH + MALFORMED.length();
+
+  private final FieldReader reader = new FieldReader();
+  private final UnsafeBuffer result = new UnsafeBuffer(new byte[MAX_LENGTH]);
+
+  /** Filters a message body into {@link #result}, and returns the length. */
+  int filter(DirectBuffer body, int offset, int length) {
+    boolean isHeaderOnly = false;
+    int end = 0;
+    reader.wrap(body, offset, length);
+    while (reader.next()) {
+      int tag = reader.tag();
+      if (tag == MsgType) {
+        isHeaderOnly = isAuthentication(body, reader.valueOffset(), reader.valueLength());
+      }
+      if (isHeaderOnly
+          ? isHeader(tag)
+          : tag != Password && tag != NewPassword && !reader.isData()) {
+        result.putBytes(end, body, reader.fieldOffset(), reader.fieldLength());
+        end += reader.fieldLength();
+      }
+    }
+    if (reader.defect() != null) {
+      end += result.putStringWithoutLengthAscii(end, MALFORMED);
+    }
+    return end;
+  }
+
+  /** Whether a MsgType is Logon (A) or UserRequest (BE). */
+  private static boolean isAuthentication(DirectBuffer type, int offset, int length) {
+    return (length == 1 && type.getByte(offset) == 'A')
+        || (length == 2 && type.getByte(offset) == 'B' && type.getByte(offset + 1) == 'E');
+  }
+
+  private static boolean isHeader(int tag) {
+    return switch (tag) {
+      case MsgType, SenderCompID, TargetCompID, MsgSeqNum, SendingTime, PossDupFlag -> true;
+      default -> false;
+    };
+  }
+
+  /** Valid until the next call of {@link #filter}. */
+  UnsafeBuffer result() {
+    return result;
+  }
+}

@@ -1,0 +1,71 @@
+package io.hotpair.fix;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * Runs the deliberately slow password checks one at a time, so that they take at most one core.
+ * Each combination of address and CompID gets a turn: a flood of guesses delays another
+ * counterparty by one check. Called by the acceptor's thread only.
+ */
+final class PasswordChecker {
+  /** Checks one password; see {@link Passwords#areRight}. */
+  @FunctionalInterface
+  interface Verifier {
+    boolean areRight(String compId, String user, char[] password) throws IOException;
+  }
+
+  private record Check(InetAddress from, LogonRequest logon, CompletableFuture<Boolean> result) {
+    boolean hasOriginOf(Check other) {
+      return from.equals(other.from) && logon.compId().equals(other.logon.compId());
+    }
+  }
+
+  private final Verifier verifier;
+  private final Executor executor;
+  private final List<Check> waiting = new ArrayList<>();
+  private volatile boolean isBusy;
+
+  PasswordChecker(Verifier verifier, Executor executor) {
+    this.verifier = verifier;
+    this.executor = executor;
+  }
+
+  /** Queues a check. Cancel the result to withdraw it. */
+  CompletableFuture<Boolean> submit(InetAddress from, LogonRequest logon) {
+    Check check = new Check(from, logon, new CompletableFuture<>());
+    waiting.add(check);
+    return check.result;
+  }
+
+  /** Starts the next check unless one is running; {@code onDone} is called when it ends. */
+  void poll(Runnable onDone) {
+    waiting.removeIf(check -> check.result.isCancelled());
+    if (isBusy || waiting.isEmpty()) {
+      return;
+    }
+    Check next = waiting.remove(0);
+    // The sort is stable: it only moves this origin's other checks to the end.
+    waiting.sort(Comparator.comparing(next::hasOriginOf));
+    isBusy = true;
+    executor.execute(() -> run(next, onDone));
+  }
+
+  private void run(Check check, Runnable onDone) {
+    LogonRequest logon = check.logon;
+    try {
+      check.result.complete(
+          verifier.areRight(logon.compId(), logon.username(), logon.password().toCharArray()));
+    } catch (IOException | RuntimeException | Error e) {
+      check.result.completeExceptionally(e);
+    } finally {
+      isBusy = false;
+      onDone.run();
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package io.hotpair.fix;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.fix.PendingConnection.Authenticated;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Real sockets on loopback, and a clock that only the test advances. */
+class LogonAcceptorTest {
+  private static final int MAX_PENDING = 4;
+  private static final String LOGON = "35=A|49=ALICE|56=HOTPAIR|34=1|98=0|108=30|";
+
+  private final AtomicLong nowNs = new AtomicLong();
+  private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
+  private final List<Socket> sockets = new ArrayList<>();
+  private volatile boolean isOutOfDescriptors;
+  private LogonAcceptor acceptor;
+
+  @BeforeEach
+  void start() throws IOException {
+    GatewayOptions options =
+        new GatewayOptions("127.0.0.1", 0, "HOTPAIR", Set.of("ALICE"), Set.of());
+    acceptor =
+        new LogonAcceptor(options, MAX_PENDING, nowNs::get, log::add) {
+          @Override
+          SocketChannel accept() throws IOException {
+            if (isOutOfDescriptors) {
+              throw new IOException("Too many open files");
+            }
+            return super.accept();
+          }
+        };
+    acceptor.accepting(true);
+    acceptor.start();
+  }
+
+  @AfterEach
+  void close() {
+    CloseHelper.closeAll(sockets);
+    acceptor.close();
+  }
+
+  private Socket connect(byte... bytes) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), acceptor.port());
+    sockets.add(socket);
+    socket.setSoTimeout(60_000);
+    socket.getOutputStream().write(bytes);
+    return socket;
+  }
+
+  private void awaitAuthenticated() throws IOException {
+    long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+    Authenticated connection;
+    while ((connection = acceptor.poll()) == null) {
+      assertTrue(System.nanoTime() - deadlineNs < 0, log::toString);
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+    assertEquals("ALICE", connection.logon().compId());
+    connection.channel().close();
+  }
+
+  private void assertLogged(String part) throws InterruptedException {
+    String line = log.poll(60, TimeUnit.SECONDS);
+    assertTrue(line != null && line.contains(part), line);
+  }
+
+  @Test
+  void shouldEvictIdleConnectionsForACounterpartyAndLimitTheLog() throws Exception {
+    int idle = 50;
+    for (int i = 0; i < idle; i++) {
+      connect();
+    }
+    connect(FixText.framed(LOGON));
+    awaitAuthenticated();
+    int evicted = idle + 1 - MAX_PENDING;
+    for (Socket socket : sockets.subList(0, evicted)) {
+      assertEquals(-1, socket.getInputStream().read());
+    }
+    for (int i = 0; i < ThrottledLog.MAX_LINES; i++) {
+      assertLogged("too many connections have not logged on yet");
+    }
+    nowNs.set(TimeUnit.SECONDS.toNanos(ThrottledLog.PERIOD_S));
+    assertLogged((evicted - ThrottledLog.MAX_LINES) + " more connections were closed");
+  }
+
+  @Test
+  void shouldNotExtendTheDeadlineForAConnectionThatTrickles() throws Exception {
+    Socket slow = connect((byte) '8');
+    // Connections are accepted and read in order, so a later Logon shows that this one was read.
+    connect(FixText.framed(LOGON));
+    awaitAuthenticated();
+    nowNs.set(TimeUnit.SECONDS.toNanos(9));
+    slow.getOutputStream().write('=');
+    connect(FixText.framed(LOGON));
+    awaitAuthenticated();
+    assertNull(log.peek());
+    nowNs.set(TimeUnit.SECONDS.toNanos(11));
+    assertLogged("it sent no Logon within 10 s");
+    assertEquals(-1, slow.getInputStream().read());
+  }
+
+  @Test
+  void shouldAcceptAgainAfterALackOfDescriptors() throws Exception {
+    isOutOfDescriptors = true;
+    connect(FixText.framed(LOGON));
+    assertLogged("cannot accept a connection: Too many open files");
+    isOutOfDescriptors = false;
+    nowNs.set(TimeUnit.SECONDS.toNanos(1));
+    awaitAuthenticated();
+  }
+
+  @Test
+  void shouldCloseAConnectionThatStartsWithAnythingButALogonOfASession() throws Exception {
+    connect(FixText.bytes("GET / HTTP/1.1\r\n\r\n").byteArray());
+    assertLogged("its first bytes are not a FIX 4.4 message");
+    connect(FixText.framed(LOGON.replace("49=", "5|925=x|C=BOB|49=")));
+    assertLogged("its Logon is malformed");
+    connect(FixText.framed(LOGON.replace("ALICE", "ALICE554=secret\n")));
+    assertLogged("SenderCompID ALICE554... to HOTPAIR is not a configured session");
+    connect(FixText.framed(LOGON.replace("HOTPAIR", "OTHER")));
+    assertLogged("SenderCompID ALICE to OTHER is not a configured session");
+    assertNull(acceptor.poll());
+  }
+}
