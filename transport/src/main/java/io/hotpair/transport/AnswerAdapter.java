@@ -33,6 +33,7 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
     check = new FrameCheck(rejections);
     reassembly =
         new Reassembly(
+            rejections,
             (buffer, offset, length, header) -> {
               current = header;
               onFrame(buffer, offset, length);
@@ -58,6 +59,7 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
     return !ClusterId.isFromNone(header)
         && (!cluster.isKnown()
             || (length > statusOffset
+                && length <= buffer.capacity() - offset
                 && buffer.getByte(offset + statusOffset) == AnswerStatus.SESSION_OPENED.value()));
   }
 

@@ -25,9 +25,11 @@ public final class BufferNeed {
   private final String process;
   private final long leastBytes;
   private final long bytes;
+  private final Topology topology;
 
-  private BufferNeed(String process, long leastBytes, long bytes) {
+  private BufferNeed(String process, Topology topology, long leastBytes, long bytes) {
     this.process = process;
+    this.topology = topology;
     this.leastBytes = leastBytes;
     this.bytes = bytes;
   }
@@ -49,7 +51,7 @@ public final class BufferNeed {
             + of(StreamKind.INGRESS, topology)
             + of(StreamKind.ANSWERS, topology);
     long bytes = always + nodes * of(StreamKind.CATCH_UP, topology);
-    return new BufferNeed("a node with one client", always, bytes);
+    return new BufferNeed("a node with one client", topology, always, bytes);
   }
 
   /**
@@ -61,7 +63,7 @@ public final class BufferNeed {
   public static BufferNeed ofWatchdog(Topology topology) {
     long streams = 2L * topology.followerIds().size() + 1;
     long always = DRIVER + streams * of(StreamKind.CONTROL, topology);
-    return new BufferNeed("the watchdog", always, always);
+    return new BufferNeed("the watchdog", topology, always, always);
   }
 
   /**
@@ -73,7 +75,7 @@ public final class BufferNeed {
   public static BufferNeed ofClient(Topology topology) {
     long least = DRIVER + of(StreamKind.INGRESS, topology);
     long answers = topology.nodeIds().size() * of(StreamKind.ANSWERS, topology);
-    return new BufferNeed("a client", least, least + answers);
+    return new BufferNeed("a client", topology, least, least + answers);
   }
 
   /**
@@ -85,12 +87,18 @@ public final class BufferNeed {
   public BufferNeed forGroups(int groups) {
     return new BufferNeed(
         process + " (for " + groups + " components)",
+        topology,
         DRIVER + groups * (leastBytes - DRIVER),
         DRIVER + groups * (bytes - DRIVER));
   }
 
   private static long of(StreamKind kind, Topology topology) {
     return TERMS * DriverSettings.termLength(kind, topology.longestOperation());
+  }
+
+  /** The term length of a client that is configured like this process. */
+  int ingressTermLength() {
+    return DriverSettings.termLength(StreamKind.INGRESS, topology.longestOperation());
   }
 
   long bytes() {

@@ -32,7 +32,8 @@ public final class CatchUpAdapter implements ControlledFragmentHandler {
     this.cluster = cluster;
     check = new FrameCheck(rejections);
     reassembly =
-        new Reassembly((buffer, offset, length, header) -> onFrame(buffer, offset, length));
+        new Reassembly(
+            rejections, (buffer, offset, length, header) -> onFrame(buffer, offset, length));
   }
 
   @Override

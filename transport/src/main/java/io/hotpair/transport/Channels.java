@@ -14,10 +14,6 @@ public final class Channels {
   /** Stream ids on shared memory: one range for each kind, one id for each process. */
   private static final int IPC_STREAM_FACTOR = 1000;
 
-  /** An address, not a name: a node must not wait for a name server because a client says so. */
-  private static final Pattern LITERAL_ENDPOINT =
-      Pattern.compile("([0-9.]{7,15}|\\[[0-9a-fA-F:.]+]):[0-9]{1,5}");
-
   /**
    * Addresses that are an organization's own (RFC 2365): its routers pass them on, and know where
    * it ends. All others stay in their subnet, as a system has it.
@@ -198,20 +194,29 @@ public final class Channels {
       throw badResponseChannel(responseChannel, e);
     }
     String endpoint = uri.get("endpoint", "");
-    if (ipc ? !uri.isIpc() : !uri.isUdp() || !LITERAL_ENDPOINT.matcher(endpoint).matches()) {
+    if (ipc ? !uri.isIpc() : !uri.isUdp() || !HostEndpoints.isUnicastEndpoint(endpoint)) {
       throw badResponseChannel(responseChannel, null);
     }
     String channel =
         ipc
             ? params.ipcSender(kind)
-            : params.sender(kind, false) + "|endpoint=" + endpoint + keyOf(uri);
+            : params.sender(kind, false) + "|endpoint=" + endpoint + keyOf(uri, endpoint);
     return new ChannelSpec(purpose, channel, responseStreamId, List.of());
   }
 
-  /** For a client with a key of its own: {@link IngressAdapter} has written its name there. */
-  private static String keyOf(ChannelUri uri) {
+  /**
+   * The parameters for a client with its own key, whose name {@link IngressAdapter} has added. A
+   * socket signs with one key, and Aeron shares a socket among all publications to an endpoint
+   * unless the channel binds an ephemeral local port.
+   */
+  private static String keyOf(ChannelUri uri, String endpoint) {
     String client = uri.get(CommonContext.ALIAS_PARAM_NAME);
-    return client == null ? "" : "|" + CommonContext.ALIAS_PARAM_NAME + "=" + client;
+    if (client == null) {
+      return "";
+    }
+    // Not "::", by which HostNames recognizes the sockets that send to the cluster's hosts.
+    String anyAddress = endpoint.startsWith("[") ? "[::0]" : "0.0.0.0";
+    return "|control=" + anyAddress + ":0|" + CommonContext.ALIAS_PARAM_NAME + "=" + client;
   }
 
   private int port(StreamKind kind, int processId) {
@@ -265,7 +270,9 @@ public final class Channels {
   }
 
   private String toMany(StreamKind kind) {
-    return params.sender(kind, true) + (isV6 ? "|control=[::]:0" : "") + "|control-mode=manual";
+    return params.sender(kind, true)
+        + (isV6 ? "|control=[" + HostNames.ANY_V6 + "]:0" : "")
+        + "|control-mode=manual";
   }
 
   private static String destination(String host, int port) {
@@ -295,7 +302,9 @@ public final class Channels {
 
   private TransportException badResponseChannel(String channel, Throwable cause) {
     String form =
-        topology.mode() == Topology.Mode.IPC ? "aeron:ipc" : "aeron:udp?endpoint=address:port";
+        topology.mode() == Topology.Mode.IPC
+            ? "aeron:ipc"
+            : "aeron:udp?endpoint=address:port, with a unicast IP address";
     return new TransportException(
         "the response channel '" + channel + "' must have the form " + form, cause);
   }

@@ -3,6 +3,7 @@ package io.hotpair.transport;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.aeron.Aeron;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.logbuffer.LogBufferDescriptor;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -50,12 +51,14 @@ final class ClientRoom {
 
   private final ErrorHandler told;
   private final EpochClock clock;
+  private final int expectedTermLength;
   private CountersReader counters;
   private Path directory;
   private long nextLookNs = System.nanoTime();
   private long coveredNs = nextLookNs;
   private final IntHashSet known = new IntHashSet();
   private volatile int countersLeft = Integer.MAX_VALUE;
+  private volatile long unmappedBytes = Long.MAX_VALUE;
   private volatile int clients;
   private volatile String lack;
 
@@ -63,9 +66,11 @@ final class ClientRoom {
    * Creates it; there is room until it has looked.
    *
    * @param clock of the driver.
+   * @param expectedTermLength of a client that is configured like this process.
    * @param told when something is lacking, and when it no longer is.
    */
-  ClientRoom(EpochClock clock, ErrorHandler told) {
+  ClientRoom(EpochClock clock, int expectedTermLength, ErrorHandler told) {
+    this.expectedTermLength = expectedTermLength;
     this.clock = clock;
     this.told = told;
   }
@@ -85,6 +90,7 @@ final class ClientRoom {
     nextLookNs = nowNs + LOOK_INTERVAL_NS;
     countersLeft = freeCounters(counters, clock.time());
     clients = (counters.maxCounterId() - countersLeft) / COUNTERS_OF_CLIENT;
+    unmappedBytes = directory.getParent().toFile().getTotalSpace() - mappedBytes();
     String now = lack(countersLeft, nowNs);
     if (!Objects.equals(now, lack)) {
       lack = now;
@@ -104,6 +110,23 @@ final class ClientRoom {
    */
   String lack() {
     return lack;
+  }
+
+  /**
+   * Whether shared memory has room for a stream's terms. A sender states their length, and a write
+   * to a page without memory ends the process, so longer terms than expected must fit in full.
+   * Receiver thread.
+   */
+  boolean takesTerms(int termLength) {
+    if (termLength <= expectedTermLength) {
+      return true;
+    }
+    long left = unmappedBytes - (long) LogBufferDescriptor.PARTITION_COUNT * termLength;
+    if (left < 0) {
+      return false;
+    }
+    unmappedBytes = left; // until the next look
+    return true;
   }
 
   /**
@@ -144,11 +167,14 @@ final class ClientRoom {
    */
   private boolean isMemoryTaken(long nowNs) {
     File memory = directory.getParent().toFile();
-    long mapped = counters.getCounterValue(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED.id());
-    if (mapped + BYTES_OF_CLIENT <= memory.getTotalSpace()) {
+    if (mappedBytes() + BYTES_OF_CLIENT <= memory.getTotalSpace()) {
       coveredNs = nowNs;
     }
     return memory.getUsableSpace() < BYTES_OF_CLIENT || nowNs - coveredNs > RESTART_NS;
+  }
+
+  private long mappedBytes() {
+    return counters.getCounterValue(SystemCounterDescriptor.BYTES_CURRENTLY_MAPPED.id());
   }
 
   static int freeCounters(CountersReader counters, long nowMs) {

@@ -24,6 +24,7 @@ final class DriverKeys implements AutoCloseable {
 
   private final ErrorHandler told;
   private final UnheardSenders unheard;
+  private final RejectedDatagrams rejected;
   private final CountDownLatch closed = new CountDownLatch(1);
   private String failure;
 
@@ -37,6 +38,7 @@ final class DriverKeys implements AutoCloseable {
       ring.setClients(clientSource.get());
     }
     unheard = new UnheardSenders(ring, told);
+    rejected = new RejectedDatagrams(told);
   }
 
   static DriverKeys open(MediaDriverContext context) {
@@ -51,7 +53,11 @@ final class DriverKeys implements AutoCloseable {
   }
 
   Gate newGate() {
-    return new Gate(ring, unheard);
+    return new Gate(ring, unheard, rejected);
+  }
+
+  FrameRejections rejectedDatagrams() {
+    return rejected.counts();
   }
 
   Speakers speakers() {

@@ -57,6 +57,9 @@ public final class DriverSettings {
   /** More than what goes before a payload: the headers of frame and record. */
   private static final int MOST_HEADERS_LENGTH = 512;
 
+  /** 16 MiB, the term length for the longest payload. A sender that states more is rejected. */
+  static final int MAX_TERM_LENGTH = termLength(Topology.MAX_PAYLOAD_LENGTH);
+
   /**
    * 20 µs between seeing a gap and asking for the missing bytes. On one switch, or on loopback,
    * datagrams hardly ever overtake each other, so a gap is a loss. Two or three receivers may ask
@@ -186,9 +189,14 @@ public final class DriverSettings {
     };
   }
 
+  /** The longest message that Aeron lets a sender offer on a stream. */
+  static int maxMessageLength(int termLength) {
+    return termLength / MESSAGES_IN_TERM;
+  }
+
   /** Aeron refuses a stream whose datagrams may be longer than its longest message. */
   static int mtuLength(int wanted, int termLength) {
-    return Math.min(wanted, termLength / MESSAGES_IN_TERM);
+    return Math.min(wanted, maxMessageLength(termLength));
   }
 
   /** Bytes of each term of a stream that carries payloads of a length. */

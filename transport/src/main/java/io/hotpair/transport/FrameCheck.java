@@ -46,6 +46,10 @@ final class FrameCheck {
       rejections.reject(Reason.TOO_SHORT);
       return NO_TEMPLATE;
     }
+    if (length > buffer.capacity() - offset) {
+      rejections.reject(Reason.LENGTH);
+      return NO_TEMPLATE;
+    }
     if (uint16(buffer, offset + MessageHeaderDecoder.schemaIdEncodingOffset())
         != MessageHeaderDecoder.SCHEMA_ID) {
       rejections.reject(Reason.SCHEMA);

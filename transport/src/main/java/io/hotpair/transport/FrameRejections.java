@@ -28,7 +28,17 @@ public final class FrameRejections {
     /** Its parts do not add up to its length. */
     LENGTH,
     /** A field is out of its range. */
-    FIELD
+    FIELD,
+    /** A fragment of a message that is too long, is incomplete or finds no memory. */
+    FRAGMENT,
+    /** A datagram without a valid signature, or with one where the process has no key. */
+    SIGNATURE,
+    /** A datagram whose Aeron frames are malformed. */
+    DATAGRAM,
+    /** A datagram that contradicts its stream's parameters or earlier frames. */
+    STREAM,
+    /** The setup frame of a stream for which there is too little memory. */
+    CAPACITY
   }
 
   private final AtomicLongArray counts = new AtomicLongArray(Reason.values().length);

@@ -14,11 +14,13 @@ final class Gate {
 
   private final DatagramSeal seal;
   private final UnheardSenders unheard;
+  private final RejectedDatagrams rejected;
   private KnownClient signer;
 
-  Gate(KeyRing keys, UnheardSenders unheard) {
+  Gate(KeyRing keys, UnheardSenders unheard, RejectedDatagrams rejected) {
     this.keys = keys;
     this.unheard = unheard;
+    this.rejected = rejected;
     seal = keys == null ? null : new DatagramSeal();
   }
 
@@ -65,7 +67,19 @@ final class Gate {
     if (key != null && isSealed && seal.open(datagram, length, key)) {
       return true;
     }
+    signer = null;
     unheard.add(why(isSealed, key), keyId, source);
+    return reject(FrameRejections.Reason.SIGNATURE, source);
+  }
+
+  /** Whether an opened datagram is well-formed. If not, it is counted. */
+  boolean isWellFormed(ByteBuffer datagram, InetSocketAddress source) {
+    return DatagramCheck.isWellFormed(datagram) || reject(FrameRejections.Reason.DATAGRAM, source);
+  }
+
+  /** Counts a rejected datagram, and returns false. */
+  boolean reject(FrameRejections.Reason reason, InetSocketAddress source) {
+    rejected.add(reason, source);
     return false;
   }
 

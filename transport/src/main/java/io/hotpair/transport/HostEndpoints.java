@@ -4,10 +4,37 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Hosts as channels say them. An IPv6 address may be given with brackets or without. */
 final class HostEndpoints {
+  private static final String OCTET = "(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
+  private static final String V4 = OCTET + "(?:\\." + OCTET + "){3}";
+  private static final String V6 = "\\[[0-9a-fA-F]*:[0-9a-fA-F:.]+]";
+
+  /** Java looks up anything else as a name, even text such as 999.1.1.1. */
+  private static final Pattern LITERAL_ENDPOINT =
+      Pattern.compile("(" + V4 + "|" + V6 + "):([1-9][0-9]{0,4})");
+
+  private static final int MAX_PORT = 65_535;
+
   private HostEndpoints() {}
+
+  /**
+   * Whether a client may ask for answers at this endpoint. A name would make the node wait for a
+   * name server, and a multicast group could share the socket of one of the node's own streams.
+   */
+  static boolean isUnicastEndpoint(String endpoint) {
+    Matcher matcher = LITERAL_ENDPOINT.matcher(endpoint);
+    try {
+      return matcher.matches()
+          && Integer.parseInt(matcher.group(2)) <= MAX_PORT
+          && !InetAddress.getByName(matcher.group(1)).isMulticastAddress();
+    } catch (UnknownHostException e) {
+      return false;
+    }
+  }
 
   /** Whether it is an address, for which nobody need be asked. */
   static boolean isLiteral(String host) {

@@ -20,6 +20,9 @@ import org.agrona.ErrorHandler;
  * what is new.
  */
 final class HostNames implements NameResolverAgent {
+  /** The local address of a socket that sends to both IPv6 and IPv4 hosts. */
+  static final String ANY_V6 = "::";
+
   private final HostLookup lookup;
   private final ErrorHandler told;
   private final Map<String, Host> hosts = new ConcurrentHashMap<>();
@@ -62,7 +65,7 @@ final class HostNames implements NameResolverAgent {
   public InetAddress resolve(String name, String uriParamName, boolean isReResolution) {
     if (HostEndpoints.isLiteral(name)) {
       InetAddress address = literal(name);
-      isV6 |= uriParamName.equals(CommonContext.MDC_CONTROL_PARAM_NAME);
+      isV6 |= uriParamName.equals(CommonContext.MDC_CONTROL_PARAM_NAME) && name.equals(ANY_V6);
       return address;
     }
     Host host = hosts.get(name);

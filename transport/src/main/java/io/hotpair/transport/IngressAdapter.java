@@ -13,6 +13,7 @@ import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
 import io.hotpair.transport.sbe.SessionOpenDecoder;
 import java.nio.ByteOrder;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -24,6 +25,16 @@ public final class IngressAdapter implements ControlledFragmentHandler {
 
   /** Longer than any channel that a client has reason to give. */
   private static final int MAX_CHANNEL_LENGTH = 512;
+
+  /** Far longer than any stream or cluster name. Nodes quote an unknown name in their answer. */
+  private static final int MAX_NAME_LENGTH = 1024;
+
+  private static final int FOLLOW_TEXTS = 3;
+
+  /**
+   * Stands for a stream whose signer is no longer known: it must not pass for the cluster's key.
+   */
+  private static final KnownClient NOBODY = new KnownClient("", List.of(), List.of());
 
   private final IngressHandler handler;
   private final FrameRejections rejections;
@@ -74,6 +85,7 @@ public final class IngressAdapter implements ControlledFragmentHandler {
     check = new FrameCheck(rejections);
     reassembly =
         new Reassembly(
+            rejections,
             (buffer, offset, length, header) ->
                 cluster.isOwn(header) || isForAnyCluster(buffer, offset, length, header)
                     ? onMessage(buffer, offset, length)
@@ -81,15 +93,25 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // NOBODY is a sentinel
   public Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
     if (speakers != null && header.context() instanceof Image image) {
-      speaker = speakers.of(image.sessionId());
+      speaker = speakers.ownerOr(image.sessionId(), isLocal(image) ? null : NOBODY);
+      if (speaker == NOBODY) {
+        rejections.reject(Reason.SPEAKER);
+        return Action.CONTINUE;
+      }
     }
     if (cluster.isOwn(header) || (cluster.isKnown() && ClusterId.isFromNone(header))) {
       return reassembly.onFragment(buffer, offset, length, header);
     }
     cluster.drop(header, rejections);
     return Action.CONTINUE;
+  }
+
+  /** Streams in shared memory pass no socket, so they have no signer. */
+  private static boolean isLocal(Image image) {
+    return CommonContext.IPC_CHANNEL.equals(image.sourceIdentity());
   }
 
   /** Who does not know its cluster yet may look for it, and leave it again. */
@@ -210,10 +232,14 @@ public final class IngressAdapter implements ControlledFragmentHandler {
     if (!check.field(sessionOpen.responseChannelLength() <= MAX_CHANNEL_LENGTH)) {
       return true;
     }
+    String channel = sessionOpen.responseChannel();
+    if (!check.field(mayState(channel) && sessionOpen.clusterNameLength() <= MAX_NAME_LENGTH)) {
+      return true;
+    }
     return handler.onSessionOpen(
         sessionOpen.sessionId(),
         sessionOpen.responseStreamId(),
-        sessionOpen.responseChannel() + signature(),
+        channel + signature(),
         sessionOpen.clusterName());
   }
 
@@ -227,21 +253,26 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   }
 
   private boolean onFollow(DirectBuffer buffer, int offset, int length) {
-    if (!check.blockAndData(buffer, offset, length, FollowDecoder.BLOCK_LENGTH, 3)) {
-      return true;
-    }
-    int body = offset + FrameCheck.HEADER_LENGTH;
-    follow.wrap(buffer, body, check.blockLength(), check.version());
-    if (!check.field(follow.responseChannelLength() <= MAX_CHANNEL_LENGTH)) {
+    if (!wrapFollow(buffer, offset, length, MAX_CHANNEL_LENGTH)) {
       return true;
     }
     if (speaker == null) {
-      return handler.onFollow(follow.sbeRewind());
+      return handler.onFollow(follow);
+    }
+    if (!check.field(mayState(follow.responseChannel()))) {
+      return true;
+    }
+    // Validate and authorize the copy, because that is what the handler reads.
+    String signature = signature();
+    copyWithSignature(buffer, offset, length, signature);
+    int added = signature.length();
+    if (!wrapFollow(named, 0, length + added, MAX_CHANNEL_LENGTH + added)) {
+      return true;
     }
     follow.skipResponseChannel();
     long owner = follow.streamId();
     boolean isForbidden = follow.streamNameLength() == 0 && !speaker.mayState(owner);
-    addSignature(buffer, offset, length);
+    follow.sbeRewind();
     return isForbidden
         ? handler.onForbidden(
             follow,
@@ -253,6 +284,25 @@ public final class IngressAdapter implements ControlledFragmentHandler {
         : handler.onFollow(follow);
   }
 
+  /** Validates a Follow message, and leaves {@link #follow} at its start. */
+  private boolean wrapFollow(DirectBuffer buffer, int offset, int length, int maxChannelLength) {
+    if (!check.blockAndData(buffer, offset, length, FollowDecoder.BLOCK_LENGTH, FOLLOW_TEXTS)) {
+      return false;
+    }
+    follow.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    boolean isInRange =
+        follow.skipResponseChannel() <= maxChannelLength
+            && follow.skipStreamName() <= MAX_NAME_LENGTH
+            && follow.skipClusterName() <= MAX_NAME_LENGTH;
+    follow.sbeRewind();
+    return check.field(isInRange);
+  }
+
+  /** A client with its own key must not add channel parameters: one of them selects the key. */
+  private boolean mayState(String channel) {
+    return speaker == null || channel.indexOf('|') < 0;
+  }
+
   /**
    * What nodes are to know a channel by, whose client has a key of its own; see {@link Channels}.
    */
@@ -260,20 +310,15 @@ public final class IngressAdapter implements ControlledFragmentHandler {
     return speaker == null ? "" : "|" + CommonContext.ALIAS_PARAM_NAME + "=" + speaker.name();
   }
 
-  /** Has {@link #follow} read the same with a channel that says who is to be answered. */
-  private void addSignature(DirectBuffer buffer, int offset, int length) {
-    int channel = FrameCheck.HEADER_LENGTH + follow.sbeBlockLength();
-    int channelEnd =
-        channel + Integer.BYTES + buffer.getInt(offset + channel, ByteOrder.LITTLE_ENDIAN);
-    String signature = signature();
+  /** Copies a valid Follow message to {@link #named}, with the signature after its channel. */
+  private void copyWithSignature(DirectBuffer buffer, int offset, int length, String signature) {
+    int channelStart = check.dataOffset(0);
+    int channelLength = check.dataLength(buffer, offset);
+    int channelEnd = channelStart + channelLength;
     named.putBytes(0, buffer, offset, channelEnd);
-    named.putInt(
-        channel,
-        channelEnd - channel - Integer.BYTES + signature.length(),
-        ByteOrder.LITTLE_ENDIAN);
+    FrameCheck.putDataLength(named, channelStart, channelLength + signature.length());
     named.putStringWithoutLengthAscii(channelEnd, signature);
     named.putBytes(
         channelEnd + signature.length(), buffer, offset + channelEnd, length - channelEnd);
-    follow.wrap(named, FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
   }
 }

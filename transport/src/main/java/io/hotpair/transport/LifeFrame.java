@@ -9,7 +9,9 @@ import org.agrona.collections.Hashing;
 
 /**
  * A question of a receiver whether a stream's sender lives, or its answer: a frame with Aeron's
- * header, the ids of session and stream where a receiver's reports have them, and a number.
+ * header, the ids of session and stream where a receiver's reports have them, and a number. An
+ * answer also states the earliest term id and term offset at which the receiver may join the
+ * stream; the answers of older builds lack these two fields.
  */
 final class LifeFrame {
   static final byte QUESTION = 'Q';
@@ -23,19 +25,48 @@ final class LifeFrame {
   private static final int SESSION_OFFSET = HeaderFlyweight.MIN_HEADER_LENGTH;
   private static final int STREAM_OFFSET = SESSION_OFFSET + Integer.BYTES;
   private static final int NUMBER_OFFSET = STREAM_OFFSET + Integer.BYTES;
-  private static final int LENGTH = NUMBER_OFFSET + Long.BYTES;
+  private static final int TERM_ID_OFFSET = NUMBER_OFFSET + Long.BYTES;
+  private static final int TERM_OFFSET_OFFSET = TERM_ID_OFFSET + Integer.BYTES;
+  private static final int LENGTH_WITH_POSITION = TERM_OFFSET_OFFSET + Integer.BYTES;
 
-  private final ByteBuffer frame = ByteBuffer.allocateDirect(LENGTH);
+  /** The length without a join position. */
+  static final int LENGTH = TERM_ID_OFFSET;
 
-  /** The frame, to be sent before the next one is made. */
-  ByteBuffer of(byte type, int sessionId, int streamId, long number) {
-    frame.clear();
-    INT.set(frame, 0, LENGTH);
+  private final ByteBuffer frame = ByteBuffer.allocateDirect(LENGTH_WITH_POSITION);
+
+  /** Encodes a question. The buffer is reused by the next call. */
+  ByteBuffer question(int sessionId, int streamId, long number) {
+    return encode(QUESTION, LENGTH, sessionId, streamId, number);
+  }
+
+  /** Encodes the answer to a question. The buffer is reused by the next call. */
+  ByteBuffer answer(ByteBuffer question, int termId, int termOffset) {
+    encode(ANSWER, LENGTH_WITH_POSITION, sessionId(question), streamId(question), number(question));
+    INT.set(frame, TERM_ID_OFFSET, termId);
+    INT.set(frame, TERM_OFFSET_OFFSET, termOffset);
+    return frame;
+  }
+
+  private ByteBuffer encode(byte type, int length, int sessionId, int streamId, long number) {
+    frame.clear().limit(length);
+    INT.set(frame, 0, length);
     frame.put(HeaderFlyweight.TYPE_FIELD_OFFSET, type);
     INT.set(frame, SESSION_OFFSET, sessionId);
     INT.set(frame, STREAM_OFFSET, streamId);
     LONG.set(frame, NUMBER_OFFSET, number);
     return frame;
+  }
+
+  static boolean hasJoinPosition(ByteBuffer answer) {
+    return answer.position() >= LENGTH_WITH_POSITION;
+  }
+
+  static int joinTermId(ByteBuffer answer) {
+    return intAt(answer, TERM_ID_OFFSET);
+  }
+
+  static int joinTermOffset(ByteBuffer answer) {
+    return intAt(answer, TERM_OFFSET_OFFSET);
   }
 
   static int intAt(ByteBuffer datagram, int offset) {

@@ -186,6 +186,15 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
+   * Counts of the datagrams that the embedded driver's sockets have rejected. Any thread.
+   *
+   * @return live view of them; null for an external driver, which validates nothing.
+   */
+  public FrameRejections rejectedDatagrams() {
+    return keys == null ? null : keys.rejectedDatagrams();
+  }
+
+  /**
    * A new id for a session of this process, or for a follower.
    *
    * @return a positive number; with a key of a client's own it says whose it is.
@@ -406,7 +415,12 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   private static ClientRoom roomOf(MediaDriverContext context, EpochClock clock) {
-    return context.clients == 0 ? null : new ClientRoom(clock, context.errorHandler);
+    if (context.clients == 0) {
+      return null;
+    }
+    BufferNeed need = context.bufferNeed;
+    int termLength = need == null ? DriverSettings.MAX_TERM_LENGTH : need.ingressTermLength();
+    return new ClientRoom(clock, termLength, context.errorHandler);
   }
 
   /**

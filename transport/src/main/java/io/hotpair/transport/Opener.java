@@ -15,8 +15,10 @@ import org.agrona.CloseHelper;
  * hot paths: every call waits for the driver.
  */
 final class Opener {
+  /** A short-lived stream that nobody subscribes to; see {@link #openToMany}. */
+  static final int PREPARING_STREAM = 100;
+
   private static final String CHANNEL_ERROR = "channel error - ";
-  private static final int PREPARING_STREAM = 100;
   private static final AvailableImageHandler NO_HANDLER = image -> {};
 
   private final Aeron aeron;

@@ -1,27 +1,96 @@
 package io.hotpair.transport;
 
-import io.aeron.ControlledFragmentAssembler;
+import static io.aeron.logbuffer.FrameDescriptor.BEGIN_FRAG_FLAG;
+import static io.aeron.logbuffer.FrameDescriptor.END_FRAG_FLAG;
+import static io.aeron.logbuffer.FrameDescriptor.UNFRAGMENTED;
+
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.hotpair.transport.FrameRejections.Reason;
+import java.util.Arrays;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Puts fragments together again. Allocates only when a sender's first long message comes. The
- * polling thread owns it; only {@link #senderGone} may come from another.
+ * Reassembles fragmented messages. Aeron's assembler is not used because it trusts the sender: it
+ * throws on an empty first fragment, and grows without limit while a message does not end.
+ *
+ * <p>The handler gets the header of the last fragment. Allocates only when a sender's message is
+ * longer than its earlier ones. The polling thread owns it; only {@link #senderGone} may come from
+ * another.
  */
 final class Reassembly implements ControlledFragmentHandler {
-  private final ControlledFragmentAssembler assembler;
+  private static final int MAX_MESSAGE_LENGTH =
+      DriverSettings.maxMessageLength(DriverSettings.MAX_TERM_LENGTH);
+
+  /** An eighth of the heap for the buffers of all senders. */
+  private static final long BUDGET_BYTES =
+      Math.max(4L * MAX_MESSAGE_LENGTH, Runtime.getRuntime().maxMemory() / 8);
+
+  private static final int IDLE = -1;
+
+  private final FrameRejections rejections;
+  private final ControlledFragmentHandler wholeMessages;
+  private final long budgetBytes;
+  private final Int2ObjectHashMap<Message> messages = new Int2ObjectHashMap<>();
   private final ManyToOneConcurrentLinkedQueue<Integer> gone =
       new ManyToOneConcurrentLinkedQueue<>();
+  private long allocatedBytes;
 
-  Reassembly(ControlledFragmentHandler wholeMessages) {
-    assembler = new ControlledFragmentAssembler(wholeMessages);
+  /** The fragments so far of one sender's current message. */
+  private static final class Message {
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[0]);
+    private int length;
+    private int nextTermOffset = IDLE;
+  }
+
+  Reassembly(FrameRejections rejections, ControlledFragmentHandler wholeMessages) {
+    this(rejections, BUDGET_BYTES, wholeMessages);
+  }
+
+  Reassembly(FrameRejections rejections, long budgetBytes, ControlledFragmentHandler handler) {
+    this.rejections = rejections;
+    this.budgetBytes = budgetBytes;
+    wholeMessages = handler;
   }
 
   @Override
   public Action onFragment(DirectBuffer buffer, int offset, int length, Header header) {
-    return assembler.onFragment(buffer, offset, length, header);
+    // Shared memory and external drivers do not pass through DatagramCheck.
+    if (length < 0 || length > buffer.capacity() - offset) {
+      rejections.reject(Reason.LENGTH);
+      return Action.CONTINUE;
+    }
+    byte flags = header.flags();
+    if ((flags & UNFRAGMENTED) == UNFRAGMENTED) {
+      return wholeMessages.onFragment(buffer, offset, length, header);
+    }
+    Message message = (flags & BEGIN_FRAG_FLAG) != 0 ? begin(header) : resume(header);
+    if (message == null) {
+      return Action.CONTINUE;
+    }
+    int total = message.length + length;
+    // The buffer is the stream's term, which bounds what an Aeron publication can send.
+    int maxLength =
+        Math.min(MAX_MESSAGE_LENGTH, DriverSettings.maxMessageLength(buffer.capacity()));
+    if (total > maxLength || !reserve(message, total)) {
+      reject(message);
+      return Action.CONTINUE;
+    }
+    message.buffer.putBytes(message.length, buffer, offset, length);
+    if ((flags & END_FRAG_FLAG) == 0) {
+      message.length = total;
+      message.nextTermOffset = header.nextTermOffset();
+      return Action.CONTINUE;
+    }
+    Action action = wholeMessages.onFragment(message.buffer, 0, total, header);
+    if (action != Action.ABORT) {
+      message.nextTermOffset = IDLE;
+    }
+    return action;
   }
 
   /** A sender's image is gone: its buffer will be dropped at the next {@link #tidy}. */
@@ -34,9 +103,74 @@ final class Reassembly implements ControlledFragmentHandler {
     if (!gone.isEmpty()) {
       Integer session = gone.poll();
       while (session != null) {
-        assembler.freeSessionBuffer(session);
+        Message message = messages.remove(session.intValue());
+        if (message != null) {
+          release(message);
+        }
         session = gone.poll();
       }
     }
+  }
+
+  private Message begin(Header header) {
+    Message message = messages.get(header.sessionId());
+    if (message == null) {
+      message = new Message();
+      messages.put(header.sessionId(), message);
+    } else if (message.nextTermOffset != IDLE) {
+      reject(message);
+    }
+    message.length = 0;
+    message.nextTermOffset = header.termOffset();
+    return message;
+  }
+
+  /** Returns null for the rest of a message that was rejected or began before the stream's join. */
+  private Message resume(Header header) {
+    Message message = messages.get(header.sessionId());
+    if (message == null || message.nextTermOffset == IDLE) {
+      return null;
+    }
+    if (message.nextTermOffset != header.termOffset()) {
+      reject(message);
+      return null;
+    }
+    return message;
+  }
+
+  private void reject(Message message) {
+    message.nextTermOffset = IDLE;
+    rejections.reject(Reason.FRAGMENT);
+  }
+
+  /** Grows a message's buffer; returns false if that would exceed the budget. */
+  private boolean reserve(Message message, int length) {
+    if (length <= message.buffer.capacity()) {
+      return true;
+    }
+    int capacity = BitUtil.findNextPositivePowerOfTwo(length);
+    int growth = capacity - message.buffer.capacity();
+    if (allocatedBytes + growth > budgetBytes) {
+      releaseIdle();
+    }
+    if (allocatedBytes + growth > budgetBytes) {
+      return false;
+    }
+    message.buffer.wrap(Arrays.copyOf(message.buffer.byteArray(), capacity));
+    allocatedBytes += growth;
+    return true;
+  }
+
+  private void releaseIdle() {
+    for (Message message : messages.values()) {
+      if (message.nextTermOffset == IDLE && message.buffer.capacity() > 0) {
+        release(message);
+      }
+    }
+  }
+
+  private void release(Message message) {
+    allocatedBytes -= message.buffer.capacity();
+    message.buffer.wrap(new byte[0]);
   }
 }

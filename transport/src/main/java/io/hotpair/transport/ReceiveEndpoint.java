@@ -4,10 +4,12 @@ import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
+import io.hotpair.transport.FrameRejections.Reason;
 import io.hotpair.transport.Newcomers.Newcomer;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -26,7 +28,10 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>With keys it passes on nothing that is not signed with one of them: the driver keeps the first
  * frame that comes for a place in a stream, so whoever looks later may find a forged one in the
  * place of the true one. And it takes up a stream only once its sender has shown that it lives
- * ({@link Newcomers}).
+ * ({@link Newcomers}), at a position that the sender confirms ({@link OutboundStream}).
+ *
+ * <p>With or without keys, the driver gets only datagrams that pass {@link DatagramCheck} and fit
+ * their {@link InboundStream}. All others are counted and dropped.
  */
 class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private static final int MOST_IN_TURN = 64;
@@ -44,6 +49,8 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private final Speakers speakers;
 
   private final IdleSignals signals;
+  private final InboundStreams streams;
+  private final AtomicCounter overruns;
   private final LifeFrame question = new LifeFrame();
   private final DataHeaderFlyweight nextData = new DataHeaderFlyweight();
   private final SetupFlyweight nextSetup = new SetupFlyweight();
@@ -53,6 +60,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   /** Then little is passed over at a time, or a flood would keep a turn from ending. */
   private boolean isReadingOn;
+
+  /** Set by the driver's conductor thread. */
+  private volatile boolean isIngress;
 
   private long toldNs = System.nanoTime() - TELL_INTERVAL_NS;
 
@@ -70,6 +80,16 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     signals = new IdleSignals(context.receiverCachedNanoClock());
     this.speakers = speakers;
     newcomers = gate.hasKeys() ? new Newcomers() : null;
+    streams = new InboundStreams(context.receiverCachedNanoClock());
+    overruns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
+  }
+
+  @Override
+  public int incRefToStream(int streamId) {
+    if (streamId == StreamKind.INGRESS.streamId()) {
+      isIngress = true;
+    }
+    return super.incRefToStream(streamId);
   }
 
   @Override
@@ -87,27 +107,58 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   }
 
   private boolean isForDriver(ByteBuffer received, InetSocketAddress source) {
-    if (DatagramKind.isReport(received)) {
-      return false;
+    int type = DatagramKind.of(received);
+    if (!DatagramKind.isForReceivers(type)) {
+      return !DatagramKind.isForSenders(type) && gate.reject(Reason.DATAGRAM, source);
     }
     if (!gate.opens(received, source)) {
       tellStranger(received, source);
       return false;
     }
-    if (speakers != null && !speakers.mayUse(received, gate.signer())) {
+    if (!gate.isWellFormed(received, source)) {
       return false;
     }
-    if (DatagramKind.of(received) != LifeFrame.ANSWER) {
+    boolean isAnswer = type == LifeFrame.ANSWER;
+    int sessionId = isAnswer ? LifeFrame.sessionId(received) : LifeFrame.setupSessionId(received);
+    int streamId = isAnswer ? LifeFrame.streamId(received) : LifeFrame.setupStreamId(received);
+    if (!isAuthorized(sessionId, streamId)) {
+      // Every client announces the preparing stream, so that one is no cause for a warning.
+      return streamId != Opener.PREPARING_STREAM && gate.reject(Reason.SPEAKER, source);
+    }
+    if (isAnswer && newcomers != null) {
+      onAnswer(received);
+    }
+    return !isAnswer;
+  }
+
+  /** A client key is valid only for ingress streams, on a socket that subscribes to them. */
+  private boolean isAuthorized(int sessionId, int streamId) {
+    if (speakers == null) {
       return true;
     }
-    if (newcomers != null) {
-      long stream = LifeFrame.stream(received);
-      Newcomer newcomer = newcomers.admit(stream, LifeFrame.number(received), gate.signer());
-      if (newcomer != null) {
-        takeUp(newcomer.setup, newcomer.buffer, newcomer.source, 0);
-      }
+    return isIngress(streamId) ? speakers.mayUse(sessionId, gate.signer()) : gate.signer() == null;
+  }
+
+  private boolean isIngress(int streamId) {
+    return streamId == StreamKind.INGRESS.streamId() && isIngress;
+  }
+
+  /** The setup frame may be a recording, so the stream begins after all that was delivered. */
+  private void onAnswer(ByteBuffer answer) {
+    Newcomer newcomer =
+        newcomers.admit(LifeFrame.stream(answer), LifeFrame.number(answer), gate.signer());
+    InboundStream stream = newcomer == null ? null : admit(newcomer.setup, newcomer.source);
+    if (stream == null) {
+      return;
     }
-    return false;
+    stream.joinNoEarlierThan(stream.highWaterMark(), newcomer.setup);
+    if (LifeFrame.hasJoinPosition(answer)) {
+      stream.joinNoEarlierThan(
+          stream.position(LifeFrame.joinTermId(answer), LifeFrame.joinTermOffset(answer)),
+          newcomer.setup);
+    }
+    super.onSetupMessage(
+        newcomer.setup, newcomer.buffer, SetupFlyweight.HEADER_LENGTH, newcomer.source, 0);
   }
 
   /**
@@ -127,7 +178,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   /** Reports and questions go where the driver's own go. */
   private void ask(int sessionId, int streamId, long number, InetSocketAddress source) {
     sendTo(
-        question.of(LifeFrame.QUESTION, sessionId, streamId, number),
+        question.question(sessionId, streamId, number),
         isMulticast() ? udpChannel().remoteControl() : source);
   }
 
@@ -136,7 +187,11 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     if (signals.isSpared(frame)) {
       return frame.remaining();
     }
-    KnownClient client = speakers == null ? null : speakers.of(LifeFrame.sessionId(frame));
+    KnownClient client = null;
+    if (speakers != null && isIngress(LifeFrame.streamId(frame))) {
+      // Before a stream has an owner, a frame about it is a reply to the datagram in hand.
+      client = speakers.ownerOr(LifeFrame.sessionId(frame), gate.signer());
+    }
     return gate.sent(super.sendTo(gate.seal(frame, client), sender));
   }
 
@@ -177,10 +232,32 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       int length,
       InetSocketAddress source,
       int transportIndex) {
+    InboundStream stream = streams.get(header.sessionId(), header.streamId());
+    if (stream == null) {
+      // The driver has no image to write to, and only asks the sender for a setup frame.
+      return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+    // Gaps in the control stream are padded at once. A late datagram could overlap that padding.
+    if (header.streamId() == StreamKind.CONTROL.streamId()
+        && stream.position(datagram) < stream.highWaterMark()) {
+      return 0;
+    }
+    if (!stream.fits(datagram)) {
+      gate.reject(Reason.STREAM, source);
+      return 0;
+    }
     if (DataHeaderFlyweight.isHeartbeat(buffer, length)) {
       signals.onHeard(header.sessionId(), header.streamId(), header.flags());
     }
-    return super.onDataPacket(header, buffer, length, source, transportIndex);
+    // The result shows whether there is an image. Only the counter shows that the image dropped
+    // the datagram for being too far ahead.
+    long overrunsBefore = overruns.getPlain();
+    int bytes = super.onDataPacket(header, buffer, length, source, transportIndex);
+    if (bytes > 0 && overruns.getPlain() == overrunsBefore) {
+      streams.onActive(stream);
+      stream.onReceived(datagram);
+    }
+    return bytes;
   }
 
   private int onNext(
@@ -195,7 +272,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
         onSetup(nextSetup, buffer, source, transportIndex);
       }
       default -> {
-        // round trips are measured by a congestion control that is not used here
+        // no other type passes isForDriver
       }
     }
     return 0;
@@ -215,7 +292,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private void onSetup(
       SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
     if (newcomers == null) {
-      takeUp(header, buffer, source, transportIndex);
+      if (admit(header, source) != null) {
+        super.onSetupMessage(header, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
+      }
       return;
     }
     Newcomer newcomer = newcomers.add(header, buffer, source, gate.signer());
@@ -224,14 +303,27 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     }
   }
 
-  private void takeUp(
-      SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
-    boolean isOfClient = header.streamId() == StreamKind.INGRESS.streamId();
-    if (!isOfClient || room == null || room.takesStream(header.sessionId())) {
-      if (speakers != null && isOfClient) {
-        speakers.onTakenUp(header.sessionId());
-      }
-      super.onSetupMessage(header, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
+  /** Returns the stream that a setup frame describes, or null if the driver must not create it. */
+  private InboundStream admit(SetupFlyweight setup, InetSocketAddress source) {
+    InboundStream stream = streams.find(setup);
+    if (stream != null && !stream.matches(setup)) {
+      gate.reject(Reason.STREAM, source);
+      return null;
     }
+    boolean isOfClient = isIngress(setup.streamId());
+    if (isOfClient && room != null && !room.takesStream(setup.sessionId())) {
+      return null; // the room raises its own notice
+    }
+    if (stream == null) {
+      boolean hasMemory = !isOfClient || room == null || room.takesTerms(setup.termLength());
+      stream = hasMemory ? streams.add(setup) : null;
+    }
+    if (stream == null
+        || (isOfClient && speakers != null && !speakers.assign(setup.sessionId(), gate.signer()))) {
+      gate.reject(Reason.CAPACITY, source);
+      return null;
+    }
+    streams.onActive(stream);
+    return stream;
   }
 }

@@ -22,7 +22,7 @@ public final class RecordAdapter implements ControlledFragmentHandler {
     this.handler = handler;
     this.rejections = rejections;
     this.cluster = cluster;
-    reassembly = new Reassembly(this::onMessage);
+    reassembly = new Reassembly(rejections, this::onMessage);
   }
 
   @Override

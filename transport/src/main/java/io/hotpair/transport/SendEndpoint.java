@@ -7,13 +7,16 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.hotpair.transport.FrameRejections.Reason;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.collections.Hashing;
-import org.agrona.collections.LongHashSet;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -32,7 +35,8 @@ class SendEndpoint extends SendChannelEndpoint {
   /** The client with a key of its own to whom all this goes; null for everybody else. */
   private final String clientName;
 
-  private final LongHashSet streams = new LongHashSet();
+  private final Long2ObjectHashMap<OutboundStream> streams = new Long2ObjectHashMap<>();
+  private final NanoClock clock;
   private final LifeFrame answer = new LifeFrame();
   private final IdleSignals signals;
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
@@ -52,14 +56,16 @@ class SendEndpoint extends SendChannelEndpoint {
   SendEndpoint(UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
     super(channel, status, context);
     this.gate = gate;
-    signals = new IdleSignals(context.senderCachedNanoClock());
+    clock = context.senderCachedNanoClock();
+    signals = new IdleSignals(clock);
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
   }
 
   @Override
   public void registerForSend(NetworkPublication publication) {
     super.registerForSend(publication);
-    streams.add(Hashing.compoundKey(publication.sessionId(), publication.streamId()));
+    streams.put(
+        Hashing.compoundKey(publication.sessionId(), publication.streamId()), new OutboundStream());
   }
 
   @Override
@@ -72,9 +78,30 @@ class SendEndpoint extends SendChannelEndpoint {
   public int send(ByteBuffer frame) {
     KnownClient client = clientName == null ? null : gate.client(clientName);
     boolean isForNobody = clientName != null && client == null; // its key was taken away
-    return isForNobody || signals.isSpared(frame)
-        ? frame.remaining()
-        : gate.sent(super.send(gate.seal(frame, client)));
+    if (isForNobody || signals.isSpared(frame)) {
+      return frame.remaining();
+    }
+    if (!gate.hasKeys()) {
+      return super.send(frame);
+    }
+    int bytes = gate.sent(super.send(gate.seal(frame, client)));
+    if (bytes == frame.remaining()) {
+      onSent(frame);
+    }
+    return bytes;
+  }
+
+  private void onSent(ByteBuffer frame) {
+    int index = frame.position();
+    int type = DatagramKind.at(frame, index);
+    if (DatagramKind.isData(type) || type == HeaderFlyweight.HDR_TYPE_SETUP) {
+      int sessionId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
+      int streamId = LifeFrame.intAt(frame, index + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
+      OutboundStream stream = streams.get(Hashing.compoundKey(sessionId, streamId));
+      if (stream != null) {
+        stream.onSent(frame, clock.nanoTime());
+      }
+    }
   }
 
   @Override
@@ -148,32 +175,35 @@ class SendEndpoint extends SendChannelEndpoint {
 
   private void onReport(
       StatusMessageFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
-    if (streams.contains(Hashing.compoundKey(message.sessionId(), message.streamId()))) {
+    if (streams.containsKey(Hashing.compoundKey(message.sessionId(), message.streamId()))) {
       signals.onHeard(message.sessionId(), message.streamId(), message.flags());
     }
     super.onStatusMessage(message, buffer, length, source, conductor);
   }
 
   private boolean isForDriver(ByteBuffer datagram, InetSocketAddress source) {
-    if (!DatagramKind.isReport(datagram)) {
-      return false;
+    int type = DatagramKind.of(datagram);
+    if (!DatagramKind.isForSenders(type) || datagram.position() < LifeFrame.LENGTH) {
+      return !DatagramKind.isForReceivers(type) && gate.reject(Reason.DATAGRAM, source);
     }
+    OutboundStream stream = streams.get(LifeFrame.stream(datagram));
     // Before it is checked, as there are many.
-    if (gate.hasKeys() && !streams.contains(LifeFrame.stream(datagram))) {
+    if (gate.hasKeys() && stream == null) {
       return false;
     }
-    if (!gate.opens(datagram, source) || !isReceiver(gate.signer())) {
+    if (!gate.opens(datagram, source) || !gate.isWellFormed(datagram, source)) {
       return false;
     }
-    if (DatagramKind.of(datagram) != LifeFrame.QUESTION) {
+    if (!isReceiver(gate.signer())) {
+      return gate.reject(Reason.SPEAKER, source);
+    }
+    if (type != LifeFrame.QUESTION) {
       return true;
     }
-    send(
-        answer.of(
-            LifeFrame.ANSWER,
-            LifeFrame.sessionId(datagram),
-            LifeFrame.streamId(datagram),
-            LifeFrame.number(datagram)));
+    if (stream != null && stream.hasSent()) {
+      long join = stream.joinPosition(clock.nanoTime());
+      send(answer.answer(datagram, OutboundStream.termId(join), OutboundStream.termOffset(join)));
+    }
     return false;
   }
 

@@ -1,98 +1,75 @@
 package io.hotpair.transport;
 
-import io.aeron.logbuffer.FrameDescriptor;
-import io.aeron.protocol.DataHeaderFlyweight;
-import io.aeron.protocol.HeaderFlyweight;
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import org.agrona.BitUtil;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Who speaks in which of Aeron's sessions, where clients have keys of their own: nobody can put a
- * word into another one's stream. The driver's receiving thread notes it, before it takes up a
- * stream; others ask. Allocates only for a new session.
+ * The owner of each ingress stream, by Aeron session id, where clients have their own keys. Only
+ * the key that opened a stream may write to it. The driver's receiver thread assigns owners, and
+ * the thread that polls ingress reads them. Allocates only for a new stream.
  */
 public final class Speakers {
-  /** A session that is silent for longer is gone: a driver gives it up after half a second. */
-  private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(10);
+  /** Entries expire only once the table has this many. */
+  private static final int SWEEP_SIZE = 4096;
 
-  private static final int MANY = 4096;
+  /** An owner must outlive the socket's entry for its stream. */
+  private static final long EXPIRY_NS = 3 * InboundStreams.EXPIRY_NS;
+
+  private static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final int MAX_SIZE = 4 * InboundStreams.MAX_STREAMS;
 
   private final Int2ObjectHashMap<Speaker> speakers = new Int2ObjectHashMap<>();
+  private long sweptNs = System.nanoTime();
 
   private static final class Speaker {
     /** Null for one of the pair's processes. */
     private KnownClient client;
 
-    private boolean isTakenUp;
     private long lastNs;
   }
 
   Speakers() {}
 
-  /** Who speaks in a session; null for one of the pair's processes, and for nobody. */
-  synchronized KnownClient of(int sessionId) {
+  /** Returns a stream's owner, null for the cluster's key, or the fallback if it has no owner. */
+  synchronized KnownClient ownerOr(int sessionId, KnownClient fallback) {
     Speaker speaker = speakers.get(sessionId);
-    return speaker == null ? null : speaker.client;
-  }
-
-  /** A stream is taken up: its session belongs to who speaks in it. */
-  synchronized void onTakenUp(int sessionId) {
-    Speaker speaker = speakers.get(sessionId);
-    if (speaker != null) {
-      speaker.isTakenUp = true;
-    }
+    return speaker == null ? fallback : speaker.client;
   }
 
   /**
-   * Whether somebody may say what a datagram does.
+   * Makes a signer the owner of a stream that it {@link #mayUse}.
    *
-   * @param client that has signed it; null for one of the pair's processes.
+   * @return false if the table is full.
    */
-  synchronized boolean mayUse(ByteBuffer datagram, KnownClient client) {
-    boolean isAnswer = DatagramKind.of(datagram) == LifeFrame.ANSWER;
-    int sessionId = isAnswer ? LifeFrame.sessionId(datagram) : LifeFrame.setupSessionId(datagram);
-    int streamId = isAnswer ? LifeFrame.streamId(datagram) : LifeFrame.setupStreamId(datagram);
-    if (streamId != StreamKind.INGRESS.streamId()) {
-      return client == null;
-    }
-    if (client != null && !isAnswer && !isOfOneStream(datagram, sessionId, streamId)) {
-      return false;
-    }
-    long nowNs = System.nanoTime();
-    Speaker speaker = speakers.get(sessionId);
-    if (speaker == null) {
-      forgetSilent(nowNs);
-      speaker = new Speaker();
+  synchronized boolean assign(int sessionId, KnownClient signer) {
+    if (!speakers.containsKey(sessionId)) {
+      sweep();
+      if (speakers.size() >= MAX_SIZE) {
+        return false;
+      }
+      Speaker speaker = new Speaker();
+      speaker.client = signer;
+      speaker.lastNs = System.nanoTime();
       speakers.put(sessionId, speaker);
     }
-    if (speaker.isTakenUp && !isSame(speaker.client, client)) {
-      return false;
-    }
-    speaker.client = client;
-    speaker.lastNs = nowNs;
     return true;
   }
 
-  /** Who reads a frame out of the driver's buffers believes what its own header says. */
-  private static boolean isOfOneStream(ByteBuffer datagram, int sessionId, int streamId) {
-    int type = DatagramKind.of(datagram);
-    int end = type == HeaderFlyweight.HDR_TYPE_DATA ? datagram.position() : 0;
-    int offset = 0;
-    while (offset + DataHeaderFlyweight.HEADER_LENGTH <= end) {
-      if (LifeFrame.intAt(datagram, offset + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)
-              != sessionId
-          || LifeFrame.intAt(datagram, offset + DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET)
-              != streamId) {
-        return false;
-      }
-      int length = LifeFrame.intAt(datagram, offset);
-      if (length <= 0) {
-        return end == DataHeaderFlyweight.HEADER_LENGTH; // a heartbeat
-      }
-      offset += BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT);
+  /**
+   * Whether a stream has no owner yet, or belongs to the signer.
+   *
+   * @param signer of a datagram; null for the cluster's key.
+   */
+  synchronized boolean mayUse(int sessionId, KnownClient signer) {
+    Speaker speaker = speakers.get(sessionId);
+    if (speaker == null) {
+      return true;
     }
+    if (!isSame(speaker.client, signer)) {
+      return false;
+    }
+    speaker.client = signer; // its keys or owners may have changed
+    speaker.lastNs = System.nanoTime();
     return true;
   }
 
@@ -104,9 +81,13 @@ public final class Speakers {
     return client == null ? "" : client.name();
   }
 
-  private void forgetSilent(long nowNs) {
-    if (speakers.size() >= MANY) {
-      speakers.values().removeIf(speaker -> nowNs - speaker.lastNs > SILENT_NS);
+  /** Measures silence up to the previous sweep, so that a pause of this process expires nothing. */
+  private void sweep() {
+    long nowNs = System.nanoTime();
+    if (speakers.size() >= SWEEP_SIZE && nowNs - sweptNs >= SWEEP_INTERVAL_NS) {
+      long previousNs = sweptNs;
+      speakers.values().removeIf(speaker -> previousNs - speaker.lastNs > EXPIRY_NS);
+      sweptNs = nowNs;
     }
   }
 }

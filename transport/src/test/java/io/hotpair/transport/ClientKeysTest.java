@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.ExclusivePublication;
 import io.hotpair.transport.FrameRejections.Reason;
 import io.hotpair.transport.KnownClient.Owners;
 import io.hotpair.transport.sbe.AnswerStatus;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import io.hotpair.transport.sbe.FollowEncoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -99,41 +101,133 @@ class ClientKeysTest {
   @Test
   void shouldLetNobodyIntoTheStreamOfAnother() {
     Speakers speakers = new Speakers();
-    assertTrue(speakers.mayUse(data(7, INGRESS), RETAIL));
-    assertTrue(speakers.mayUse(data(7, INGRESS), MARKET), "nobody has it yet");
-    speakers.onTakenUp(7);
-    assertEquals(MARKET, speakers.of(7));
-    assertFalse(speakers.mayUse(data(7, INGRESS), RETAIL));
-    assertTrue(speakers.mayUse(data(7, INGRESS), MARKET));
+    assertTrue(speakers.mayUse(7, RETAIL));
+    assertTrue(speakers.mayUse(7, MARKET), "nobody has it yet");
+    assertTrue(speakers.assign(7, MARKET));
+    assertEquals(MARKET, speakers.ownerOr(7, null));
+    assertFalse(speakers.mayUse(7, RETAIL));
+    assertFalse(speakers.mayUse(7, null));
+    assertTrue(speakers.mayUse(7, MARKET));
 
-    assertTrue(speakers.mayUse(data(8, INGRESS), null));
-    speakers.onTakenUp(8);
-    assertFalse(speakers.mayUse(data(8, INGRESS), MARKET), "it is one of the pair's processes");
-    assertFalse(speakers.mayUse(data(9, StreamKind.RECORDS.streamId()), MARKET));
-    assertTrue(speakers.mayUse(data(9, StreamKind.RECORDS.streamId()), null));
+    assertTrue(speakers.assign(8, null));
+    assertFalse(speakers.mayUse(8, MARKET), "it is one of the pair's processes");
   }
 
   @Test
-  void shouldLookAtEachFrameOfADatagram() {
-    Speakers speakers = new Speakers();
-    assertTrue(speakers.mayUse(frames(7, INGRESS, 7, INGRESS), RETAIL));
-    assertFalse(speakers.mayUse(frames(7, INGRESS, 8, INGRESS), RETAIL));
-    assertFalse(speakers.mayUse(frames(7, INGRESS, 7, 101), RETAIL));
-  }
+  void shouldKeepAPeersStreamWhoseSessionIdAClientUses() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
+      TestNode node = launchNode(group);
+      TestClient client = launchClient(group, RETAIL);
+      ChannelSpec ingress = new Channels(group.topology).ingressPublication();
+      ExclusivePublication ofClient = open(client.driver, ingress, 7);
+      group.await("the client's stream is open", ofClient::isConnected);
 
-  private static ByteBuffer data(int sessionId, int streamId) {
-    return frames(sessionId, streamId);
-  }
-
-  /** Frames of 40 bytes each, as a socket reads them. */
-  private static ByteBuffer frames(int... sessionsAndStreams) {
-    ByteBuffer datagram = ByteBuffer.allocateDirect(1000).order(ByteOrder.LITTLE_ENDIAN);
-    for (int i = 0; i < sessionsAndStreams.length; i += 2) {
-      int offset = 32 * i;
-      datagram.putInt(offset, 40).put(offset + 6, (byte) 1);
-      datagram.putInt(offset + 12, sessionsAndStreams[i]);
-      datagram.putInt(offset + 16, sessionsAndStreams[i + 1]);
+      group.useKeys(() -> List.of(PAIR));
+      ChannelSpec records = new Channels(group.topology).publication(StreamKind.RECORDS, 1);
+      RecordPublisher ofPeer =
+          new RecordPublisher(open(group.driver("peer"), records, 7), ClusterId.common());
+      group.await("a record is sent", () -> ofPeer.offer(buffer, 0, 8) == SendResult.SENT);
+      group.await("the record arrives", () -> node.records.size() == 1);
     }
-    return datagram.position(32 * sessionsAndStreams.length);
+  }
+
+  @Test
+  void shouldRejectAClientsIngressStreamOnAPeersPort() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
+      TestNode node = launchNode(group);
+      ChannelSpec control = new Channels(group.topology).publication(StreamKind.CONTROL, 1);
+      ChannelSpec misdirected =
+          new ChannelSpec("", control.channel(), INGRESS, control.destinations());
+      open(launchClient(group, RETAIL).driver, misdirected, 7);
+      group.await("it is counted", () -> node.driver.rejectedDatagrams().count(Reason.SPEAKER) > 0);
+    }
+  }
+
+  @Test
+  void shouldSignAnswersWithTheKeyOfAnEndpointsCurrentClient() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
+      TestNode node = launchNode(group);
+      TestClient client = launchClient(group, MARKET);
+      String channel = client.transport.responseChannel();
+      int stream = client.transport.responseStreamId();
+      // Earlier clients at this endpoint, whose sessions have not timed out yet.
+      node.transport.openAnswers(channel, stream);
+      node.transport.openAnswers(channel + "|alias=retail", stream);
+      AnswerPublisher answers = node.transport.openAnswers(channel + "|alias=market", stream);
+      group.await(
+          "an answer is sent",
+          () -> answers.publish(AnswerStatus.OK, 1, 1, 5, buffer, 0, 8) == SendResult.SENT);
+      group.await("the answer arrives", () -> client.answers.size() == 1);
+    }
+  }
+
+  @Test
+  void shouldValidateAndAuthorizeFollowMessagesOfBothVersions() {
+    try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
+      TestNode node = launchNode(group);
+      TestClient client = launchClient(group, RETAIL);
+      ExclusivePublication stream =
+          open(client.driver, new Channels(group.topology).ingressPublication(), 7);
+      long id = client.driver.newClientId();
+      String channel = client.transport.responseChannel();
+      for (byte[] frame :
+          List.of(
+              follow(id, 2, channel + "|alias=market", ""),
+              follow(id, 2, channel, "x".repeat(2000)),
+              follow(id, 2, channel, ""),
+              follow(id, 3, channel, ""),
+              follow(id, 3, channel, "trades"))) {
+        for (byte[] version : List.of(frame, FrameSamples.ofNextVersion("Follow", frame))) {
+          UnsafeBuffer message = new UnsafeBuffer(version);
+          group.await(
+              "it is sent",
+              () -> stream.offer(message, 0, version.length, ClusterId.common().stamp()) > 0);
+        }
+      }
+      group.await("all have arrived", () -> node.ingress.size() == 6);
+
+      String signed = channel + "|alias=retail";
+      String own = "follow 2 " + signed + " ''";
+      String forbidden = "forbidden 3 " + signed;
+      String named = "follow 3 " + signed + " 'trades'";
+      assertEquals(List.of(own, own, forbidden, forbidden, named, named), node.ingress);
+      assertEquals(4, group.rejections.count(Reason.FIELD));
+      assertEquals(List.of(), group.errors);
+    }
+  }
+
+  private static TestNode launchNode(Group group) {
+    group.useKeys(() -> List.of(PAIR));
+    group.know(() -> List.of(RETAIL, MARKET));
+    TestNode node = new TestNode(group, 0);
+    group.know(null);
+    return node;
+  }
+
+  private static TestClient launchClient(Group group, KnownClient client) {
+    group.useKeys(client::keys);
+    return new TestClient(group);
+  }
+
+  private static ExclusivePublication open(
+      MediaDriverLauncher driver, ChannelSpec spec, int sessionId) {
+    ExclusivePublication publication =
+        driver
+            .aeron()
+            .addExclusivePublication(spec.channel() + "|session-id=" + sessionId, spec.streamId());
+    spec.destinations().forEach(publication::addDestination);
+    return publication;
+  }
+
+  private byte[] follow(long followerId, long owner, String channel, String streamName) {
+    FollowEncoder follow =
+        new FollowEncoder()
+            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .followerId(followerId)
+            .streamId(owner)
+            .responseChannel(channel)
+            .streamName(streamName)
+            .clusterName("");
+    return Arrays.copyOf(buffer.byteArray(), follow.limit());
   }
 }

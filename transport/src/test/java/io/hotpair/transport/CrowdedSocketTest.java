@@ -89,6 +89,8 @@ class CrowdedSocketTest {
     ByteBuffer introduction = ByteBuffer.allocateDirect(SetupFlyweight.HEADER_LENGTH);
     new SetupFlyweight(introduction)
         .streamId(STREAM_ID + 1)
+        .termLength(DriverSettings.DATA_TERM_LENGTH)
+        .mtuLength(DriverSettings.MTU_LENGTH)
         .headerType(HeaderFlyweight.HDR_TYPE_SETUP)
         .frameLength(introduction.capacity());
     int port = Integer.parseInt(subscription.resolvedEndpoint().replaceFirst(".*:", ""));

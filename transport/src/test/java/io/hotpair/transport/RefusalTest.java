@@ -124,7 +124,11 @@ class RefusalTest {
             "aeron:ipc",
             "aeron:udp?control-mode=manual",
             "aeron:udp?endpoint=some-name:1",
-            "aeron:udp?endpoint=127.0.0.1:1:2"
+            "aeron:udp?endpoint=127.0.0.1:1:2",
+            "aeron:udp?endpoint=127.0.0.1:0",
+            "aeron:udp?endpoint=127.0.0.999:1",
+            "aeron:udp?endpoint=[abc]:1",
+            "aeron:udp?endpoint=224.20.26.11:20000"
           }) {
         AnswerPublisher answers = node.openAnswers(channel, 1);
         assertEquals(AnswerPublisher.State.FAILED, answers.state(), channel);

@@ -1,5 +1,6 @@
 package io.hotpair.transport;
 
+import io.hotpair.transport.sbe.FollowDecoder;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.MessageHeaderDecoder;
@@ -200,6 +201,19 @@ final class TestNode implements ControlHandler, RecordHandler, CatchUpHandler, I
   @Override
   public boolean onSessionClose(long sessionId) {
     ingress.add("close " + sessionId);
+    return true;
+  }
+
+  @Override
+  public boolean onFollow(FollowDecoder follow) {
+    String channel = follow.responseChannel();
+    ingress.add("follow " + follow.streamId() + " " + channel + " '" + follow.streamName() + "'");
+    return true;
+  }
+
+  @Override
+  public boolean onForbidden(FollowDecoder follow, String why) {
+    ingress.add("forbidden " + follow.streamId() + " " + follow.responseChannel());
     return true;
   }
 
