@@ -3,7 +3,12 @@ package io.hotpair.engine.client;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Takes the answers of a {@link HotpairClient}. Called from within {@link HotpairClient#poll}. */
+/**
+ * Takes the answers of a {@link HotpairClient}. Called from within {@link HotpairClient#poll}.
+ *
+ * <p>If a method throws, {@code poll} throws the same exception, and the next {@code poll} repeats
+ * the call before it delivers anything newer. To skip an answer, return normally.
+ */
 public interface AnswerListener {
   /**
    * The first answer to an operation; it comes once for each, in the order of the operations.

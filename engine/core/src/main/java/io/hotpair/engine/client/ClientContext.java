@@ -136,7 +136,7 @@ public final class ClientContext {
   /**
    * Sets what is told of the network's troubles.
    *
-   * @param value by default messages go to standard error.
+   * @param value by default messages go to standard error, as does an exception that it throws.
    * @return this.
    */
   public ClientContext errorHandler(ErrorHandler value) {
@@ -183,12 +183,12 @@ public final class ClientContext {
   }
 
   /** What this client's owner is told, over its network; null if it states none. */
-  Following following(long sessionId, ClientTransport transport) {
+  Following following(long sessionId, ClientTransport transport, Deliveries deliveries) {
     if (outputListener == null) {
       return null;
     }
     String pair = clusterName(settings);
-    ListenerTaker taker = new ListenerTaker(outputListener);
+    ListenerTaker taker = new ListenerTaker(outputListener, deliveries);
     Following following =
         new Following(sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport);
     taker.existing(following.merge()::existing);

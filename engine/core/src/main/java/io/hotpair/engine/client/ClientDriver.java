@@ -3,10 +3,13 @@ package io.hotpair.engine.client;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.threads.CallbackThreads;
+import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.TransportException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
@@ -22,7 +25,15 @@ import org.agrona.ErrorHandler;
  * }</pre>
  */
 public final class ClientDriver implements AutoCloseable {
+  /**
+   * A client has nothing to fsync, so a callback that blocks must not block a shutdown hook for
+   * longer than this.
+   */
+  static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
   private final MediaDriverLauncher launcher;
+  private final CloseOnce closer = new CloseOnce(() -> remove(this));
+  private volatile boolean isClosed;
 
   /** It ends with the last of them: who polls must never find its buffers unmapped. */
   private final Set<Object> users = new HashSet<>();
@@ -36,26 +47,38 @@ public final class ClientDriver implements AutoCloseable {
    * Starts one, for as many clients and followers as a pair may have.
    *
    * @param settings those of driver, key and threads matter here, and hold for all who use it.
-   * @param errorHandler told of the network's troubles, on the driver's threads.
+   * @param errorHandler told of the network's troubles, on the driver's threads. An exception that
+   *     it throws goes to standard error.
    * @return it, running.
    * @throws TransportException if it cannot be started.
    */
   public static ClientDriver launch(Settings settings, ErrorHandler errorHandler) {
     JvmOptions.requireBuffers();
-    return new ClientDriver(Host.of(settings).driver().forManyClients(errorHandler), null);
+    return new ClientDriver(Host.of(settings).driver().forManyClients(guarded(errorHandler)), null);
   }
 
   /** The driver that a client or follower was given, or else one of its own. */
   static ClientDriver of(Object user, ClientDriver given, Host host, ErrorHandler errorHandler) {
     if (given == null) {
-      return new ClientDriver(host.driver().forClient(errorHandler), user);
+      return new ClientDriver(host.driver().forClient(guarded(errorHandler)), user);
     }
     given.add(user);
     return given;
   }
 
+  /** An exception from the handler would end the media driver's thread that called it. */
+  private static ErrorHandler guarded(ErrorHandler handler) {
+    return error -> {
+      try {
+        CallbackThreads.runMarked(() -> handler.onError(error));
+      } catch (Throwable e) {
+        System.err.println("hotpair client: the error handler threw " + e + " on " + error);
+      }
+    };
+  }
+
   private synchronized void add(Object user) {
-    if (!users.contains(this)) {
+    if (isClosed) {
       throw new IllegalStateException("this ClientDriver was closed: launch another one");
     }
     String lack = launcher.lackForClients();
@@ -75,9 +98,13 @@ public final class ClientDriver implements AutoCloseable {
     }
   }
 
-  /** Takes nobody else, and ends once its clients and followers are closed. */
+  /**
+   * Accepts no more clients, and stops once its clients and subscribers are closed. Any thread may
+   * call it, more than once.
+   */
   @Override
   public void close() {
-    remove(this);
+    isClosed = true;
+    closer.closeWithin(CLOSE_TIMEOUT_NS);
   }
 }

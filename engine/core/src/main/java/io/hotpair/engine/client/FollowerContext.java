@@ -138,7 +138,7 @@ public final class FollowerContext {
   /**
    * Sets what is told of the network's troubles.
    *
-   * @param value by default messages go to standard error.
+   * @param value by default messages go to standard error, as does an exception that it throws.
    * @return this.
    */
   public FollowerContext errorHandler(ErrorHandler value) {

@@ -5,6 +5,8 @@ import io.hotpair.engine.internal.client.AnsweredPolicy;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
@@ -28,7 +30,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * first answer, and sends again what is unanswered once no answer has come for a while.
  *
  * <p>One thread calls everything, and calls {@link #poll} all the time: the client has no thread of
- * its own.
+ * its own. Only {@link #close} may be called from any thread.
  */
 public final class HotpairClient implements AutoCloseable {
   /**
@@ -75,6 +77,9 @@ public final class HotpairClient implements AutoCloseable {
     }
   }
 
+  private final UseGuard guard = new UseGuard();
+  private final CloseOnce closer = new CloseOnce(this::release);
+  private final Deliveries deliveries = new Deliveries(guard::isShut);
   private final ClientContext context;
   private final AnswerListener listener;
   private final long sendAgainAfterNs;
@@ -116,7 +121,7 @@ public final class HotpairClient implements AutoCloseable {
 
   private HotpairClient(ClientContext context) {
     this.context = context;
-    listener = context.listener;
+    listener = new RedeliveredAnswers(context.listener, deliveries);
     sendAgainAfterNs = context.sendAgainAfterNs;
     timeoutNs =
         TimeUnit.MILLISECONDS.toNanos(
@@ -177,6 +182,9 @@ public final class HotpairClient implements AutoCloseable {
         throw new IllegalStateException(
             "no primary has opened a session within " + timeoutMs + " ms: " + why);
       }
+      if (guard.isShut()) {
+        throw new IllegalStateException("the session was not opened: this client was closed");
+      }
       if (state == State.OVER) {
         throw new IllegalStateException("the session was not opened: " + lostBecause);
       }
@@ -195,6 +203,17 @@ public final class HotpairClient implements AutoCloseable {
    *     hotpair.operation.max.length}.
    */
   public long offer(DirectBuffer buffer, int offset, int length) {
+    if (!guard.enter()) {
+      return CLOSED;
+    }
+    try {
+      return send(buffer, offset, length);
+    } finally {
+      guard.exit();
+    }
+  }
+
+  private long send(DirectBuffer buffer, int offset, int length) {
     if (state != State.OPEN) {
       return state == State.OPENING ? NOT_OPEN : CLOSED;
     }
@@ -244,6 +263,17 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   private long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
+    if (!guard.enter()) {
+      return CLOSED;
+    }
+    try {
+      return sendQuery(buffer, offset, length, isSequenced);
+    } finally {
+      guard.exit();
+    }
+  }
+
+  private long sendQuery(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
     if (state != State.OPEN) {
       return state == State.OPENING ? NOT_OPEN : CLOSED;
     }
@@ -261,7 +291,7 @@ public final class HotpairClient implements AutoCloseable {
    * @return count.
    */
   public int openQueries() {
-    return queries.open();
+    return queries.open() + deliveries.count(Deliveries.Kind.QUERY_ANSWER);
   }
 
   /**
@@ -269,14 +299,36 @@ public final class HotpairClient implements AutoCloseable {
    * alive. While 256 operations and more are unanswered it does so every 100 microseconds at most,
    * so that they share datagrams.
    *
-   * @return how much was done; 0 if the caller may idle.
+   * <p>If a listener throws, this method throws the same exception. The client stays usable, and
+   * the next poll repeats that call. The session stays open as long as polling continues.
+   *
+   * @return how much was done; 0 if the caller may idle, and after {@link #close}.
    */
   public int poll() {
-    if (!pace.isDue(outbox.size(), clock.nanoTime())) {
+    if (!pace.isDue(outbox.size(), clock.nanoTime()) || !guard.enter()) {
       return 0;
     }
-    int work = turnDriver() + transport.poll(POLL_LIMIT);
-    long nowNs = clock.nanoTime();
+    try {
+      int work = receive();
+      onTime(clock.nanoTime());
+      deliveries.throwFailure();
+      return work;
+    } finally {
+      guard.exit();
+    }
+  }
+
+  private int receive() {
+    int work = deliveries.redeliver(POLL_LIMIT) + turnDriver();
+    if (deliveries.isClear()) {
+      return work + transport.poll(POLL_LIMIT);
+    }
+    // Answers wait unread because of the listener, which must not count as the nodes' silence.
+    lastAnswerNs = clock.nanoTime();
+    return work;
+  }
+
+  private void onTime(long nowNs) {
     switch (state) {
       case OPENING -> open(nowNs);
       case OPEN -> {
@@ -290,7 +342,6 @@ public final class HotpairClient implements AutoCloseable {
         // nothing is due any more
       }
     }
-    return work;
   }
 
   private int turnDriver() {
@@ -331,7 +382,7 @@ public final class HotpairClient implements AutoCloseable {
       transport.carryOperations(terms.maxOperationLength());
       outbox = newOutbox(terms.window());
       answered = new AnsweredPolicy(isOneAnswerEnough ? terms.secondAnswerNs() : 0);
-      outputs = context.following(sessionId, transport);
+      outputs = context.following(sessionId, transport, deliveries);
       observer = context.observer(transport, terms.maxOperationLength());
       standstill = null; // what was said while nobody served
       state = State.OPEN;
@@ -470,7 +521,7 @@ public final class HotpairClient implements AutoCloseable {
    *     until the session is over.
    */
   public boolean isOpen() {
-    return state == State.OPEN;
+    return state == State.OPEN && !guard.isShut();
   }
 
   /**
@@ -491,7 +542,7 @@ public final class HotpairClient implements AutoCloseable {
    * @return count; some within it may be answered, if answers came out of order.
    */
   public long unanswered() {
-    return outbox.size();
+    return outbox.size() + deliveries.count(Deliveries.Kind.ANSWER);
   }
 
   /**
@@ -522,15 +573,28 @@ public final class HotpairClient implements AutoCloseable {
     return sessionId;
   }
 
-  /** Tells the nodes that the session is over, if they can be reached, and closes the network. */
+  /**
+   * Ends the session, if the nodes can be reached, and closes the network. Any thread may call it,
+   * more than once. It waits up to 10 seconds for a poll on another thread. Called from a listener,
+   * it returns at once, and the client closes when that poll returns.
+   */
   @Override
   public void close() {
-    if (state != State.OVER) {
-      transport.ingress().sessionClose(sessionId);
-      turnDriver();
-      state = State.OVER;
+    guard.shut();
+    closer.closeWithin(guard.isEnteredByCaller() ? 0 : ClientDriver.CLOSE_TIMEOUT_NS);
+  }
+
+  private void release() {
+    guard.awaitIdle();
+    try {
+      if (state != State.OVER) {
+        state = State.OVER;
+        transport.ingress().sessionClose(sessionId);
+        turnDriver();
+      }
+    } finally {
+      CloseHelper.quietClose(transport);
+      usedDriver.remove(this);
     }
-    CloseHelper.quietClose(transport);
-    usedDriver.remove(this);
   }
 }

@@ -8,14 +8,16 @@ import org.agrona.DirectBuffer;
 /** Hands what a stream says to a listener, which sees an {@link Output}. One thread. */
 final class ListenerTaker implements OutputMerge.Taker, Output {
   private final OutputListener listener;
+  private final Deliveries deliveries;
 
   /** The last output that there was when this began to follow. */
   private LongSupplier existing = () -> 0;
 
   private OutputRecord record;
 
-  ListenerTaker(OutputListener listener) {
+  ListenerTaker(OutputListener listener, Deliveries deliveries) {
     this.listener = listener;
+    this.deliveries = deliveries;
   }
 
   void existing(LongSupplier value) {
@@ -25,7 +27,29 @@ final class ListenerTaker implements OutputMerge.Taker, Output {
   @Override
   public void onOutput(OutputRecord output) {
     record = output;
-    listener.onOutput(this);
+    boolean isOffered = deliveries.isClear();
+    if (isOffered) {
+      try {
+        listener.onOutput(this);
+        return;
+      } catch (Throwable e) {
+        deliveries.onFailure(e);
+      }
+    }
+    deliveries.keep(KeptOutput.of(this, output.previousEpoch(), isOffered), listener);
+  }
+
+  /** The merge needs the listener's decision at once, so this call cannot be kept for later. */
+  @Override
+  public OutputMerge.Gone decideOnGone(long from, long to) {
+    if (deliveries.isClear()) {
+      try {
+        return OutputMerge.Taker.super.decideOnGone(from, to);
+      } catch (Throwable e) {
+        deliveries.onFailure(e);
+      }
+    }
+    return OutputMerge.Gone.ASK_AGAIN;
   }
 
   @Override
@@ -35,7 +59,7 @@ final class ListenerTaker implements OutputMerge.Taker, Output {
 
   @Override
   public void onStopped(String reason) {
-    listener.onStopped(reason);
+    deliveries.deliver(Deliveries.Kind.END, () -> listener.onStopped(reason));
   }
 
   @Override

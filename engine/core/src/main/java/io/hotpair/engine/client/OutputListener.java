@@ -3,6 +3,11 @@ package io.hotpair.engine.client;
 /**
  * Takes a service's outputs: each once, in the order of its stream. Called from within {@code
  * poll}, on its thread.
+ *
+ * <p>If a method throws, {@code poll} throws the same exception, and the next {@code poll} repeats
+ * the call before it delivers anything newer. The position, in a position file too, stays before an
+ * output until {@link #onOutput} has returned normally. {@link #onGone} is repeated when the nodes
+ * report the gap again, which can take a few seconds.
  */
 @FunctionalInterface
 public interface OutputListener {

@@ -70,14 +70,15 @@ final class PositionFile implements AutoCloseable {
     if (newNumber == number) {
       return;
     }
-    number = newNumber;
-    epoch = newEpoch;
-    String line = String.format(Locale.ROOT, "%019d %019d %s%n", number, epoch, what);
+    String line = String.format(Locale.ROOT, "%019d %019d %s%n", newNumber, newEpoch, what);
     try {
       channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)), 0);
     } catch (IOException e) {
       throw new UncheckedIOException("position file " + path + " cannot be written: " + e, e);
     }
+    // Only now, so that the next poll repeats a write that failed.
+    number = newNumber;
+    epoch = newEpoch;
   }
 
   @Override

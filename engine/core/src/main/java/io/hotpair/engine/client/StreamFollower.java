@@ -5,6 +5,8 @@ import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.output.OutputMerge;
+import io.hotpair.engine.internal.threads.CloseOnce;
+import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
@@ -33,11 +35,14 @@ import org.agrona.concurrent.SystemNanoClock;
 public final class StreamFollower implements AutoCloseable {
   private static final int POLL_LIMIT = 1024;
 
+  private final UseGuard guard = new UseGuard();
+  private final CloseOnce closer = new CloseOnce(this::release);
+  private final Deliveries deliveries = new Deliveries(guard::isShut);
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final PairFinder finder = new PairFinder();
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final long followerId;
-  private final OutputListener listener;
+  private final ListenerTaker taker;
   private final ClientDriver usedDriver;
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
@@ -49,7 +54,7 @@ public final class StreamFollower implements AutoCloseable {
   private String standstill;
 
   private StreamFollower(FollowerContext context) {
-    listener = context.listener;
+    taker = new ListenerTaker(context.listener, deliveries);
     String what = context.stream.isEmpty() ? "owner-" + context.owner : context.stream;
     positionFile =
         context.positionFile == null ? null : new PositionFile(context.positionFile, what);
@@ -73,7 +78,6 @@ public final class StreamFollower implements AutoCloseable {
       usedDriver.remove(this);
       throw e;
     }
-    ListenerTaker taker = new ListenerTaker(listener);
     following =
         new Following(
             followerId,
@@ -103,7 +107,10 @@ public final class StreamFollower implements AutoCloseable {
   /**
    * Hands over what has come, and says where this follower is.
    *
-   * @return how much was done; 0 if the caller may idle.
+   * <p>If the listener throws, this method throws the same exception. The position stays before
+   * that output, and the next poll delivers the output again.
+   *
+   * @return how much was done; 0 if the caller may idle, and after {@link #close}.
    */
   public int poll() {
     return poll(POLL_LIMIT);
@@ -116,12 +123,32 @@ public final class StreamFollower implements AutoCloseable {
    * @return how much was done; 0 if the caller may idle.
    */
   public int poll(int limit) {
-    int work = driver.invokeInARow() + transport.poll(Math.min(limit, POLL_LIMIT));
-    long nowNs = clock.nanoTime();
+    if (!guard.enter()) {
+      return 0;
+    }
+    try {
+      int work = driver.invokeInARow() + receive(Math.min(limit, POLL_LIMIT));
+      onTime(clock.nanoTime());
+      if (positionFile != null) {
+        positionFile.write(number(), epoch());
+      }
+      deliveries.throwFailure();
+      return work;
+    } finally {
+      guard.exit();
+    }
+  }
+
+  private int receive(int limit) {
+    int count = deliveries.redeliver(limit);
+    return count < limit && deliveries.isClear() ? count + transport.poll(limit - count) : count;
+  }
+
+  private void onTime(long nowNs) {
     if (!isFound && finder.isDone(nowNs) && !isAmbiguous) {
       if (finder.isAmbiguous()) {
         isAmbiguous = true;
-        listener.onStopped(finder.ambiguity());
+        taker.onStopped(finder.ambiguity());
       } else {
         cluster.set(finder.clusterId());
         isFound = true;
@@ -130,10 +157,6 @@ public final class StreamFollower implements AutoCloseable {
     if (!isAmbiguous) {
       following.onTime(nowNs);
     }
-    if (positionFile != null) {
-      positionFile.write(merge.number(), merge.epoch());
-    }
-    return work;
   }
 
   /**
@@ -143,6 +166,9 @@ public final class StreamFollower implements AutoCloseable {
    * @param epoch of that one; 0 if it is not known.
    */
   public void goOnBehind(long number, long epoch) {
+    if (!isAmbiguous) {
+      deliveries.clear();
+    }
     following.restart(number, epoch);
   }
 
@@ -176,7 +202,8 @@ public final class StreamFollower implements AutoCloseable {
    * @return its number; 0 for none.
    */
   public long number() {
-    return merge.number();
+    KeptOutput next = deliveries.firstOutput();
+    return next == null ? merge.number() : next.number() - 1;
   }
 
   /**
@@ -185,7 +212,8 @@ public final class StreamFollower implements AutoCloseable {
    * @return 0 if it is not known.
    */
   public long epoch() {
-    return merge.epoch();
+    KeptOutput next = deliveries.firstOutput();
+    return next == null ? merge.epoch() : next.previousEpoch();
   }
 
   /**
@@ -213,11 +241,22 @@ public final class StreamFollower implements AutoCloseable {
    * @return true once the listener was told why.
    */
   public boolean isStopped() {
-    return isAmbiguous || merge.isStopped();
+    return (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;
   }
 
+  /**
+   * Closes the network and the position file. Any thread may call it, more than once. It waits up
+   * to 10 seconds for a poll on another thread. Called from the listener, it returns at once, and
+   * the follower closes when that poll returns.
+   */
   @Override
   public void close() {
+    guard.shut();
+    closer.closeWithin(guard.isEnteredByCaller() ? 0 : ClientDriver.CLOSE_TIMEOUT_NS);
+  }
+
+  private void release() {
+    guard.awaitIdle();
     CloseHelper.quietCloseAll(transport, positionFile);
     usedDriver.remove(this);
   }

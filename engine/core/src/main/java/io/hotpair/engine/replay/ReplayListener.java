@@ -3,7 +3,10 @@ package io.hotpair.engine.replay;
 import io.hotpair.engine.service.Operation;
 import org.agrona.DirectBuffer;
 
-/** Sees each operation of a replay with its answer. Called on the thread that replays. */
+/**
+ * Sees each operation of a replay with its answer. Called on the thread that replays. An exception
+ * ends the replay and reaches its caller. The journal is unchanged, so a new replay can start over.
+ */
 @FunctionalInterface
 public interface ReplayListener {
   /** Takes no notice. */

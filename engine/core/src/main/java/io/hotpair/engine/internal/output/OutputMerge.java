@@ -19,8 +19,20 @@ public final class OutputMerge {
     /** No node has these any more; returns whether to go on behind them. */
     boolean onGone(long from, long to);
 
+    /** Like {@link #onGone}, for a taker that cannot always decide at once. */
+    default Gone decideOnGone(long from, long to) {
+      return onGone(from, to) ? Gone.SKIP : Gone.STOP;
+    }
+
     /** Nothing more comes. */
     void onStopped(String reason);
+  }
+
+  /** What to do about outputs that no node has any more. */
+  public enum Gone {
+    SKIP,
+    STOP,
+    ASK_AGAIN
   }
 
   /** In place of a number: behind the last output that there is when the first node is heard. */
@@ -175,13 +187,14 @@ public final class OutputMerge {
   private void skipTo(long first, long nowNs) {
     long from = number + 1;
     Arrays.fill(earliest, 0);
-    if (taker.onGone(from, first - 1)) {
+    Gone decision = taker.decideOnGone(from, first - 1);
+    if (decision == Gone.SKIP) {
       number = first - 1;
       epoch = 0;
       firstTaken = first;
       ask++;
       onProgress(nowNs);
-    } else {
+    } else if (decision == Gone.STOP) {
       stop(
           "outputs "
               + from

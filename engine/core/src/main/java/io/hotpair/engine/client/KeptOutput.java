@@ -1,0 +1,37 @@
+package io.hotpair.engine.client;
+
+import org.agrona.DirectBuffer;
+
+/** A copy of an output that waits for redelivery, with the epoch of the output before it. */
+record KeptOutput(
+    long number,
+    long epoch,
+    long previousEpoch,
+    long sequence,
+    long timestampNs,
+    boolean possibleRepeat,
+    DirectBuffer buffer)
+    implements Output {
+
+  /** An output that the listener has already seen is marked as a possible repeat. */
+  static KeptOutput of(Output output, long previousEpoch, boolean wasSeen) {
+    return new KeptOutput(
+        output.number(),
+        output.epoch(),
+        previousEpoch,
+        output.sequence(),
+        output.timestampNs(),
+        wasSeen || output.possibleRepeat(),
+        Deliveries.copyOf(output.buffer(), output.offset(), output.length()));
+  }
+
+  @Override
+  public int offset() {
+    return 0;
+  }
+
+  @Override
+  public int length() {
+    return buffer.capacity();
+  }
+}

@@ -1,0 +1,63 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.client.Deliveries.Kind;
+import org.agrona.DirectBuffer;
+
+/** Passes answers to the application's listener, and keeps those that it has not accepted. */
+final class RedeliveredAnswers implements AnswerListener {
+  private final AnswerListener listener;
+  private final Deliveries deliveries;
+
+  RedeliveredAnswers(AnswerListener listener, Deliveries deliveries) {
+    this.listener = listener;
+    this.deliveries = deliveries;
+  }
+
+  @Override
+  public void onAnswer(
+      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    if (deliveries.isClear()) {
+      try {
+        listener.onAnswer(clientSequence, sequence, nodeId, buffer, offset, length);
+        return;
+      } catch (Throwable e) {
+        deliveries.onFailure(e);
+      }
+    }
+    DirectBuffer copy = Deliveries.copyOf(buffer, offset, length);
+    deliveries.keep(
+        Kind.ANSWER, () -> listener.onAnswer(clientSequence, sequence, nodeId, copy, 0, length));
+  }
+
+  @Override
+  public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
+    deliveries.deliver(
+        Kind.ANSWER, () -> listener.onNoAnswer(clientSequence, sequence, nodeId, reason));
+  }
+
+  @Override
+  public void onQueryAnswer(
+      long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    if (deliveries.isClear()) {
+      try {
+        listener.onQueryAnswer(query, sequence, nodeId, buffer, offset, length);
+        return;
+      } catch (Throwable e) {
+        deliveries.onFailure(e);
+      }
+    }
+    DirectBuffer copy = Deliveries.copyOf(buffer, offset, length);
+    deliveries.keep(
+        Kind.QUERY_ANSWER, () -> listener.onQueryAnswer(query, sequence, nodeId, copy, 0, length));
+  }
+
+  @Override
+  public void onQueryRefused(long query, String reason) {
+    deliveries.deliver(Kind.QUERY_ANSWER, () -> listener.onQueryRefused(query, reason));
+  }
+
+  @Override
+  public void onSessionLost(String reason) {
+    deliveries.deliver(Kind.END, () -> listener.onSessionLost(reason));
+  }
+}

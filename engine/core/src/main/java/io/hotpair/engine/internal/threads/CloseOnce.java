@@ -1,0 +1,111 @@
+package io.hotpair.engine.internal.threads;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * Implements {@code close()} for a public component: safe from any thread, repeatedly and
+ * concurrently.
+ *
+ * <p>The release runs once, on a thread of its own. The caller may be one of the threads that the
+ * release has to stop. The caller may also be interrupted, and Agrona then does not wait for an
+ * agent, whose buffers would be unmapped while it runs.
+ */
+public final class CloseOnce {
+  private static final long CHECK_INTERVAL_MS = 50;
+
+  private final Runnable release;
+  private final Consumer<Throwable> onUnawaitedFailure;
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+
+  /** Completes with what the release threw, or with null. */
+  private final CompletableFuture<Throwable> outcome = new CompletableFuture<>();
+
+  private volatile Thread releasing;
+
+  /** The consumer receives a failure of the release if the first caller did not wait for it. */
+  public CloseOnce(Runnable release, Consumer<Throwable> onUnawaitedFailure) {
+    this.release = release;
+    this.onUnawaitedFailure = onUnawaitedFailure;
+  }
+
+  /** A failure that no caller waits for is printed to standard error. */
+  public CloseOnce(Runnable release) {
+    this(release, failure -> System.err.println("hotpair: close() failed: " + failure));
+  }
+
+  /**
+   * Starts the release unless it has started, and waits for it unless the caller is a callback. The
+   * call that started the release throws what the release threw.
+   */
+  public void close() {
+    closeWithin(Long.MAX_VALUE);
+  }
+
+  /** Like {@link #close}, but waits for a limited time; the release then continues by itself. */
+  public void closeWithin(long timeoutNs) {
+    boolean isFirst = isStarted.compareAndSet(false, true);
+    if (isFirst) {
+      CallbackThreads.start("hotpair-close", this::runRelease);
+    }
+    boolean isAwaited = !CallbackThreads.isCurrentMarked() && await(timeoutNs);
+    if (!isFirst) {
+      return;
+    }
+    if (!isAwaited) {
+      var unused = outcome.thenAccept(this::reportUnawaited);
+    } else if (outcome.join() instanceof RuntimeException exception) {
+      throw exception;
+    } else if (outcome.join() instanceof Error error) {
+      throw error;
+    }
+  }
+
+  private void runRelease() {
+    releasing = Thread.currentThread();
+    try {
+      release.run();
+      outcome.complete(null);
+    } catch (Throwable e) {
+      outcome.complete(e);
+    }
+  }
+
+  /**
+   * Returns whether the release has ended. An interrupt is preserved, and does not end the wait.
+   */
+  private boolean await(long timeoutNs) {
+    long startNs = System.nanoTime();
+    boolean isInterrupted = false;
+    while (!outcome.isDone() && canEnd() && System.nanoTime() - startNs < timeoutNs) {
+      try {
+        outcome.get(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      } catch (InterruptedException e) {
+        isInterrupted = true;
+      } catch (ExecutionException | TimeoutException e) {
+        // The loop's condition decides.
+      }
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return outcome.isDone();
+  }
+
+  /** The release runs the last callbacks, which may call close() or System.exit, too. */
+  private boolean canEnd() {
+    Thread thread = releasing;
+    return thread == null
+        || (thread != Thread.currentThread() && !CallbackThreads.isExiting(thread));
+  }
+
+  private void reportUnawaited(Throwable failure) {
+    if (failure != null) {
+      onUnawaitedFailure.accept(failure);
+    }
+  }
+}
