@@ -1,6 +1,7 @@
 package io.hotpair.engine.events;
 
 import io.hotpair.engine.internal.text.JsonText;
+import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.journal.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,6 +46,10 @@ public final class EventLog implements AutoCloseable {
   private final Thread writer;
   private final Thread teller;
   private volatile boolean isClosing;
+
+  /** Set after the last notice was published, because notices are events, too. */
+  private volatile boolean isComplete;
+
   private volatile IOException failure;
 
   /** Whether the file may end with half a line, as a process was killed or the disk was full. */
@@ -59,7 +64,8 @@ public final class EventLog implements AutoCloseable {
     writer = new Thread(this::drainUntilClosed, "event-log-" + source);
     writer.setDaemon(true);
     // Not the one that writes: a notice may be about the very disk that it waits for.
-    teller = new Thread(this::tellUntilClosed, "notices-" + source);
+    teller =
+        new Thread(() -> CallbackThreads.runMarked(this::tellUntilClosed), "notices-" + source);
     teller.setDaemon(true);
     notices.listen(this::logNotice);
   }
@@ -139,6 +145,7 @@ public final class EventLog implements AutoCloseable {
     do {
       isLast = isClosing;
       notices.tell(System.nanoTime());
+      Thread.interrupted(); // a flag that a listener left set would make this loop spin
       if (!isLast) {
         LockSupport.parkNanos(this, LOOK_NS);
       }
@@ -148,7 +155,7 @@ public final class EventLog implements AutoCloseable {
   private void drainUntilClosed() {
     boolean isLast;
     do {
-      isLast = isClosing && !teller.isAlive(); // notices are events, too
+      isLast = isComplete;
       if (drain() == 0 && !isLast) {
         LockSupport.parkNanos(this, LOOK_NS);
       }
@@ -183,9 +190,20 @@ public final class EventLog implements AutoCloseable {
       text.append(',');
       JsonText.appendString(text, String.valueOf(event.keyValues()[i]));
       text.append(':');
-      JsonText.append(text, event.keyValues()[i + 1]);
+      appendValue(event.keyValues()[i + 1]);
     }
     text.append("}\n");
+  }
+
+  /** A value may be the application's object, and its {@code toString} must not end the log. */
+  private void appendValue(Object value) {
+    int start = text.length();
+    try {
+      JsonText.append(text, value);
+    } catch (RuntimeException | StackOverflowError e) {
+      text.setLength(start);
+      JsonText.appendString(text, "not printable: " + e);
+    }
   }
 
   private void write() {
@@ -237,28 +255,18 @@ public final class EventLog implements AutoCloseable {
   @Override
   public void close() {
     isClosing = true;
-    boolean isInterrupted = awaitEnd(teller) | awaitEnd(writer);
+    awaitEnd(teller);
+    isComplete = true;
+    awaitEnd(writer);
     try {
       channel.close();
     } catch (IOException e) {
       failure = e;
     }
-    if (isInterrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 
-  /** Whether the calling thread was interrupted meanwhile: the end is awaited all the same. */
-  private static boolean awaitEnd(Thread thread) {
+  private static void awaitEnd(Thread thread) {
     LockSupport.unpark(thread);
-    boolean isInterrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        isInterrupted = true;
-      }
-    }
-    return isInterrupted;
+    CallbackThreads.awaitEnd(thread);
   }
 }

@@ -5,7 +5,7 @@ package io.hotpair.engine.events;
 public interface NoticeListener {
   /**
    * A condition has begun, or has ended. Called by the event log's own thread, in order; it may be
-   * slow, and must not throw.
+   * slow. If it throws, Hotpair raises a notice and keeps running; the call is not repeated.
    *
    * @param notice that says what the condition is.
    * @param isOver whether it has ended.

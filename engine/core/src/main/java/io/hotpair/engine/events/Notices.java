@@ -1,6 +1,7 @@
 package io.hotpair.engine.events;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ public final class Notices {
    */
   public static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(5);
 
+  /** How long a {@link #report reported} incident stays listed after it last happened. */
+  private static final long INCIDENT_NS = TimeUnit.MINUTES.toNanos(1);
+
   private final Map<String, Condition> conditions = new LinkedHashMap<>();
   private final List<Notice> ended = new ArrayList<>();
   private final List<NoticeListener> listeners = new CopyOnWriteArrayList<>();
@@ -43,6 +47,8 @@ public final class Notices {
     private final Notice notice;
     private final long dueNs;
     private boolean isTold;
+    private boolean isIncident;
+    private long expiresNs;
 
     private Condition(Notice notice, long dueNs) {
       this.notice = notice;
@@ -88,6 +94,26 @@ public final class Notices {
   }
 
   /**
+   * Raises a notice about an incident that has no observable end, such as an exception. The notice
+   * clears itself one minute after the last report. Until then it keeps its first text, so an
+   * incident that repeats does not flood the listeners.
+   *
+   * @param key of the incident.
+   * @param text what happened, its impact, and the remedy.
+   * @return true if the notice is new, false if it was only extended.
+   */
+  public synchronized boolean report(String key, String text) {
+    boolean isNew = !conditions.containsKey(key);
+    if (isNew) {
+      raise(key, text);
+    }
+    Condition condition = conditions.get(key);
+    condition.isIncident = true;
+    condition.expiresNs = System.nanoTime() + INCIDENT_NS;
+    return isNew;
+  }
+
+  /**
    * A condition holds no longer; nothing happens if it did not.
    *
    * @param key of the condition.
@@ -120,6 +146,9 @@ public final class Notices {
     List<Notice> over = List.of();
     List<Notice> begun = List.of();
     synchronized (this) {
+      if (!conditions.isEmpty()) {
+        clearExpired(nowNs);
+      }
       if (!ended.isEmpty()) {
         over = List.copyOf(ended);
         ended.clear();
@@ -128,8 +157,33 @@ public final class Notices {
         begun = takeDue(nowNs);
       }
     }
-    over.forEach(notice -> listeners.forEach(listener -> listener.onNotice(notice, true)));
-    begun.forEach(notice -> listeners.forEach(listener -> listener.onNotice(notice, false)));
+    over.forEach(notice -> publish(notice, true));
+    begun.forEach(notice -> publish(notice, false));
+  }
+
+  private void publish(Notice notice, boolean isOver) {
+    for (NoticeListener listener : listeners) {
+      try {
+        listener.onNotice(notice, isOver);
+      } catch (Throwable e) {
+        report(
+            "callback.noticeListener",
+            "CALLBACK_FAILED: A NoticeListener threw "
+                + e
+                + ". It may have missed notices, which are still in the event log. The process"
+                + " keeps running. Fix the listener.");
+      }
+    }
+  }
+
+  private void clearExpired(long nowNs) {
+    for (Iterator<Condition> each = conditions.values().iterator(); each.hasNext(); ) {
+      Condition condition = each.next();
+      if (condition.isIncident && condition.isTold && nowNs - condition.expiresNs >= 0) {
+        each.remove();
+        ended.add(condition.notice);
+      }
+    }
   }
 
   private List<Notice> takeDue(long nowNs) {

@@ -4,7 +4,10 @@ import org.agrona.DirectBuffer;
 
 /**
  * Takes the answers to an in-process client's operations. Called by the apply thread; must not
- * block.
+ * block. Each committed operation gets exactly one of the three calls. Once the replica has
+ * stopped, the remaining calls may come from another thread.
+ *
+ * <p>If a method throws, Hotpair raises a notice and keeps serving; the call is not repeated.
  */
 public interface InProcessAnswers {
   /**
@@ -19,10 +22,21 @@ public interface InProcessAnswers {
   void onAnswer(long clientSequence, long sequence, DirectBuffer buffer, int offset, int length);
 
   /**
-   * An operation was not sequenced, or was cut before it was committed: this node lost its place in
-   * between. It has no effect anywhere and may be offered again, here or on the new primary.
+   * An operation was not sequenced, or was cut before it was committed: this node stopped or lost
+   * the primary role in between. It has no effect anywhere and may be offered again, here or on the
+   * new primary.
    *
    * @param clientSequence that {@link InProcessIngress} gave it.
    */
   void onDropped(long clientSequence);
+
+  /**
+   * This node will never apply the operation, but another node or the next start may: the replica
+   * failed, was closed, or installed a snapshot after the operation was sequenced. Offering it
+   * again may apply it twice, so check the service's state first. By default nothing happens beyond
+   * the notice that the replica raises.
+   *
+   * @param clientSequence that {@link InProcessIngress} gave it.
+   */
+  default void onUnknown(long clientSequence) {}
 }

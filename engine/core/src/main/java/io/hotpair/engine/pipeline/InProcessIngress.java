@@ -17,7 +17,7 @@ public interface InProcessIngress extends AutoCloseable {
   /** {@link #tryClaim}: no room now; come again. */
   int BACK_PRESSURED = -1;
 
-  /** {@link #tryClaim}: this node does not sequence now. */
+  /** {@link #tryClaim}: this node is not the primary, has failed, or is closed. */
   int NOT_PRIMARY = -2;
 
   /**
@@ -33,6 +33,7 @@ public interface InProcessIngress extends AutoCloseable {
    * Buffer in which the claimed operation is to be written.
    *
    * @return the buffer.
+   * @throws IllegalStateException if nothing is claimed.
    */
   MutableDirectBuffer buffer();
 
@@ -44,13 +45,19 @@ public interface InProcessIngress extends AutoCloseable {
   int offset();
 
   /**
-   * Has the claimed operation sequenced.
+   * Has the claimed operation sequenced. If the replica has stopped since the claim, this method
+   * calls {@link InProcessAnswers#onDropped} itself.
    *
    * @return the client sequence with which its answer comes.
+   * @throws IllegalStateException if nothing is claimed.
    */
   long commit();
 
-  /** Gives the claimed room back. */
+  /**
+   * Gives the claimed room back.
+   *
+   * @throws IllegalStateException if nothing is claimed.
+   */
   void abort();
 
   /**

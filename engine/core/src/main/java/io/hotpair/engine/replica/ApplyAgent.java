@@ -21,15 +21,21 @@ final class ApplyAgent implements Agent {
     failure.check();
     try {
       return node.apply();
-    } catch (RuntimeException e) {
-      if (node.replicated().failedAt() > 0) {
+    } catch (Throwable e) {
+      // Skipping the operation is no remedy for a lack of memory or a fault of the disk.
+      boolean isOfHost = e instanceof OutOfMemoryError || e instanceof InternalError;
+      if (node.replicated().failedAt() > 0 && !isOfHost) {
         tell(node.replicated().failedAt(), e);
+      }
+      if (node.replicated().isInDoubt()) {
+        // Whatever its type: an AeronException from the service must not pass as a network warning.
+        failure.fail(e);
       }
       throw e;
     }
   }
 
-  private void tell(long sequence, RuntimeException e) {
+  private void tell(long sequence, Throwable e) {
     log.event("operationFailed", "sequence", sequence, "why", e.toString());
     log.notices()
         .raise(

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.aeron.exceptions.AeronException;
+import io.hotpair.journal.JournalException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.agrona.concurrent.AgentTerminationException;
@@ -28,7 +29,14 @@ final class FailureLatch {
       // The network's troubles are repaired or show as silence; they do not touch what this node
       // holds.
       onWarning.accept(error);
-    } else if (failure.compareAndSet(null, error)) {
+    } else {
+      fail(error);
+    }
+  }
+
+  /** Stops the replica, whatever the type of the error. Only the first failure is reported. */
+  void fail(Throwable error) {
+    if (failure.compareAndSet(null, error)) {
       onFailure.accept(error);
     }
   }
@@ -46,6 +54,11 @@ final class FailureLatch {
   /** Whether this node's state cannot be trusted any more. */
   boolean hasFailed() {
     return failure.get() != null;
+  }
+
+  /** Whether the replica stopped because its disk failed. */
+  boolean hasJournalFailed() {
+    return failure.get() instanceof JournalException;
   }
 
   /** Ends the calling agent if there was a failure. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.node.NodeEvents;
 import io.hotpair.engine.internal.node.NodeState;
 import io.hotpair.engine.internal.node.RulesAwaited;
@@ -47,6 +48,15 @@ final class LoggedNodeEvents implements NodeEvents {
   @Override
   public LongConsumer waits() {
     return waits;
+  }
+
+  @Override
+  public void onQueryFailed(Throwable error) {
+    // That type is how a service says that it does not support a query.
+    if (!(error instanceof UnsupportedOperationException)) {
+      new IsolatedFaults(log)
+          .onCallbackFailed("onQuery", "The query was refused, and the node keeps serving.", error);
+    }
   }
 
   @Override

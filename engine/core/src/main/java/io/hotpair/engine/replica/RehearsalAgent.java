@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.SharedRole;
@@ -58,10 +59,11 @@ final class RehearsalAgent implements Agent {
     }
     try {
       rehearse();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       // An interrupt is the node's end, which is nobody's failure.
       if (!Thread.currentThread().isInterrupted()) {
         log.event("notRehearsed", "why", String.valueOf(e.getMessage()));
+        new IsolatedFaults(log).onTaskFailed(roleName(), e);
       }
     } finally {
       IoUtil.delete(directory.toFile(), true);

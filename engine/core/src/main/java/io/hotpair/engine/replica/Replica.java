@@ -4,7 +4,9 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
@@ -19,10 +21,12 @@ import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.SetAside;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
@@ -33,9 +37,8 @@ import io.hotpair.transport.NodeTransport;
 import io.hotpair.transport.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -53,7 +56,8 @@ import org.agrona.concurrent.SystemNanoClock;
  * <p>Any thread may call its methods.
  */
 public final class Replica implements AutoCloseable {
-  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final ReplicaResources resources = new ReplicaResources();
+  private final CloseOnce closer;
   private final ReplicaContext context;
   private final ReplicaSettings settings;
   private final EventLog log;
@@ -67,7 +71,7 @@ public final class Replica implements AutoCloseable {
   private final EpochNanoClock epochClock;
   private final Node node;
   private final NodeOutputs outputs;
-  private ReplicaThreads threads;
+  private volatile ReplicaThreads threads;
 
   /** Recovers the node from its journal, and a snapshot that the journal continues. */
   private Replica(ReplicaContext context) {
@@ -75,6 +79,7 @@ public final class Replica implements AutoCloseable {
     settings = context.checked;
     log = context.isOwnEventLog ? opened(context.eventLog) : context.eventLog;
     failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
+    closer = new CloseOnce(this::release, failure::fail);
     roles = context.roleListener == null ? null : newRoleAgent();
     try {
       journal = opened(openJournal());
@@ -85,7 +90,8 @@ public final class Replica implements AutoCloseable {
       driver = openDriver();
       output = new TransportPeerOutput(settings.nodeId, driver::invoke);
       clocks = new HostClocks(settings.nodeId);
-      epochClock = context.clock == null ? clocks : context.clock;
+      epochClock =
+          context.clock == null ? clocks : new GuardedClock(context.clock, new IsolatedFaults(log));
       node = opened(newNode());
       if (settings.isObserver) {
         node.observe();
@@ -96,12 +102,12 @@ public final class Replica implements AutoCloseable {
         log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
       }
       start();
-    } catch (RuntimeException e) {
-      close();
-      throw e;
     } catch (OutOfMemoryError e) {
-      close();
+      CloseHelper.quietClose(this);
       throw settings.refuseRing("has no room left (" + e.getMessage() + ")");
+    } catch (RuntimeException | Error e) {
+      CloseHelper.quietClose(this);
+      throw e;
     }
   }
 
@@ -127,8 +133,9 @@ public final class Replica implements AutoCloseable {
    * @return the ingress, for one thread.
    */
   public InProcessIngress ingress(InProcessAnswers answers) {
+    Objects.requireNonNull(answers, "answers");
     long sessionId = ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
-    return node.inProcessIngress(sessionId, answers, driver::wake);
+    return node.inProcessIngress(sessionId, new GuardedAnswers(answers, log), driver::wake);
   }
 
   /**
@@ -144,10 +151,19 @@ public final class Replica implements AutoCloseable {
   /**
    * This node's role. It may have changed by the time it is read.
    *
-   * @return role.
+   * @return role; {@link ReplicaRole#RECOVERING} once the replica has failed or is closed.
    */
   public ReplicaRole role() {
-    return node.sharedRole().role().told();
+    return isRunning() ? node.sharedRole().role().told() : ReplicaRole.RECOVERING;
+  }
+
+  /**
+   * Whether the replica has neither failed nor been closed.
+   *
+   * @return false from the failure, or from the call of {@link #close}, onwards.
+   */
+  public boolean isRunning() {
+    return !node.sharedRole().isStopped();
   }
 
   /**
@@ -186,24 +202,65 @@ public final class Replica implements AutoCloseable {
     return driver.directory();
   }
 
-  /** Stops the threads, closes the network, then the journal. */
+  /**
+   * Stops the replica, fsyncs its journal and releases its resources. Accepted in-process
+   * operations get up to one second to complete, and each one gets its callback.
+   *
+   * <p>Any thread may call this method, more than once and concurrently. It waits until the replica
+   * is closed, even if the caller is interrupted. Only a call from a listener or from the service
+   * returns at once; the replica then closes after that callback has returned.
+   *
+   * @throws JournalException from the first call, if the final fsync failed. If that call did not
+   *     wait, the failure handler receives the exception.
+   */
   @Override
   public void close() {
-    while (!resources.isEmpty()) {
-      CloseHelper.quietClose(resources.pop());
+    stopServing();
+    if (threads != null && threads.isInCallerTurn()) {
+      closer.closeWithin(0);
+    } else {
+      closer.close();
+    }
+  }
+
+  private void release() {
+    if (threads != null) {
+      threads.drain();
+    }
+    JournalException unsynced = resources.closeAll(log);
+    // If the disk had failed before, the failure handler has already received the real cause.
+    if (unsynced != null && !failure.hasJournalFailed()) {
+      throw unsynced;
+    }
+  }
+
+  private void stopServing() {
+    if (node != null) { // null if the launch fails early
+      node.sharedRole().stop();
     }
   }
 
   /** Has it say nothing more to anybody, nor leave a last snapshot, as a process that is killed. */
   void fallSilent() {
     failure.silence();
+    stopServing();
+  }
+
+  private void onFailure(Throwable error) {
+    stopServing();
+    try {
+      setAsideOtherHistory(error);
+    } catch (RuntimeException e) {
+      error.addSuppressed(e);
+    }
+    new FailureHandlerThread(context.failureHandler, new IsolatedFaults(log)).accept(error);
   }
 
   /**
    * A node that followed another history than its primary's begins anew when it is launched next,
    * and keeps what it had: it may be all that is left of what clients were answered.
    */
-  private void onFailure(Throwable error) {
+  private void setAsideOtherHistory(Throwable error) {
     if (error instanceof OtherHistoryException other) {
       Path kept = SetAside.order(settings.directory, List.of(SnapshotStore.DIRECTORY_NAME));
       log.event(
@@ -222,7 +279,6 @@ public final class Replica implements AutoCloseable {
                   + kept
                   + ": 'hotpair journal diff' with the primary's journal names what is lost");
     }
-    context.failureHandler.accept(error);
   }
 
   private RoleAgent newRoleAgent() {
@@ -298,7 +354,8 @@ public final class Replica implements AutoCloseable {
     // Closed once no thread touches the state any more, and before anything else is closed.
     opened(this::logStop);
     opened(this::takeLastSnapshot);
-    threads = opened(new ReplicaThreads(context, driver, failure));
+    opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
+    threads = opened(new ReplicaThreads(context, driver, failure, new Duties(node, failure)));
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
     startBackground(cluster, keeper, upkeep, counters);
     opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
@@ -335,10 +392,10 @@ public final class Replica implements AutoCloseable {
       threads.holdLifelines(cluster, node.sharedRole());
     }
     threads.repeat("hotpair-membership", keeper::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
-    threads.repeat("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
+    threads.repeatIsolated("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
     snapshots.takeOf(node);
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
-    threads.startInBackground(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
+    threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     if (roles != null) {
       threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
     }
@@ -349,7 +406,7 @@ public final class Replica implements AutoCloseable {
     }
     threads.keepJournal(journal);
     Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
-    threads.startInBackground(probe, DiskProbe.IDLE_NS);
+    threads.startIsolated(probe, DiskProbe.IDLE_NS);
   }
 
   /** A node whose times cannot be shown serves all the same. */
@@ -372,7 +429,8 @@ public final class Replica implements AutoCloseable {
   }
 
   private void takeLastSnapshot() {
-    if (!failure.hasFailed()) {
+    // The service may have called System.exit in the middle of an operation.
+    if (!failure.hasFailed() && !node.replicated().isInDoubt()) {
       snapshots.takeLast(node);
     }
   }
@@ -388,7 +446,6 @@ public final class Replica implements AutoCloseable {
   }
 
   private <T extends AutoCloseable> T opened(T resource) {
-    resources.push(resource);
-    return resource;
+    return resources.add(resource);
   }
 }

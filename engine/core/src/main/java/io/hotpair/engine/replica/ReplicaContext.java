@@ -179,7 +179,7 @@ public final class ReplicaContext {
   /**
    * Sets what duty threads do while there is nothing to do, in place of {@code hotpair.idle}.
    *
-   * @param value gives a new one for each thread.
+   * @param value gives a new one for each thread. An exception from a strategy raises a notice.
    * @return this.
    */
   public ReplicaContext idleStrategy(Supplier<IdleStrategy> value) {
@@ -192,6 +192,7 @@ public final class ReplicaContext {
    * as it is, though the clocks of the other hosts may differ.
    *
    * @param value by default the host's clock, unless the other hosts' clocks show that it is wrong.
+   *     If it throws, Hotpair raises a notice and uses its last reading.
    * @return this.
    */
   public ReplicaContext clock(EpochNanoClock value) {
@@ -216,7 +217,7 @@ public final class ReplicaContext {
    * is silent or a disk that is nearly full. By default that goes to the event log only: a library
    * says nothing on its host's standard error unasked.
    *
-   * @param value called by the event log's thread; must not throw.
+   * @param value called by the event log's thread. An exception from it raises a notice.
    * @return this.
    */
   public ReplicaContext noticeListener(NoticeListener value) {
@@ -240,8 +241,8 @@ public final class ReplicaContext {
    * state diverged ({@link DivergenceException}), its service threw. The replica has fallen silent
    * by then and is to be closed.
    *
-   * @param value called once, by the thread that found it; by default the message goes to standard
-   *     error.
+   * @param value called once, on a thread of its own. It may block, close the replica, or call
+   *     {@code System.exit}. By default the message goes to standard error.
    * @return this.
    */
   public ReplicaContext failureHandler(Consumer<Throwable> value) {

@@ -42,6 +42,10 @@ public final class ReplicaHost implements AutoCloseable {
     return process;
   }
 
+  /**
+   * Accepts no more replicas, and stops once its replicas are closed. Any thread may call it, more
+   * than once.
+   */
   @Override
   public void close() {
     process.close();

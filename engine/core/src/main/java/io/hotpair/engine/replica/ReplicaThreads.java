@@ -2,11 +2,16 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.IsolatedAgent;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.internal.lifeline.Lifeline;
 import io.hotpair.engine.internal.lifeline.LifelineListener;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.SharedRole;
+import io.hotpair.engine.internal.threads.AgentThread;
+import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.MediaDriverLauncher;
@@ -18,7 +23,6 @@ import java.util.function.IntSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
@@ -36,7 +40,12 @@ final class ReplicaThreads implements AutoCloseable {
   private final ReplicaSettings settings;
   private final MediaDriverLauncher driver;
   private final FailureLatch failure;
-  private final Deque<AgentRunner> runners = new ArrayDeque<>();
+  private final IsolatedFaults faults;
+  private final Duties duties;
+  private final Deque<AgentThread> runners = new ArrayDeque<>();
+
+  /** Keeps another thread from closing the replica during {@link #doWork}. */
+  private final UseGuard callerTurns = new UseGuard();
 
   /** Ends the turns on a thread that is not this replica's own; null if there are none. */
   private AutoCloseable shared;
@@ -44,7 +53,10 @@ final class ReplicaThreads implements AutoCloseable {
   /** Null unless the embedding program drives it. */
   private AgentInvoker invoker;
 
-  ReplicaThreads(ReplicaContext context, MediaDriverLauncher driver, FailureLatch failure) {
+  ReplicaThreads(
+      ReplicaContext context, MediaDriverLauncher driver, FailureLatch failure, Duties duties) {
+    this.duties = duties;
+    faults = new IsolatedFaults(context.eventLog);
     this.driver = driver;
     this.context = context;
     this.failure = failure;
@@ -52,12 +64,15 @@ final class ReplicaThreads implements AutoCloseable {
   }
 
   /** The two duty cycles of the pipeline, on one thread or on one each. */
-  void startDuties(Agent sequencing, Agent applying) {
+  void startDuties(Agent sequencingAgent, Agent applyAgent) {
+    Agent sequencing = duties.watch(sequencingAgent);
+    Agent applying = duties.watch(applyAgent);
     Agent both = new CompositeAgent(sequencing, applying);
     if (!settings.host.threads().isShared()) {
       startDuty(applying, settings.applyCore);
-      startDuty(sequencing, settings.sequencingCore);
+      startDuty(attributed(sequencing), settings.sequencingCore);
     } else if (context.isDriven) {
+      duties.expectEnd(); // the application may interrupt its own thread
       invoker = new AgentInvoker(failure::onError, null, both);
       invoker.start();
     } else if (context.process != null) {
@@ -67,9 +82,16 @@ final class ReplicaThreads implements AutoCloseable {
     }
   }
 
+  private Agent attributed(Agent agent) {
+    return context.process == null ? agent : HostProcess.attribute(agent, failure::onError);
+  }
+
   private void startDuty(Agent agent, int core) {
     IdleStrategy given = context.idleStrategy == null ? null : context.idleStrategy.get();
-    IdleStrategy idle = given == null ? settings.host.threads().idle().newStrategy(driver) : given;
+    IdleStrategy idle =
+        given == null
+            ? settings.host.threads().idle().newStrategy(driver)
+            : new GuardedIdleStrategy(given, faults);
     start(idle, new PinnedAgent(agent, core));
   }
 
@@ -77,10 +99,45 @@ final class ReplicaThreads implements AutoCloseable {
     if (invoker == null) {
       throw new IllegalStateException("this replica has threads of its own");
     }
-    return invoker.invoke();
+    if (!callerTurns.enter()) {
+      return 0;
+    }
+    try {
+      int work = invoker.invoke();
+      if (!invoker.isRunning()) {
+        invoker.close(); // after an interrupt, Agrona stops the agent without closing it
+      }
+      return work;
+    } finally {
+      callerTurns.exit();
+    }
   }
 
-  /** Work that may take its time, on a thread of its own that mostly sleeps. */
+  /**
+   * Whether the caller is inside {@link #doWork}, and so must not wait for the replica to close.
+   */
+  boolean isInCallerTurn() {
+    return callerTurns.isEnteredByCaller();
+  }
+
+  /** Lets the accepted in-process operations complete, if threads are running that can do so. */
+  void drain() {
+    if (!context.isDriven) {
+      duties.drain();
+    }
+  }
+
+  /** Starts a background task whose failure only raises a notice; see {@link IsolatedAgent}. */
+  void startIsolated(Agent agent, long idleNs) {
+    startInBackground(new IsolatedAgent(agent, faults), idleNs);
+  }
+
+  /** The same for a task that must end when the replica fails. */
+  void repeatIsolated(String name, IntSupplier work, long idleNs) {
+    startIsolated(new Repeated(name, work, failure), idleNs);
+  }
+
+  /** Starts slow work on a thread that mostly sleeps. Any exception stops the replica. */
   void startInBackground(Agent agent, long idleNs) {
     start(new SleepingIdleStrategy(idleNs), agent);
   }
@@ -104,7 +161,7 @@ final class ReplicaThreads implements AutoCloseable {
               new LoggedLifeline(context.eventLog, notice),
               SystemNanoClock.INSTANCE,
               driver.keys());
-      startInBackground(lifeline, UPKEEP_IDLE_NS);
+      startIsolated(lifeline, UPKEEP_IDLE_NS);
     }
   }
 
@@ -113,7 +170,7 @@ final class ReplicaThreads implements AutoCloseable {
     if (settings.pipeline.durability() == Durability.FORCED) {
       return; // appending waits for the disk anyway
     }
-    startInBackground(journal.pageToucher(), PAGES_IDLE_NS);
+    startIsolated(journal.pageToucher(), PAGES_IDLE_NS);
     if (settings.forceRecords > 0 || settings.forceIntervalNs > 0) {
       PeriodicForce force =
           new PeriodicForce(
@@ -125,13 +182,14 @@ final class ReplicaThreads implements AutoCloseable {
   }
 
   private void start(IdleStrategy idle, Agent agent) {
-    AgentRunner runner = new AgentRunner(idle, failure::onError, null, agent);
-    runners.push(runner);
-    AgentRunner.startOnThread(runner, context.threadFactory);
+    runners.push(new AgentThread(agent, idle, failure::onError, context.threadFactory));
   }
 
   @Override
   public void close() {
+    duties.expectEnd();
+    callerTurns.shut();
+    callerTurns.awaitIdle();
     while (!runners.isEmpty()) {
       CloseHelper.quietClose(runners.pop());
     }

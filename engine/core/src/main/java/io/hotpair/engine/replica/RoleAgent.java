@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
 import java.util.Queue;
@@ -28,6 +29,7 @@ final class RoleAgent implements Agent {
   private NodeRole told = NodeRole.RECOVERING;
   private long toldApplied = -1;
   private long nextProgressNs;
+  private boolean isDivergenceTold;
 
   private record Change(NodeRole role, View view) {}
 
@@ -53,18 +55,30 @@ final class RoleAgent implements Agent {
 
   @Override
   public int doWork() {
-    for (Change change = changes.poll(); change != null; change = changes.poll()) {
-      tellRole(change);
-    }
+    tellChanges();
     if (told == NodeRole.CATCHING_UP) {
       tellProgress();
     }
-    long divergedAt = failure.divergedAt();
-    if (divergedAt > 0) {
-      tell(() -> listener.onDiverged(divergedAt));
-    }
     failure.check();
     return 0;
+  }
+
+  /** The replica has failed or is closing, so the listener must not keep its last role. */
+  @Override
+  public void onClose() {
+    tellChanges();
+    tellRole(new Change(NodeRole.RECOVERING, View.NONE));
+  }
+
+  private void tellChanges() {
+    for (Change change = changes.poll(); change != null; change = changes.poll()) {
+      tellRole(change);
+    }
+    long divergedAt = failure.divergedAt();
+    if (divergedAt > 0 && !isDivergenceTold) {
+      isDivergenceTold = true;
+      tell(() -> listener.onDiverged(divergedAt));
+    }
   }
 
   private void tellRole(Change change) {
@@ -96,9 +110,13 @@ final class RoleAgent implements Agent {
   private void tell(Runnable call) {
     try {
       call.run();
-    } catch (RuntimeException | Error e) {
+    } catch (Throwable e) {
       log.event("roleListenerFailed", "error", e.toString());
+      new IsolatedFaults(log)
+          .onCallbackFailed(
+              "RoleListener", "The node keeps serving, and the call is not repeated.", e);
     }
+    Thread.interrupted(); // a flag that the listener left set would end this thread
   }
 
   @Override

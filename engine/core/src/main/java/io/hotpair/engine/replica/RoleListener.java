@@ -9,12 +9,13 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
  *
  * <p>One thread of the replica's own calls all methods, in the order of what happened and soon
  * after it; {@link Replica#role()} may be further by then. A listener may take its time: neither
- * sequencing nor applying waits for it, only {@link Replica#close()} does, which it must not call
- * itself. What it throws goes to the event log and stops nothing.
+ * sequencing nor applying waits for it, only {@link Replica#close()} does. If a method throws,
+ * Hotpair raises a notice and keeps serving; the call is not repeated.
  */
 public interface RoleListener {
   /**
-   * The replica's role is another one.
+   * The replica's role has changed. When the replica fails or is closed, the last call passes
+   * {@link ReplicaRole#RECOVERING} and {@link View#NONE}.
    *
    * @param role that it has now.
    * @param view that gave it the role: who else is a member, and who is primary.

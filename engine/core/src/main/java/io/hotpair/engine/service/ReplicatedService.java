@@ -14,6 +14,9 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>All methods are called by one thread at a time, and each call sees what the ones before it
  * did. Operations and timers come from one thread; a snapshot may be read or written by another.
+ *
+ * <p>An exception from a method that may change the state stops the replica, because the state may
+ * be half changed. An exception from {@link #onQuery} does not.
  */
 public interface ReplicatedService {
   /**
@@ -94,7 +97,8 @@ public interface ReplicatedService {
   /**
    * Answers a question from the state as it is on this node, and changes nothing: no field, no
    * timer, no output. Not every node is asked, and no replay asks again. By default no question is
-   * answered. An exception is told to the client, and the replica goes on.
+   * answered. If it throws, the client receives a refusal and the replica keeps serving. Anything
+   * but an {@link UnsupportedOperationException} also raises a notice.
    *
    * @param query buffer that holds the question; valid only during the call.
    * @param offset where it begins.

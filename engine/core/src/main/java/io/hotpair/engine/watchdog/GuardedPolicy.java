@@ -28,7 +28,7 @@ final class GuardedPolicy implements PlacementPolicy {
         }
       }
       trouble = "chose " + chosen + ", which is none of " + candidates;
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       trouble = "failed: " + e;
     }
     errorHandler.onError(

@@ -56,7 +56,7 @@ public final class WatchdogContext {
    * Sets who hears of what is refused or degraded while the watchdog runs, such as a node that
    * waits for an operator's decision. By default that goes to the event log only.
    *
-   * @param value called by the event log's thread; must not throw.
+   * @param value called by the event log's thread. An exception from it raises a notice.
    * @return this.
    */
   public WatchdogContext noticeListener(NoticeListener value) {

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,30 @@ class EventLogTest {
       Pattern.compile("\\{\"atNs\":(-?\\d+),\"time\":\"([^\"]+)\",\"source\":\"node-0\",(.*)}");
 
   @TempDir private Path directory;
+
+  @Test
+  void shouldSurviveAnUnprintableValueAndACloseFromItsListener() throws Exception {
+    Object unprintable =
+        new Object() {
+          @Override
+          public String toString() {
+            throw new IllegalStateException("no text");
+          }
+        };
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    EventLog log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
+    log.notices()
+        .listen(
+            (notice, isOver) -> {
+              log.close();
+              closed.complete(null);
+            });
+    log.event("first", "value", unprintable);
+    log.notices().raise("disk", "the disk is full");
+    closed.get(60, TimeUnit.SECONDS);
+    String events = Files.readString(log.file());
+    assertTrue(events.contains("not printable") && events.contains("the disk is full"), events);
+  }
 
   @Test
   void shouldWriteEveryEventAsOneJsonLine() throws IOException {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,30 @@ class NoticesTest {
     notices.raise("disk", "the disk is full");
     assertEquals(List.of(), tell(0));
     assertEquals(List.of(new Notice("disk", "the disk is full")), notices.current());
+  }
+
+  @Test
+  void shouldPublishARepeatedIncidentOnceAndClearItLater() {
+    assertTrue(notices.report("callback", "first"));
+    assertFalse(notices.report("callback", "second"));
+    assertEquals(List.of("first"), tell(0));
+    assertEquals(List.of("over: first"), tell(TimeUnit.MINUTES.toNanos(2)));
+    assertEquals(List.of(), notices.current());
+  }
+
+  @Test
+  void shouldReachTheOtherListenersWhenOneThrows() {
+    List<String> keys = new ArrayList<>();
+    notices.listen(
+        (notice, isOver) -> {
+          throw new AssertionError(notice.text());
+        });
+    notices.listen((notice, isOver) -> keys.add(notice.key()));
+    notices.raise("disk", "the disk is full");
+    for (int i = 0; i < 3; i++) {
+      tell(0);
+    }
+    assertEquals(List.of("disk", "callback.noticeListener"), keys);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.internal.threads.AgentThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -7,10 +8,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
@@ -27,7 +26,7 @@ final class DutyThread implements Agent, AutoCloseable {
       new ManyToOneConcurrentArrayQueue<>(TASKS);
   private final List<Duty> duties = new ArrayList<>();
   private final Runnable wake;
-  private final AgentRunner runner;
+  private final AgentThread thread;
   private volatile boolean isEnded;
 
   /** An agent, and who hears of its errors. */
@@ -58,15 +57,18 @@ final class DutyThread implements Agent, AutoCloseable {
     void end() {
       if (!isEnded) {
         isEnded = true;
-        agent.onClose();
+        try {
+          agent.onClose();
+        } catch (RuntimeException e) {
+          errorHandler.onError(e); // its own handler, so that the other components keep running
+        }
       }
     }
   }
 
   DutyThread(IdleStrategy idle, ErrorHandler errorHandler, int core, Runnable wake) {
     this.wake = wake;
-    runner = new AgentRunner(idle, errorHandler, null, new PinnedAgent(this, core));
-    AgentRunner.startOnThread(runner);
+    thread = new AgentThread(new PinnedAgent(this, core), idle, errorHandler);
   }
 
   void add(Agent agent, ErrorHandler errorHandler) {
@@ -92,7 +94,10 @@ final class DutyThread implements Agent, AutoCloseable {
    */
   <T> T call(Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);
-    while (!isEnded && !tasks.offer(task)) {
+    if (thread.isCurrent()) {
+      task.run(); // a callback on this thread would otherwise wait for itself
+    }
+    while (!task.isDone() && !isEnded && !tasks.offer(task)) {
       Thread.onSpinWait();
     }
     wake.run();
@@ -101,8 +106,8 @@ final class DutyThread implements Agent, AutoCloseable {
         try {
           return task.get(LOOK_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-          if (isEnded) {
-            task.run();
+          if (isEnded || thread.isExiting()) {
+            runInPlace(task);
           }
         }
       }
@@ -115,6 +120,11 @@ final class DutyThread implements Agent, AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     }
+  }
+
+  /** Several components may close at once, and the list of duties is not thread-safe. */
+  private synchronized void runInPlace(FutureTask<?> task) {
+    task.run();
   }
 
   @Override
@@ -144,6 +154,6 @@ final class DutyThread implements Agent, AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietClose(runner);
+    thread.close();
   }
 }

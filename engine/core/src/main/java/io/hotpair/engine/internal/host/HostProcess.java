@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.host;
 
+import io.aeron.exceptions.AeronException;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.transport.MediaDriverLauncher;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -10,13 +12,19 @@ import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
 
 /**
  * What the replicas, or the watchdogs, of one process share: a media driver and, where threads are
  * shared, the thread that does all duties. Any thread may call it.
  */
 public final class HostProcess implements AutoCloseable {
+  /** The handler of the component whose agent the current thread is running, or null. */
+  private static final ThreadLocal<ErrorHandler> RUNNING = new ThreadLocal<>();
+
   private final List<ErrorHandler> listeners = new CopyOnWriteArrayList<>();
+  private final CloseOnce closer = new CloseOnce(this::release);
+  private boolean isClosed;
   private final MediaDriverLauncher driver;
 
   /** Null where each replica has threads of its own. */
@@ -64,8 +72,25 @@ public final class HostProcess implements AutoCloseable {
     return duties != null;
   }
 
+  /**
+   * Aeron passes what a message handler throws to the driver's one error handler. Such an
+   * exception, a divergence for example, concerns only the component that was polling.
+   */
   private void onError(Throwable error) {
-    listeners.forEach(listener -> listener.onError(error));
+    ErrorHandler polling = RUNNING.get();
+    boolean isFromHandler =
+        error instanceof Exception
+            && !(error instanceof AeronException || error instanceof AgentTerminationException);
+    if (polling != null && isFromHandler) {
+      polling.onError(error);
+    } else {
+      listeners.forEach(listener -> listener.onError(error));
+    }
+  }
+
+  /** Wraps an agent so that what its message handlers throw goes to one component only. */
+  public static Agent attribute(Agent agent, ErrorHandler errorHandler) {
+    return new Attributed(agent, errorHandler);
   }
 
   /** Open until this is closed. */
@@ -73,10 +98,21 @@ public final class HostProcess implements AutoCloseable {
     return driver;
   }
 
-  /** Tells of the media driver's troubles from now on, on any thread. */
-  public AutoCloseable listen(ErrorHandler listener) {
+  /**
+   * Registers a component, which receives the media driver's errors on any thread. The driver stays
+   * open until every registration is closed.
+   *
+   * @throws IllegalStateException if this was closed.
+   */
+  public synchronized AutoCloseable listen(ErrorHandler listener) {
+    if (isClosed) {
+      throw new IllegalStateException("This ReplicaHost is closed. Launch another one.");
+    }
     listeners.add(listener);
-    return () -> listeners.remove(listener);
+    return () -> {
+      listeners.remove(listener);
+      closeIfUnused();
+    };
   }
 
   /**
@@ -106,12 +142,57 @@ public final class HostProcess implements AutoCloseable {
    * @return ends that; the agent has had its last turn when it returns.
    */
   public AutoCloseable start(Agent agent, ErrorHandler errorHandler) {
-    duties.add(agent, errorHandler);
-    return () -> duties.remove(agent);
+    Agent attributed = attribute(agent, errorHandler);
+    duties.add(attributed, errorHandler);
+    return () -> duties.remove(attributed);
   }
 
+  /** Takes effect with the last component, whose threads would otherwise use unmapped buffers. */
   @Override
   public void close() {
+    synchronized (this) {
+      isClosed = true;
+    }
+    closeIfUnused();
+  }
+
+  private void closeIfUnused() {
+    synchronized (this) {
+      if (!isClosed || !listeners.isEmpty()) {
+        return;
+      }
+    }
+    closer.close();
+  }
+
+  private void release() {
     CloseHelper.quietCloseAll(duties, driver);
+  }
+
+  private record Attributed(Agent agent, ErrorHandler handler) implements Agent {
+    @Override
+    public void onStart() {
+      agent.onStart();
+    }
+
+    @Override
+    public int doWork() throws Exception {
+      RUNNING.set(handler);
+      try {
+        return agent.doWork();
+      } finally {
+        RUNNING.set(null); // remove() would allocate in the next cycle
+      }
+    }
+
+    @Override
+    public void onClose() {
+      agent.onClose();
+    }
+
+    @Override
+    public String roleName() {
+      return agent.roleName();
+    }
   }
 }

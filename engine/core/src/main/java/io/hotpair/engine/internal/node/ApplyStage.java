@@ -37,6 +37,7 @@ final class ApplyStage {
       StageTools tools,
       ReplicatedState state,
       Egress egress,
+      QueryDesk queries,
       SharedRole sharedRole,
       DigestLog digests,
       WaitMeter waits,
@@ -50,7 +51,7 @@ final class ApplyStage {
     this.digests = digests;
     this.waits = waits;
     this.depot = depot;
-    queries = new QueryDesk(state, egress);
+    this.queries = queries;
     position = ring.applied().get();
   }
 

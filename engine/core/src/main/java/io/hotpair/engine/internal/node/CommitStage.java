@@ -80,9 +80,12 @@ final class CommitStage {
     return firstMoved;
   }
 
-  /** Voids what is in the ring and not committed: a snapshot takes its place. */
+  /**
+   * Voids what is in the ring and not committed: a snapshot takes its place. The snapshot may
+   * contain these operations, so they must not be reported as dropped.
+   */
   void drop() {
-    voidBehind(protocol.committed(), protocol.committed());
+    voidBehind(protocol.committed(), journal.lastSequence());
   }
 
   /** Voids what is behind one record; what is behind another one as well is gone for good. */

@@ -6,7 +6,6 @@ import io.hotpair.engine.internal.query.QueryDesk;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerOutput;
 import io.hotpair.engine.internal.session.Session;
-import io.hotpair.engine.pipeline.InProcessAnswers;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -94,9 +93,9 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   public void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     if (session.id() < 0) {
-      InProcessAnswers answers = inProcess.answers(session.id());
-      if (answers != null) {
-        answers.onAnswer(clientSequence, sequence, buffer, 0, length);
+      InProcessClient client = inProcess.client(session.id());
+      if (client != null) {
+        client.onAnswer(clientSequence, sequence, buffer, length);
       }
     } else if (isAnswering()) {
       SessionEgress egress = egresses.get(session.id());
@@ -199,6 +198,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   /** All sessions are others now: the ways to their clients are opened anew. */
   void onStateReplaced() {
     close();
+    inProcess.onStateReplaced();
     secondAnswers.clear();
     isActive = false;
     hasBacklog = false;
@@ -206,9 +206,9 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   void onDropped(long sessionId, long clientSequence) {
     if (sessionId < 0) {
-      InProcessAnswers answers = inProcess.answers(sessionId);
-      if (answers != null) {
-        answers.onDropped(clientSequence);
+      InProcessClient client = inProcess.client(sessionId);
+      if (client != null) {
+        client.onDropped(clientSequence);
       }
     }
   }

@@ -2,29 +2,36 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.journal.sbe.RecordKind;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 /**
  * The clients in this process, and where their answers go. Any thread, but for what says otherwise.
  */
 final class InProcessClients {
   private final Map<Long, WeakReference<InProcessIngress>> ingresses = new ConcurrentHashMap<>();
-  private final Map<Long, InProcessAnswers> registered = new ConcurrentHashMap<>();
+  private final Map<Long, InProcessClient> registered = new ConcurrentHashMap<>();
+  private final AtomicBoolean isEnded = new AtomicBoolean();
 
   /** Apply thread only: a look at the others would allocate. */
-  private final Long2ObjectHashMap<InProcessAnswers> answers = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<InProcessClient> cached = new Long2ObjectHashMap<>();
 
-  void register(long sessionId, InProcessIngress ingress, InProcessAnswers taker) {
+  InProcessClient register(long sessionId, InProcessIngress ingress, InProcessAnswers answers) {
+    InProcessClient client = new InProcessClient(answers);
     ingresses.put(sessionId, new WeakReference<>(ingress));
-    registered.put(sessionId, taker);
+    registered.put(sessionId, client);
+    return client;
   }
 
   /** A client offers nothing any more; what it has offered is still answered. */
   void onDone(long sessionId) {
     ingresses.remove(sessionId);
+    forgetIfSettled(sessionId);
   }
 
   /**
@@ -40,24 +47,68 @@ final class InProcessClients {
     return !ingresses.isEmpty();
   }
 
-  /** Who takes the answers of a session; null if nobody does here. Apply thread. */
-  InProcessAnswers answers(long sessionId) {
-    InProcessAnswers taker = answers.get(sessionId);
-    if (taker == null && !registered.isEmpty()) {
-      taker = registered.remove(sessionId);
-      if (taker != null) {
-        answers.put(sessionId, taker);
+  /** Whether any accepted operation still waits for its callback. */
+  boolean hasPending() {
+    return registered.values().stream().anyMatch(InProcessClient::hasPending);
+  }
+
+  /** The client of a session, or null if it is not in this process. Apply thread. */
+  InProcessClient client(long sessionId) {
+    InProcessClient client = cached.get(sessionId);
+    if (client == null && !registered.isEmpty()) {
+      client = registered.get(sessionId);
+      if (client != null) {
+        cached.put(sessionId, client);
       }
     }
-    return taker;
+    return client;
   }
 
   /** A session ended; that of a live client begins again with its next operation. Apply thread. */
   void onClosed(long sessionId) {
     if (!isLive(sessionId)) {
       ingresses.remove(sessionId);
-      registered.remove(sessionId);
-      answers.remove(sessionId);
+      cached.remove(sessionId);
+      forgetIfSettled(sessionId);
     }
+  }
+
+  private void forgetIfSettled(long sessionId) {
+    registered.computeIfPresent(sessionId, (id, client) -> client.hasPending() ? client : null);
+  }
+
+  /** A snapshot replaced the records of all pending operations, and may contain them. */
+  void onStateReplaced() {
+    registered.values().forEach(InProcessClient::abandonPending);
+  }
+
+  /**
+   * Gives each pending operation its last callback, once no other thread sequences or applies. Only
+   * the first call has an effect.
+   */
+  void end(OperationRing ring) {
+    if (isEnded.compareAndSet(false, true)) {
+      registered.forEach(
+          (sessionId, client) -> {
+            long last = client.end();
+            client.settleRest(last, withoutEffect(ring, sessionId)::contains);
+          });
+    }
+  }
+
+  /** The operations in the ring that no journal has, here or on another node. */
+  private static LongHashSet withoutEffect(OperationRing ring, long sessionId) {
+    LongHashSet found = new LongHashSet();
+    long last = ring.lastClaimed();
+    for (long position = ring.applied().get() + 1; position <= last; position++) {
+      RingSlot slot = ring.slot(position);
+      if (ring.isPublished(position)
+          && slot.kind() == RecordKind.OPERATION
+          && slot.sessionId() == sessionId
+          && (slot.state() == SlotState.DROPPED || slot.sequence() == 0)) {
+        found.add(slot.clientSequence());
+      }
+    }
+    return found;
   }
 }

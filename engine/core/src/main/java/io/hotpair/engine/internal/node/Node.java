@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.query.QueryDesk;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
@@ -143,7 +144,9 @@ public final class Node implements AutoCloseable {
     StageTools ofApplying =
         new StageTools(ring, observer, new TurnLimit(nanoClock, waits.turnNs()));
     WaitMeter meter = new WaitMeter(sharedRole, clocks.wall(), events.waits());
-    applyStage = new ApplyStage(ofApplying, state, egress, sharedRole, digests, meter, depot);
+    QueryDesk queries = new QueryDesk(state, egress, events::onQueryFailed);
+    applyStage =
+        new ApplyStage(ofApplying, state, egress, queries, sharedRole, digests, meter, depot);
     timers = new TimerFeed(ring, state, sharedRole, clocks);
     acks =
         new AckSender(
@@ -651,6 +654,17 @@ public final class Node implements AutoCloseable {
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
     return new RingIngress(ring, sharedRole, inProcess, sessionId, answers, wake);
+  }
+
+  /** Whether an in-process operation still waits for its callback. Any thread. */
+  public boolean hasInProcessPending() {
+    return inProcess.hasPending();
+  }
+
+  /** Gives each pending in-process operation its last callback, once no thread runs this node. */
+  public void endInProcess() {
+    sharedRole.stop();
+    inProcess.end(ring);
   }
 
   /** Where this node is on its way. */

@@ -17,6 +17,9 @@ public interface NodeEvents {
     return ns -> {};
   }
 
+  /** The service threw from {@code onQuery}, and the query was refused. Apply thread. */
+  default void onQueryFailed(Throwable error) {}
+
   /** A view was adopted. */
   default void onView(View view, NodeRole role) {}
 

@@ -132,6 +132,11 @@ public final class OperationRing {
     ring.publish(position);
   }
 
+  /** The highest position that was claimed; it may not be published yet. */
+  long lastClaimed() {
+    return ring.getCursor();
+  }
+
   boolean isPublished(long position) {
     return ring.isAvailable(position);
   }

@@ -13,6 +13,7 @@ final class RingIngress implements InProcessIngress {
   private final OperationRing ring;
   private final SharedRole sharedRole;
   private final InProcessClients clients;
+  private final InProcessClient client;
   private final long sessionId;
   private final SlotPublisher publisher;
   private long openedInEpoch;
@@ -36,7 +37,7 @@ final class RingIngress implements InProcessIngress {
     this.sessionId = sessionId;
     publisher = new SlotPublisher(ring);
     this.clients = clients;
-    clients.register(sessionId, this, answers);
+    client = clients.register(sessionId, this, answers);
   }
 
   @Override
@@ -53,7 +54,7 @@ final class RingIngress implements InProcessIngress {
       throw new IllegalStateException("this ingress was closed");
     }
     long epoch = sharedRole.sequencingEpoch();
-    if (epoch == 0) {
+    if (epoch == 0 || sharedRole.isStopped()) {
       return NOT_PRIMARY;
     }
     if (sharedRole.isIntakeStopped()) {
@@ -71,23 +72,37 @@ final class RingIngress implements InProcessIngress {
       return BACK_PRESSURED;
     }
     claimedLength = length;
-    ring.slot(position, RecordLayout.recordLength(length));
+    try {
+      ring.slot(position, RecordLayout.recordLength(length));
+    } catch (OutOfMemoryError e) {
+      abort(); // a claim that is never published stalls the ring
+      throw e;
+    }
     return CLAIMED;
   }
 
   @Override
   public MutableDirectBuffer buffer() {
+    requireClaim("buffer");
     return ring.slot(position).buffer();
   }
 
   @Override
   public int offset() {
-    return ring.slot(position).offset();
+    return RecordLayout.PAYLOAD_OFFSET;
   }
 
   @Override
   public long commit() {
+    requireClaim("commit");
     clientSequence++;
+    if (!client.accept(clientSequence)) {
+      // The node stopped after the claim, and no thread will look at the slot.
+      long refused = clientSequence;
+      abort();
+      client.onRefused(refused);
+      return refused;
+    }
     publisher.claimed(position, RecordKind.OPERATION, sessionId, clientSequence, claimedLength);
     publish();
     return clientSequence;
@@ -95,6 +110,7 @@ final class RingIngress implements InProcessIngress {
 
   @Override
   public void abort() {
+    requireClaim("abort");
     ring.slot(position).drop();
     publish();
   }
@@ -112,6 +128,16 @@ final class RingIngress implements InProcessIngress {
     if (openedInEpoch != 0 && openedInEpoch == sharedRole.sequencingEpoch()) {
       // If there is no room now, the primary ends it as that of a silent client.
       publisher.sessionClose(sessionId, clientSequence);
+    }
+  }
+
+  /** Without a claim, the position would name a slot that another producer or stage owns. */
+  private void requireClaim(String method) {
+    if (position == NOTHING) {
+      throw new IllegalStateException(
+          method
+              + "() was called without a claim, and had no effect. Call it only after tryClaim has"
+              + " returned CLAIMED, and end each claim with one commit() or abort().");
     }
   }
 

@@ -20,6 +20,7 @@ public final class SharedRole {
   private volatile long version;
   private volatile boolean isFirstToAnswer;
   private volatile long heldByPrimary;
+  private volatile boolean isStopped;
 
   /** Sequencing thread. */
   public void set(NodeRole newRole, long newSequencingEpoch, boolean connected, boolean answering) {
@@ -27,6 +28,15 @@ public final class SharedRole {
     sequencingEpoch = newSequencingEpoch;
     isConnected = connected;
     isAnswering = answering;
+  }
+
+  /** The node has failed or is closing, whatever its last role was. This is final. Any thread. */
+  public void stop() {
+    isStopped = true;
+  }
+
+  public boolean isStopped() {
+    return isStopped;
   }
 
   public NodeRole role() {

@@ -6,6 +6,7 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.sbe.QueryDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,11 +18,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class QueryDesk {
   private static final int INITIAL_CAPACITY = 4096;
+  private static final int LONGEST_REASON = 1000;
   private static final String TOO_EARLY =
       "a node runs a build that does not know sequenced questions: upgrade it, or ask without";
 
   private final ReplicatedState state;
   private final Clients clients;
+  private final Consumer<Throwable> onServiceFailure;
   private final QueryDecoder query = new QueryDecoder();
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_CAPACITY);
@@ -36,7 +39,9 @@ public final class QueryDesk {
         Status status, long sessionId, long number, long applied, DirectBuffer buffer, int length);
   }
 
-  public QueryDesk(ReplicatedState state, Clients clients) {
+  /** The consumer receives what the service throws from {@code onQuery}. */
+  public QueryDesk(ReplicatedState state, Clients clients, Consumer<Throwable> onServiceFailure) {
+    this.onServiceFailure = onServiceFailure;
     this.state = state;
     this.clients = clients;
   }
@@ -53,17 +58,31 @@ public final class QueryDesk {
     }
     int offset = question.offset() + QueryDecoder.BLOCK_LENGTH;
     int length = question.length() - QueryDecoder.BLOCK_LENGTH;
+    int answerLength;
     try {
-      int answerLength = state.onQuery(question.buffer(), offset, length, answer);
-      if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
-        send(Status.QUERY_ANSWERED, question, applied, answer, answerLength);
-      } else {
-        refuse(question, applied, "the answer has " + answerLength + " bytes, which is too long");
-      }
-    } catch (RuntimeException e) {
-      // It has changed nothing, so the state is as good as before.
+      answerLength = answer(question.buffer(), offset, length);
+    } catch (Throwable e) {
+      // A query changes nothing, so the state is intact even after an Error. The client would
+      // repeat the query on the other node, so stopping here would stop both.
+      onServiceFailure.accept(e);
       refuse(question, applied, e.toString());
+      return;
     }
+    if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
+      send(Status.QUERY_ANSWERED, question, applied, answer, answerLength);
+    } else {
+      refuse(question, applied, "the answer has " + answerLength + " bytes, which is too long");
+    }
+  }
+
+  private int answer(DirectBuffer buffer, int offset, int length) {
+    int answerLength = state.onQuery(buffer, offset, length, answer);
+    boolean isTooLong = answerLength > ReplicatedService.MAX_ANSWER_LENGTH;
+    if (answerLength < 0 || (answerLength > answer.capacity() && !isTooLong)) {
+      throw new IllegalStateException(
+          "onQuery returned " + answerLength + ", which is not the length of what it wrote");
+    }
+    return answerLength;
   }
 
   /**
@@ -77,7 +96,9 @@ public final class QueryDesk {
   }
 
   private void refuse(Operation question, long applied, String reason) {
-    UnsafeBuffer text = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
+    // An exception's message may be longer than the network carries.
+    String start = reason.substring(0, Math.min(reason.length(), LONGEST_REASON));
+    UnsafeBuffer text = new UnsafeBuffer(start.getBytes(StandardCharsets.UTF_8));
     send(Status.QUERY_REFUSED, question, applied, text, text.capacity());
   }
 

@@ -52,6 +52,9 @@ public final class ReplicatedState implements ServiceContext {
   private long ignored;
   private long failedAt;
 
+  /** Stays set if the service throws from a callback that may change its state. */
+  private boolean isServiceRunning;
+
   /**
    * Creates an empty state and starts the service. The window, how many operations a client may
    * have unanswered, is a power of two, and the same on all nodes.
@@ -126,14 +129,16 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   private int answerTo(Operation operation) {
+    // Stays set whatever the service throws, an Error too.
+    failedAt = operation.sequence();
+    int length;
     try {
-      return service.onOperation(operation, answer);
+      length = service.onOperation(operation, answer);
     } catch (RuntimeException e) {
-      failedAt = operation.sequence();
-      int length = service.onFailedOperation(operation, e, answer);
-      failedAt = 0;
-      return length;
+      length = service.onFailedOperation(operation, e, answer);
     }
+    failedAt = 0;
+    return length;
   }
 
   private void onAnswered(Session session, Operation operation, int length) {
@@ -163,6 +168,11 @@ public final class ReplicatedState implements ServiceContext {
     return failedAt;
   }
 
+  /** Whether a callback that may change the service's state has not returned normally. */
+  public boolean isInDoubt() {
+    return failedAt != 0 || isServiceRunning;
+  }
+
   /** Begins a session; one that exists stays as it is. */
   public void onSessionOpen(
       long sessionId, int responseStreamId, String responseChannel, long timestampNs) {
@@ -170,7 +180,9 @@ public final class ReplicatedState implements ServiceContext {
     if (session == null) {
       session = new Session(sessionId, responseStreamId, responseChannel, window);
       sessions.put(sessionId, session);
+      isServiceRunning = true;
       service.onSessionOpen(sessionId, timestampNs);
+      isServiceRunning = false;
     }
     output.onOpened(session);
   }
@@ -179,7 +191,9 @@ public final class ReplicatedState implements ServiceContext {
     Session session = sessions.remove(sessionId);
     if (session != null) {
       closed.add(sessionId);
+      isServiceRunning = true;
       service.onSessionClose(sessionId, timestampNs);
+      isServiceRunning = false;
       output.onClosed(session);
     }
   }
@@ -200,7 +214,9 @@ public final class ReplicatedState implements ServiceContext {
               + ": run the newer build on this node");
     }
     if (next.service() != rules.service()) {
+      isServiceRunning = true;
       service.onRulesVersion(next.service());
+      isServiceRunning = false;
     }
     rules = next;
     carryOutputs();
@@ -222,7 +238,9 @@ public final class ReplicatedState implements ServiceContext {
             ? timers.fire(correlationId, timestampNs)
             : timers.cancel(correlationId);
     if (isFiring) {
+      isServiceRunning = true;
       service.onTimer(correlationId, timestampNs);
+      isServiceRunning = false;
     }
   }
 

@@ -7,6 +7,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.protocol.placement.PrimaryScheduler;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
+import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.function.Function;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
@@ -39,7 +39,7 @@ public final class SharedWatch implements AutoCloseable {
   private final SystemSettings system;
   private final ErrorHandler errorHandler;
   private EventLog log;
-  private AgentRunner drains;
+  private AgentThread drains;
 
   /**
    * Starts it, with nothing watched yet; the handler is told what the scheduler throws.
@@ -92,11 +92,10 @@ public final class SharedWatch implements AutoCloseable {
     try {
       log = EventLog.open(directory.resolve("scheduler-events.jsonl"), "scheduler");
       Drains agent = new Drains(directory, this, log);
-      drains = new AgentRunner(new SleepingIdleStrategy(LOOK_NS), errorHandler, null, agent);
+      drains = new AgentThread(agent, new SleepingIdleStrategy(LOOK_NS), errorHandler);
     } catch (IOException e) {
       throw common.refuse(Setting.DIR, e.getMessage());
     }
-    AgentRunner.startOnThread(drains);
   }
 
   /** Asks the scheduler, on its thread. */

@@ -1,0 +1,97 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.node.Node;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+
+/**
+ * Watches the end of the sequencing and apply agents. When the first one ends, for any reason, the
+ * replica stops reporting its role. When the last one ends, every pending in-process operation gets
+ * its callback.
+ */
+final class Duties {
+  /** A healthy pair needs less than a millisecond; this also covers a failover of the standby. */
+  private static final long DRAIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long DRAIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final Node node;
+  private final FailureLatch failure;
+  private final AtomicInteger running = new AtomicInteger();
+  private volatile boolean isEndExpected;
+
+  Duties(Node node, FailureLatch failure) {
+    this.node = node;
+    this.failure = failure;
+  }
+
+  /** Wraps an agent. Wrap both before either starts. */
+  Agent watch(Agent agent) {
+    running.incrementAndGet();
+    return new Watched(agent);
+  }
+
+  /** From now on the end of an agent is not a failure. */
+  void expectEnd() {
+    isEndExpected = true;
+  }
+
+  /** Gives the running agents a moment to answer the in-process operations that were accepted. */
+  void drain() {
+    long deadlineNs = System.nanoTime() + DRAIN_TIMEOUT_NS;
+    while (node.hasInProcessPending()
+        && !failure.hasFailed()
+        && System.nanoTime() - deadlineNs < 0) {
+      LockSupport.parkNanos(DRAIN_CHECK_NS);
+    }
+  }
+
+  private final class Watched implements Agent {
+    private final Agent agent;
+
+    Watched(Agent agent) {
+      this.agent = agent;
+    }
+
+    @Override
+    public void onStart() {
+      agent.onStart();
+    }
+
+    @Override
+    public int doWork() throws Exception {
+      try {
+        return agent.doWork();
+      } catch (Error e) {
+        // Agrona would end the thread without calling onClose.
+        failure.fail(e);
+        throw new AgentTerminationException(e);
+      }
+    }
+
+    @Override
+    public void onClose() {
+      node.sharedRole().stop();
+      if (!isEndExpected) {
+        failure.fail(
+            new IllegalStateException(
+                "The thread of "
+                    + roleName()
+                    + " was interrupted, so this replica has stopped. Restart it. Stop a replica"
+                    + " with close(), and do not leave the interrupt flag set in a callback."));
+      }
+      agent.onClose();
+      if (running.decrementAndGet() == 0) {
+        node.endInProcess();
+      }
+    }
+
+    @Override
+    public String roleName() {
+      return agent.roleName();
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import org.agrona.DirectBuffer;
+
+/**
+ * Keeps an exception in the application's answer callback away from the apply thread. The operation
+ * has been applied completely by then, so the replicated state is intact.
+ */
+record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProcessAnswers {
+  @Override
+  public void onAnswer(
+      long clientSequence, long sequence, DirectBuffer buffer, int offset, int length) {
+    try {
+      answers.onAnswer(clientSequence, sequence, buffer, offset, length);
+    } catch (Throwable e) {
+      report("onAnswer", "Operation " + clientSequence + " was applied", e);
+    }
+  }
+
+  @Override
+  public void onDropped(long clientSequence) {
+    try {
+      answers.onDropped(clientSequence);
+    } catch (Throwable e) {
+      report("onDropped", "Operation " + clientSequence + " had no effect", e);
+    }
+  }
+
+  @Override
+  public void onUnknown(long clientSequence) {
+    // Also a notice, because an application that does not override onUnknown would learn nothing.
+    log.notices()
+        .report(
+            "outcomeUnknown",
+            "OUTCOME_UNKNOWN: This node will not apply some in-process operations that it accepted."
+                + " Another node may have committed them. Check the service's state before you"
+                + " offer them again; InProcessAnswers.onUnknown names each one.");
+    try {
+      answers.onUnknown(clientSequence);
+    } catch (Throwable e) {
+      report("onUnknown", "The outcome of operation " + clientSequence + " is unknown", e);
+    }
+  }
+
+  private void report(String method, String outcome, Throwable error) {
+    new IsolatedFaults(log)
+        .onCallbackFailed(
+            "InProcessAnswers." + method, outcome + ", and the call is not repeated.", error);
+  }
+}

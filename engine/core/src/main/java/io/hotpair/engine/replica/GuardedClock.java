@@ -1,0 +1,33 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.host.IsolatedFaults;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.EpochNanoClock;
+
+/**
+ * The application's clock. While it throws, its last reading stands in. The host's clock cannot: it
+ * may be far ahead, and replicated time never goes back. Any thread.
+ */
+final class GuardedClock implements EpochNanoClock {
+  private final EpochNanoClock clock;
+  private final IsolatedFaults faults;
+  private final AtomicLong lastNs = new AtomicLong();
+
+  GuardedClock(EpochNanoClock clock, IsolatedFaults faults) {
+    this.clock = clock;
+    this.faults = faults;
+  }
+
+  @Override
+  public long nanoTime() {
+    try {
+      long nowNs = clock.nanoTime();
+      lastNs.setRelease(nowNs);
+      return nowNs;
+    } catch (Throwable e) {
+      faults.onCallbackFailed(
+          "clock", "The node keeps serving, but timestamps lag and timers may fire late.", e);
+      return lastNs.get();
+    }
+  }
+}
