@@ -188,12 +188,16 @@ final class SettingsOptions {
   public String toString() {
     StringBuilder text = new StringBuilder();
     if (systemFile != null) {
-      text.append(" --system ").append(systemFile);
+      text.append(" --system ").append(quoted(systemFile.toString()));
     } else if (file != null) {
-      text.append(" --config ").append(file);
+      text.append(" --config ").append(quoted(file.toString()));
     }
-    overrides.forEach((key, value) -> text.append(" --set ").append(key + "=" + value));
+    overrides.forEach((key, value) -> text.append(" --set ").append(quoted(key + "=" + value)));
     return text.toString();
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   private Settings ofComponent() {

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -94,11 +96,11 @@ final class StatusCommand extends Subcommand {
     NodeStatus own = state.own();
     printf(
         ": %sview %d, epoch %d, primary %s; view changes %d, suspicions %d (false %d),"
-            + " own stalls %d, slowest register write %.1f ms; wire %d%n",
+            + " own stalls %d, slowest register write %.1f ms; wire %s%n",
         own.value("stands by") == 0 ? "" : "stands by, as another one decides; ",
         own.value("version"),
         own.value("epoch"),
-        own.value("primary node") < 0
+        own.known("primary node").isEmpty()
             ? "none"
             : "node " + names.of((int) own.value("primary node")),
         own.value("view changes"),
@@ -106,7 +108,7 @@ final class StatusCommand extends Subcommand {
         own.value("false suspicions"),
         own.value("own stalls"),
         own.value("register force max ns") / NS_PER_MS,
-        own.value("wire version"));
+        plain(own, "wire version"));
     printf(
         ROW,
         "node",
@@ -126,8 +128,8 @@ final class StatusCommand extends Subcommand {
           ROW,
           names.of(each.getKey()),
           node.role(),
-          node.value("version"),
-          node.value("epoch"),
+          plain(node, "version"),
+          plain(node, "epoch"),
           grouped(node, "held"),
           grouped(node, "applied"),
           grouped(node, "lag"),
@@ -152,19 +154,25 @@ final class StatusCommand extends Subcommand {
         grouped(own, "committed"),
         grouped(own, "applied"),
         grouped(own, "lag"),
-        own.value("watchdog silent ns") == Long.MAX_VALUE
+        own.known("watchdog silent ns").isEmpty()
             ? "never heard"
             : "heard " + ms(own, "watchdog silent ns") + " ms ago");
   }
 
+  private static String plain(NodeStatus node, String name) {
+    return text(node, name, Long::toString);
+  }
+
   private static String grouped(NodeStatus node, String name) {
-    return String.format(Locale.ROOT, "%,d", node.value(name));
+    return text(node, name, value -> String.format(Locale.ROOT, "%,d", value));
   }
 
   private static String ms(NodeStatus node, String name) {
-    Long ns = node.counters().get(name);
-    return ns == null || ns == Long.MAX_VALUE
-        ? "-"
-        : String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS);
+    return text(node, name, ns -> String.format(Locale.ROOT, "%.1f", ns / NS_PER_MS));
+  }
+
+  private static String text(NodeStatus node, String name, LongFunction<String> format) {
+    OptionalLong value = node.known(name);
+    return value.isPresent() ? format.apply(value.getAsLong()) : "-";
   }
 }

@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -26,10 +28,19 @@ final class Console {
   private final Map<String, DiskNews<StorageStatus>> storages = new HashMap<>();
   private final Map<Path, DiskNews<FailoverSteps.Known>> failovers = new HashMap<>();
 
+  /** Names of the processes that have run in this console's directories, such as node-0. */
+  private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
   Console(Map<String, Settings> processes, List<ShownPair> pairs, Collection<String> consoles) {
     this.processes = processes;
     this.pairs = pairs;
     this.consoles = consoles;
+  }
+
+  private List<ShownProcess> find() {
+    List<ShownProcess> found = ShownProcess.of(processes);
+    found.forEach(shown -> seen.add(shown.state().process().name()));
+    return found;
   }
 
   private synchronized Optional<StorageStatus> storage(ShownProcess shown) {
@@ -47,10 +58,11 @@ final class Console {
 
   /** For the page. */
   byte[] status() {
+    List<ShownProcess> found = find();
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("consoles", consoles);
-    all.put("pairs", pairs.stream().map(ShownPair::toJson).toList());
-    all.put("processes", ShownProcess.of(processes).stream().map(this::toJson).toList());
+    all.put("pairs", pairs.stream().map(pair -> pair.toJson(seen)).toList());
+    all.put("processes", found.stream().map(this::toJson).toList());
     return JsonText.of(all).getBytes(StandardCharsets.UTF_8);
   }
 
@@ -60,21 +72,25 @@ final class Console {
     object.put("process", process.name());
     object.put("cluster", shown.settings().get(Setting.CLUSTER));
     object.put("failovers", failovers(process).steps());
-    if (shown.state().isNode() && process.isAlive()) {
-      waits(process).ifPresent(waits -> object.put("waits", waits));
-    }
+    waits(shown).ifPresent(waits -> object.put("waits", toJson(waits)));
     return object;
   }
 
-  private static Optional<Map<String, Object>> waits(ProcessFile.Entry process) {
+  private static Map<String, Object> toJson(WaitTimes.Counted waits) {
+    DoubleStream bounds =
+        IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds);
+    return Map.of(
+        "boundsSeconds", bounds.boxed().toList(),
+        "counts", LongStream.of(waits.counts()).boxed().toList());
+  }
+
+  private static Optional<WaitTimes.Counted> waits(ShownProcess shown) {
+    ProcessFile.Entry process = shown.state().process();
+    if (!shown.state().isNode() || !process.isAlive()) {
+      return Optional.empty();
+    }
     try {
-      WaitTimes.Counted waits = WaitTimes.read(process.counters(), process.name(), process.group());
-      DoubleStream bounds =
-          IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds);
-      return Optional.of(
-          Map.of(
-              "boundsSeconds", bounds.boxed().toList(),
-              "counts", LongStream.of(waits.counts()).boxed().toList()));
+      return Optional.of(WaitTimes.read(process.counters(), process.name(), process.group()));
     } catch (IOException e) {
       return Optional.empty(); // it has just ended, or is of an earlier build
     }
@@ -83,8 +99,9 @@ final class Console {
   /** For Prometheus. */
   byte[] metrics() {
     HostMetrics metrics = new HostMetrics();
-    for (ShownProcess shown : ShownProcess.of(processes)) {
-      metrics.add(shown, storage(shown), failovers(shown.state().process()));
+    pairs.forEach(metrics::add);
+    for (ShownProcess shown : find()) {
+      metrics.add(shown, storage(shown), waits(shown), failovers(shown.state().process()));
     }
     return metrics.text();
   }

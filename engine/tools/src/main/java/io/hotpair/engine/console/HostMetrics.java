@@ -6,7 +6,9 @@ import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.prometheus.metrics.model.snapshots.Labels;
-import java.io.IOException;
+import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.tools.DiskUsage;
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +20,26 @@ final class HostMetrics {
 
   private final Metrics metrics = new Metrics();
 
-  void add(ShownProcess shown, Optional<StorageStatus> storage, FailoverSteps.Known failovers) {
+  /** Exported even while no process runs, so that alerts can tell that the cluster is down. */
+  void add(ShownPair pair) {
+    Labels of = Labels.of("cluster", pair.cluster());
+    metrics.gauge(
+        "hotpair_cluster_nodes",
+        "Nodes in the console's settings",
+        of,
+        TopologySettings.nodesOf(pair.settings()).size());
+    metrics.gauge(
+        "hotpair_cluster_watchdogs",
+        "Watchdogs in the console's settings",
+        of,
+        pair.watchdogHosts().size());
+  }
+
+  void add(
+      ShownProcess shown,
+      Optional<StorageStatus> storage,
+      Optional<WaitTimes.Counted> waits,
+      FailoverSteps.Known failovers) {
     ProcessState state = shown.state();
     ProcessFile.Entry process = state.process();
     Labels labels = Labels.of("cluster", shown.settings().get(Setting.CLUSTER));
@@ -50,7 +71,7 @@ final class HostMetrics {
     if (state.isNode()) {
       addNode(state, of);
       storage.ifPresent(kept -> addStorage(kept, of));
-      addWaits(process, of);
+      waits.ifPresent(counted -> addWaits(counted, of));
     } else {
       addWatchdog(state, of, labels);
       metrics.summary(
@@ -93,33 +114,32 @@ final class HostMetrics {
   }
 
   private void addStorage(StorageStatus kept, Labels of) {
-    metrics.gauge("hotpair_journal_bytes", "What its journal takes", of, kept.journalBytes());
+    if (kept.journalBytes() != DiskUsage.UNKNOWN) {
+      metrics.gauge("hotpair_journal_bytes", "What its journal takes", of, kept.journalBytes());
+    }
     metrics.gauge("hotpair_snapshots", "Snapshots that it has", of, kept.snapshots());
-    metrics.gauge(
-        "hotpair_snapshot_age_seconds", "Since the newest was written", of, kept.snapshotAgeS());
+    if (kept.snapshots() > 0) {
+      metrics.gauge(
+          "hotpair_snapshot_age_seconds",
+          "Since the newest was written; absent if there is none",
+          of,
+          kept.snapshotAgeS());
+    }
   }
 
-  private void addWaits(ProcessFile.Entry process, Labels of) {
-    try {
-      WaitTimes.Counted waits = WaitTimes.read(process.counters(), process.name(), process.group());
-      double[] bounds = new double[waits.counts().length];
-      for (int i = 0; i < bounds.length; i++) {
-        bounds[i] = WaitTimes.boundSeconds(i);
-      }
-      metrics.histogram(
-          "hotpair_operation_seconds",
-          "From an operation's place in the order to its answer, on the primary",
-          of,
-          bounds,
-          waits.counts(),
-          waits.sumNs() / NS_PER_S);
-    } catch (IOException e) {
-      // It has just ended, or is of an earlier build.
-    }
+  private void addWaits(WaitTimes.Counted waits, Labels of) {
+    metrics.histogram(
+        "hotpair_operation_seconds",
+        "From an operation's place in the order to its answer, on the primary",
+        of,
+        IntStream.range(0, waits.counts().length).mapToDouble(WaitTimes::boundSeconds).toArray(),
+        waits.counts(),
+        waits.sumNs() / NS_PER_S);
   }
 
   private void addWatchdog(ProcessState state, Labels of, Labels pair) {
     NodeStatus own = state.own();
+    number("hotpair_watchdog_standby", "1 on a standby, 0 on the active one", of, own, "stands by");
     total("hotpair_watchdog_view_changes", "Views that it has granted", of, own, "view changes");
     total("hotpair_watchdog_suspicions", "Nodes taken for dead", of, own, "suspicions");
     total(
@@ -156,18 +176,15 @@ final class HostMetrics {
   }
 
   private void number(String name, String help, Labels labels, NodeStatus node, String counter) {
-    metrics.gauge(name, help, labels, node.value(counter));
+    node.known(counter).ifPresent(value -> metrics.gauge(name, help, labels, value));
   }
 
   private void total(String name, String help, Labels labels, NodeStatus node, String counter) {
-    metrics.counter(name, help, labels, node.value(counter));
+    node.known(counter).ifPresent(value -> metrics.counter(name, help, labels, value));
   }
 
   private void seconds(String name, String help, Labels labels, NodeStatus node, String counter) {
-    Long ns = node.counters().get(counter);
-    if (ns != null && ns != Long.MAX_VALUE) {
-      metrics.gauge(name, help, labels, ns / NS_PER_S);
-    }
+    node.known(counter).ifPresent(ns -> metrics.gauge(name, help, labels, ns / NS_PER_S));
   }
 
   byte[] text() {

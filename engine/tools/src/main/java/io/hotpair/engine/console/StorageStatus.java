@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.tools.DiskUsage;
 import io.hotpair.engine.tools.Sizes;
 import java.io.IOException;
@@ -73,7 +74,7 @@ record StorageStatus(
 
   /** Lines for people; the counters are those of the running node. */
   List<String> text(Map<String, Long> counters) {
-    long free = counters.getOrDefault("disk free bytes", 0L);
+    long free = new NodeStatus("", counters).known("disk free bytes").orElse(DiskUsage.UNKNOWN);
     boolean isLow = counters.getOrDefault("disk low", 0L) != 0;
     String newest =
         snapshots == 0
@@ -114,15 +115,19 @@ record StorageStatus(
 
   Map<String, Object> toJson() {
     Map<String, Object> object = new LinkedHashMap<>();
-    object.put("journalBytes", journalBytes);
+    object.put("journalBytes", orNull(journalBytes));
     object.put("snapshots", (long) snapshots);
     object.put("snapshotSequence", snapshotSequence);
     object.put("snapshotBytes", snapshotBytes);
-    object.put("snapshotAgeSeconds", snapshotAgeS);
-    object.put("allSnapshotBytes", allSnapshotBytes);
-    object.put("archiveBytes", archiveBytes);
+    object.put("snapshotAgeSeconds", snapshots == 0 ? null : snapshotAgeS);
+    object.put("allSnapshotBytes", orNull(allSnapshotBytes));
+    object.put("archiveBytes", orNull(archiveBytes));
     object.put("retention", retention);
     object.put("diskLowBytes", lowBytes);
     return object;
+  }
+
+  private static Long orNull(long bytes) {
+    return bytes == DiskUsage.UNKNOWN ? null : bytes;
   }
 }

@@ -68,8 +68,9 @@ class ConsoleServerTest {
     assertFalse(page.contains("src=\"http"), "it loads something from elsewhere");
     assertTrue(ask("GET /plots.js", "localhost").contains("echarts"));
     String status = ask("GET /status", "node-b.example:" + port);
-    assertTrue(status.contains("\"start\":\"./hotpair node --config x\""), status);
-    assertTrue(ask("GET /metrics", "10.0.0.1").startsWith("HTTP/1.1 200"));
+    assertTrue(status.contains("\"start\":\"systemctl start hotpair-node\""), status);
+    String metrics = ask("GET /metrics", "10.0.0.1");
+    assertTrue(metrics.contains("hotpair_cluster_nodes{cluster=\"hotpair\"} 2.0"), metrics);
   }
 
   @Test

@@ -76,8 +76,8 @@ class PrometheusIT {
   }
 
   @Test
-  void shouldTellOfAMissingSpareUntilItIsBack() throws Exception {
-    String serving = "query=sum(hotpair_watchdog_node_serving)";
+  void shouldPageForAMissingStandbyAndForADeadCluster() throws Exception {
+    String serving = "query=hotpair:serving_nodes";
     awaitAnswer(serving, ",\"2\"]", true);
     String metrics = system.see("curl", "-s", "http://" + system.address("a") + "/metrics");
     check(metrics, "metrics");
@@ -97,6 +97,11 @@ class PrometheusIT {
     system.start("a", "node");
     awaitAnswer(serving, ",\"2\"]", true);
     awaitAnswer(alert, "HotpairNoSpare", false);
+
+    for (String host : List.of(ShownSystem.WATCHDOG, "a", "b")) {
+      system.kill(host);
+    }
+    awaitAnswer("query=ALERTS{alertstate=\"firing\"}", "HotpairNobodyServes", true);
   }
 
   /** What the dashboard asks for, of any pair. */

@@ -48,13 +48,17 @@ final class ShownSystem implements AutoCloseable {
 
   /** Skips a test where the program that it is about is not installed, or there can be no lab. */
   static void assumePrograms(String... programs) {
+    assumeInstalled(programs);
+    NetworkLab.whyUnavailable().ifPresent(why -> assumeTrue(false, why));
+  }
+
+  static void assumeInstalled(String... programs) {
     for (String program : programs) {
       boolean isThere =
           Stream.of(System.getenv("PATH").split(File.pathSeparator))
               .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
       assumeTrue(isThere, program + " is not installed");
     }
-    NetworkLab.whyUnavailable().ifPresent(why -> assumeTrue(false, why));
   }
 
   void startAll() throws IOException {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
@@ -48,6 +49,17 @@ class StorageStatusTest {
   void shouldTellThatThereIsNoSnapshot() {
     assertEquals("  snapshots: none", status().text(Map.of()).get(1));
     assertEquals(0L, status().toJson().get("snapshotSequence"));
+  }
+
+  @Test
+  void shouldShowNoPlaceholderAsAValue() {
+    Map<String, Object> json = status().toJson();
+    for (String key : List.of("snapshotAgeSeconds", "archiveBytes", "journalBytes")) {
+      assertTrue(json.containsKey(key), key);
+      assertNull(json.get(key), key);
+    }
+    String disk = status().text(Map.of("disk free bytes", Long.MAX_VALUE)).get(2);
+    assertTrue(disk.startsWith("  disk: unknown free"), disk);
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.node.NodeState;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -20,6 +21,9 @@ public record NodeStatus(String role, Map<String, Long> counters) {
 
   /** More than it takes a busy host to give a thread its turn. */
   static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Marks a counter that has no value yet. It must never be shown: see {@link #known}. */
+  static final long NO_VALUE = Long.MAX_VALUE;
 
   static final String UNKNOWN = "unknown";
   private static final String DROPPED = "dropped";
@@ -60,7 +64,8 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   }
 
   static boolean isSilent(Map<String, Long> counters) {
-    return counters.getOrDefault("silent ns", 0L) >= SILENT_NS;
+    long silentNs = counters.getOrDefault("silent ns", NO_VALUE);
+    return silentNs != NO_VALUE && silentNs >= SILENT_NS;
   }
 
   private static String role(Map<String, Long> counters) {
@@ -98,5 +103,11 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   /** A counter, named without its process; 0 if there is none. */
   public long value(String name) {
     return counters.getOrDefault(name, 0L);
+  }
+
+  /** A counter for display; empty if it has no value yet, or the process's build lacks it. */
+  public OptionalLong known(String name) {
+    long value = counters.getOrDefault(name, NO_VALUE);
+    return value == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(value);
   }
 }

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -26,7 +28,13 @@ public record ProcessState(
   private static final Pattern OWN = Pattern.compile("(?:node \\d+|watchdog) (.+)");
   private static final Pattern NODE = Pattern.compile("watchdog node (\\d+) (.+)");
   private static final String SILENT_NS = "silent ns";
+  private static final String WATCHDOG_SILENT_NS = "watchdog silent ns";
   private static final double NS_PER_S = 1e9;
+
+  /** The watchdog's counters for a node that have no value before the node's first heartbeat. */
+  private static final List<String> FROM_HEARTBEATS =
+      List.of(
+          "incarnation", "version", "epoch", "held", "applied", "lag", SILENT_NS, "silence max ns");
 
   /** Takes what was read, as it is. */
   public ProcessState {
@@ -39,7 +47,7 @@ public record ProcessState(
    */
   public static List<ProcessState> of(Path directory) {
     List<ProcessState> states = new ArrayList<>();
-    for (ProcessFile.Entry process : ProcessFile.of(directory)) {
+    for (ProcessFile.Entry process : current(ProcessFile.of(directory))) {
       if (!process.isAlive()) {
         states.add(of(process, Map.of(), 0));
         continue;
@@ -54,8 +62,28 @@ public record ProcessState(
     return states;
   }
 
+  /**
+   * Leaves out killed processes that were replaced. A process cannot delete the file of a
+   * predecessor that ran as another user, such as root.
+   */
+  static List<ProcessFile.Entry> current(List<ProcessFile.Entry> processes) {
+    Set<List<String>> shown = new HashSet<>();
+    processes.stream().filter(ProcessFile.Entry::isAlive).forEach(each -> shown.add(keyOf(each)));
+    List<ProcessFile.Entry> current = new ArrayList<>();
+    for (ProcessFile.Entry process : processes) {
+      if (process.isAlive() || shown.add(keyOf(process))) {
+        current.add(process);
+      }
+    }
+    return current;
+  }
+
+  private static List<String> keyOf(ProcessFile.Entry process) {
+    return List.of(process.name(), process.group());
+  }
+
   /** Tells the counters of the process from those of nodes, and says how old they are. */
-  static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
+  public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
     Map<String, Long> own = new TreeMap<>();
     SortedMap<Integer, Map<String, Long>> nodes = new TreeMap<>();
     counters.forEach(
@@ -73,12 +101,31 @@ public record ProcessState(
     long turnedAtNs = taken(own, "turned at ns");
     long ageNs = turnedAtNs == 0 ? 0 : Math.max(0, nowNs - turnedAtNs);
     long waitsSinceNs = taken(own, "disk waits since ns");
-    own.put(SILENT_NS, ageNs);
+    own.put(SILENT_NS, process.isAlive() ? ageNs : NodeStatus.NO_VALUE);
+    own.computeIfPresent(WATCHDOG_SILENT_NS, (name, ns) -> aged(ns, ageNs));
+    markUnset(own, turnedAtNs != 0);
     own.put("disk wait ns", waitsSinceNs == 0 ? 0 : Math.max(0, nowNs - waitsSinceNs));
     if (own.containsKey("held") && own.containsKey("applied")) {
       own.put("lag", Math.max(0, own.get("held") - own.get("applied")));
     }
     return new ProcessState(process, NodeStatus.ofItself(own), heard(nodes, ageNs));
+  }
+
+  private static long aged(long silentNs, long ageNs) {
+    return silentNs == NodeStatus.NO_VALUE ? silentNs : silentNs + ageNs;
+  }
+
+  /** Replaces each counter's own placeholder for "none yet" with the common one. */
+  private static void markUnset(Map<String, Long> own, boolean hasRun) {
+    own.replace("primary node", -1L, NodeStatus.NO_VALUE);
+    own.replace("wire version", 0L, NodeStatus.NO_VALUE);
+    if (!hasRun) {
+      own.replace("primary node", 0L, NodeStatus.NO_VALUE);
+      own.replace(WATCHDOG_SILENT_NS, 0L, NodeStatus.NO_VALUE);
+    }
+    if (own.getOrDefault("disk low", 0L) == 0) {
+      own.replace("disk free bytes", 0L, NodeStatus.NO_VALUE); // not measured yet
+    }
   }
 
   /** 0 if an earlier build, which has no such counter, is about to be upgraded. */
@@ -96,7 +143,10 @@ public record ProcessState(
     nodes.forEach(
         (id, node) -> {
           node.put("lag", Math.max(0, mostHeld - node.getOrDefault("applied", 0L)));
-          node.merge(SILENT_NS, ageNs, Long::sum);
+          node.put(SILENT_NS, aged(node.getOrDefault(SILENT_NS, 0L), ageNs));
+          if (node.getOrDefault("role", 0L) == 0) {
+            FROM_HEARTBEATS.forEach(name -> node.replace(name, NodeStatus.NO_VALUE));
+          }
           states.put(id, NodeStatus.ofHeard(node));
         });
     return states;
@@ -148,7 +198,7 @@ public record ProcessState(
     if (own.role().equals(NodeStatus.SILENT)) {
       return; // what it knew of others is old
     }
-    if (own.value("watchdog silent ns") >= NodeStatus.SILENT_NS) {
+    if (own.value(WATCHDOG_SILENT_NS) >= NodeStatus.SILENT_NS) {
       troubles.add("the watchdog is not heard: there is no failover");
     }
     if (own.value("disk low") != 0) {
@@ -214,7 +264,7 @@ public record ProcessState(
 
   /** What has never happened has no number. */
   private static Long orNull(long value) {
-    return value == Long.MAX_VALUE ? null : value;
+    return value == NodeStatus.NO_VALUE ? null : value;
   }
 
   private static String camelCase(String label) {

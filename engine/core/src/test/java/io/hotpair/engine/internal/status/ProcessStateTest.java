@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -80,6 +81,49 @@ class ProcessStateTest {
     counters.put("watchdog node 2 role", 0L);
     counters.put("watchdog node 2 silent ns", 9 * SECOND_NS);
     assertEquals(List.of(), state("watchdog").troubles());
+  }
+
+  @Test
+  void shouldShowNullForWhatAWatchdogHasNeverHeard() {
+    counters.put("watchdog turned at ns", NOW_NS - 1_000);
+    counters.put("watchdog primary node", -1L);
+    counters.put("watchdog wire version", 0L);
+    node(0, 0, 0, 9 * SECOND_NS);
+    counters.put("watchdog node 2 role", 0L);
+    counters.put("watchdog node 2 silent ns", Long.MAX_VALUE);
+    Map<String, Object> json = state("watchdog").toJson();
+    assertNulls(json, "primaryNode", "wireVersion");
+    Map<?, ?> nodes = (Map<?, ?>) json.get("nodes");
+    assertNulls((Map<?, ?>) nodes.get("0"), "silentNs", "lag");
+    assertNulls((Map<?, ?>) nodes.get("2"), "silentNs", "lag");
+  }
+
+  @Test
+  void shouldShowNullForWhatANodeHasNotMeasuredYet() {
+    counters.put("node 0 turned at ns", 0L);
+    counters.put("node 0 watchdog silent ns", 0L);
+    counters.put("node 0 disk free bytes", 0L);
+    assertNulls(state("node-0").toJson(), "watchdogSilentNs", "diskFreeBytes");
+    counters.put("node 0 turned at ns", NOW_NS - 1_000);
+    counters.put("node 0 watchdog silent ns", Long.MAX_VALUE);
+    counters.put("node 0 disk low", 1L);
+    assertNulls(state("node-0").toJson(), "watchdogSilentNs");
+    assertEquals(0L, state("node-0").toJson().get("diskFreeBytes"));
+  }
+
+  private static void assertNulls(Map<?, ?> json, String... keys) {
+    for (String key : keys) {
+      assertTrue(json.containsKey(key), key);
+      assertNull(json.get(key), key);
+    }
+  }
+
+  @Test
+  void shouldLeaveOutAKilledProcessThatWasReplaced() {
+    ProcessFile.Entry killed = process("node-0", false);
+    ProcessFile.Entry running = process("node-0", true);
+    assertEquals(List.of(running), ProcessState.current(List.of(killed, running)));
+    assertEquals(List.of(killed), ProcessState.current(List.of(killed, killed)));
   }
 
   @Test
