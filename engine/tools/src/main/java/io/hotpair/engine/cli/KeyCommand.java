@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.host.KeyFile;
 import io.hotpair.engine.process.CommandException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -52,14 +53,41 @@ final class KeyCommand extends Subcommand {
   }
 
   @Override
-  public Integer call() throws IOException {
-    if (change == null && Files.notExists(file)) {
-      KeyFile.write(file, List.of((client == null ? "" : client + " ") + KeyFile.newKey()));
-    } else if (change != null) {
-      KeyFile.write(file, changed(KeyFile.digits(file)));
+  public Integer call() {
+    OptionChecks.require(
+        spec,
+        client == null || KeyFile.isClientName(client),
+        "--client " + client,
+        "1 to 32 letters, digits, dots or hyphens");
+    try {
+      if (change == null && Files.notExists(file)) {
+        write(List.of((client == null ? "" : client + " ") + KeyFile.newKey()));
+      } else if (change != null) {
+        write(changed(KeyFile.digits(file)));
+      }
+      say(file + ": " + KeyFile.describe(KeyFile.read(file)));
+      return 0;
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(e.getMessage(), e);
     }
-    say(file + ": " + KeyFile.describe(KeyFile.read(file)));
-    return 0;
+  }
+
+  private void write(List<String> keys) {
+    try {
+      KeyFile.write(file, keys);
+    } catch (NoSuchFileException e) {
+      throw new CommandException(
+          file + " cannot be written: its directory, or the target of its link, is missing", e);
+    } catch (IOException e) {
+      throw new CommandException(
+          file
+              + " cannot be written ("
+              + e
+              + "). Run this as root, or as the file's owner with write access to its directory."
+              + " For a read-only mount, such as a Kubernetes secret, change a copy and update the"
+              + " secret",
+          e);
+    }
   }
 
   private List<String> changed(List<String> keys) {
@@ -71,8 +99,9 @@ final class KeyCommand extends Subcommand {
     }
     List<String> next = new ArrayList<>(keys);
     if (change.isAdded) {
-      int named = keys.get(0).lastIndexOf(' ') + 1;
-      next.add(keys.get(0).substring(0, named) + KeyFile.newKey());
+      String added = KeyFile.newKey();
+      int named = keys.get(0).length() - added.length();
+      next.add(keys.get(0).substring(0, named) + added);
     } else if (change.isNext) {
       Collections.reverse(next);
     } else {

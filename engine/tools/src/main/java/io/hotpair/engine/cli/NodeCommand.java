@@ -27,6 +27,10 @@ final class NodeCommand extends Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    return RootOwnedFiles.transferAfter(options.directory(), err(), this::run);
+  }
+
+  private int run() throws Exception {
     if (options.isOfSystem()) {
       SystemSettings system = options.system();
       String host = options.requireHost();

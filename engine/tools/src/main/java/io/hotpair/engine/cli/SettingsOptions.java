@@ -162,6 +162,11 @@ final class SettingsOptions {
     return settings();
   }
 
+  /** {@code hotpair.dir}; for a system, the directory that contains those of its processes. */
+  Path directory() {
+    return Path.of((isOfSystem() ? system().common() : settings()).get(Setting.DIR));
+  }
+
   /** Where the watchdog of a system keeps what is about all components. */
   Path watchdogDirectory() {
     return Path.of(system().common().get(Setting.DIR)).resolve(SystemSettings.WATCHDOG);

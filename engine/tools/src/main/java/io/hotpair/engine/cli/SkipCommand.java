@@ -42,9 +42,13 @@ final class SkipCommand extends Subcommand {
   private String why;
 
   @Override
-  public Integer call() {
+  public Integer call() throws Exception {
     Settings settings = options.nodeSettings();
     Path directory = Path.of(settings.get(Setting.DIR));
+    return RootOwnedFiles.transferAfter(directory, err(), () -> skip(settings, directory));
+  }
+
+  private int skip(Settings settings, Path directory) {
     if (!Files.isDirectory(directory)) {
       throw new CommandException(
           directory + " is missing: give the settings of a node, on its host");

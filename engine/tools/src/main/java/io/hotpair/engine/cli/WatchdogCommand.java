@@ -53,6 +53,10 @@ final class WatchdogCommand extends Subcommand {
 
   @Override
   public Integer call() throws Exception {
+    return RootOwnedFiles.transferAfter(options.directory(), err(), this::run);
+  }
+
+  private int run() throws Exception {
     if (options.isOfWholeSystem()) {
       watchSystem();
       return 0;

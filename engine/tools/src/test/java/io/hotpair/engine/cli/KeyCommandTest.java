@@ -41,6 +41,40 @@ class KeyCommandTest {
     assertEquals(1, directory.toFile().list().length);
   }
 
+  private static void assertOneLine(String result, String exitCode, String part) {
+    assertTrue(result.startsWith(exitCode + " hotpair: ") && result.contains(part), result);
+    assertEquals(1, result.lines().count(), result);
+  }
+
+  @Test
+  void shouldRefuseABadFileInOneLineAndLeaveItUnchanged() throws IOException {
+    Path file = directory.resolve("pair.key");
+    assertOneLine(key("--add"), "1", "does not exist");
+    assertOneLine(key("--client", "two words"), "2", "1 to 32 letters");
+    key();
+    Files.writeString(file, "");
+    assertOneLine(key(), "1", "has 0 keys");
+    assertOneLine(key("--add"), "1", "has 0 keys");
+    assertEquals(0, Files.size(file));
+    Files.write(file, new byte[] {-1, -2});
+    assertOneLine(key(), "1", "not text");
+    Files.delete(file);
+    Files.createDirectory(file);
+    assertOneLine(key(), "1", "is a directory");
+    Files.delete(file);
+    Files.createSymbolicLink(file, directory.resolve("gone"));
+    assertOneLine(key(), "1", "is missing");
+  }
+
+  @Test
+  void shouldKeepANameThatATabSeparatesFromItsKey() throws IOException {
+    key("--client", "retail");
+    Path file = directory.resolve("pair.key");
+    Files.writeString(file, Files.readString(file).replace("\nretail ", "\nretail\t"));
+    key("--add");
+    assertEquals(2, Files.readAllLines(file).stream().filter(l -> l.startsWith("retail")).count());
+  }
+
   @Test
   void shouldNameAClientsOwnKeys() throws IOException {
     assertTrue(key("--client", "retail").contains(": signs with key "));

@@ -1,16 +1,29 @@
 package io.hotpair.engine.internal.host;
 
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.hotpair.journal.DurableFiles;
 import io.hotpair.transport.KeyRing;
 import io.hotpair.transport.WireKey;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -20,23 +33,23 @@ import java.util.stream.Collectors;
 
 /**
  * A file with one key or two, a line of 64 hexadecimal digits for each: the first one signs. Lines
- * that begin with # are comments. Nobody but its owner may read it. A client with a key of its own
- * has its name before each key.
+ * that begin with # are comments. Only its owner may write it, and only its owner and its group may
+ * read it. A client with a key of its own has its name before each key.
  */
 public final class KeyFile {
   /** One that signs, and one that is accepted while keys change. */
   private static final int MOST = 2;
 
-  private static final Set<PosixFilePermission> OF_OTHERS =
-      EnumSet.complementOf(
-          EnumSet.of(
-              PosixFilePermission.OWNER_READ,
-              PosixFilePermission.OWNER_WRITE,
-              PosixFilePermission.OWNER_EXECUTE));
+  private static final Set<PosixFilePermission> FORBIDDEN =
+      Set.copyOf(PosixFilePermissions.fromString("----w-rwx"));
+  private static final Set<PosixFilePermission> OWNER_ONLY =
+      Set.copyOf(PosixFilePermissions.fromString("rw-------"));
+
+  private static final String NAME = "[A-Za-z0-9.-]{1,32}";
 
   /** Of a client that has a key of its own, its name stands before it. */
   private static final Pattern KEY =
-      Pattern.compile("(?:([A-Za-z0-9.-]{1,32})\\s+)?([0-9a-fA-F]{" + 2 * WireKey.LENGTH + "})");
+      Pattern.compile("(?:(" + NAME + ")\\s+)?([0-9a-fA-F]{" + 2 * WireKey.LENGTH + "})");
 
   private KeyFile() {}
 
@@ -50,7 +63,15 @@ public final class KeyFile {
     for (String line : secretLines(file)) {
       keys.add(key(file, line));
     }
-    if (keys.isEmpty() || keys.size() > MOST) {
+    if (keys.isEmpty()) {
+      throw new IllegalArgumentException(
+          file
+              + " has 0 keys. Copy the cluster's key file over it; for a new key, delete it and run"
+              + " './hotpair key "
+              + file
+              + "'");
+    }
+    if (keys.size() > MOST) {
       throw new IllegalArgumentException(
           file + " has " + keys.size() + " keys; it must have one, or two while keys change");
     }
@@ -60,11 +81,19 @@ public final class KeyFile {
   /** The lines of a file with secrets that are no comments. */
   static List<String> secretLines(Path file) {
     try {
-      Set<PosixFilePermission> others = Files.getPosixFilePermissions(file);
-      others.retainAll(OF_OTHERS);
-      if (!others.isEmpty()) {
+      // Follows symbolic links, which is how Kubernetes mounts a secret.
+      PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
+      if (attributes.isDirectory()) {
+        throw new IllegalArgumentException(file + " is a directory: name the key file in it");
+      }
+      if (!Collections.disjoint(attributes.permissions(), FORBIDDEN)) {
         throw new IllegalArgumentException(
-            file + " has secrets, and others than its owner may use it: chmod 600 " + file);
+            file
+                + " holds secrets, but its mode is "
+                + PosixFilePermissions.toString(attributes.permissions())
+                + ". Its group may only read it, and other users must have no access: chmod 600 "
+                + file
+                + " (640 for a group; defaultMode: 0440 in a Kubernetes secret)");
       }
       return Files.readAllLines(file).stream()
           .map(String::strip)
@@ -72,15 +101,31 @@ public final class KeyFile {
           .toList();
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "the keys in "
-              + file
-              + " cannot be read ("
-              + e
-              + "); './hotpair key "
-              + file
-              + "' makes a key",
-          e);
+          "the keys in " + file + " cannot be read: " + whyUnreadable(file, e), e);
     }
+  }
+
+  private static String whyUnreadable(Path file, IOException error) {
+    if (error instanceof NoSuchFileException) {
+      return "the file does not exist; './hotpair key " + file + "' makes a key";
+    }
+    if (error instanceof AccessDeniedException) {
+      String user = System.getProperty("user.name");
+      return "permission denied for user "
+          + user
+          + ". Check the directories above the file, and run: chown "
+          + user
+          + " "
+          + file;
+    }
+    return error instanceof CharacterCodingException
+        ? "the file is not text. Copy the cluster's key file over it"
+        : error.toString();
+  }
+
+  /** Whether a client may have this name in a key file. */
+  public static boolean isClientName(String name) {
+    return name.matches(NAME);
   }
 
   /** A key as files have it; what is wrong with one is said without it. */
@@ -115,17 +160,51 @@ public final class KeyFile {
     return new KeyRing(keys).toString();
   }
 
-  /** Writes keys so that who reads the file meanwhile finds the former ones or these. */
+  /**
+   * Replaces the file atomically, or creates it with mode 600. An existing file keeps its owner,
+   * group and mode, so that the processes can still read it after root has changed it. A symbolic
+   * link stays, and its target is replaced.
+   *
+   * @throws IOException if any of this fails; the file is never left half written.
+   */
   public static void write(Path file, List<String> digits) throws IOException {
     String text =
         digits.stream()
             .map(key -> "# key " + key(file, key) + "\n" + key + "\n")
             .collect(Collectors.joining("", "# Who has these keys speaks for the pair.\n", ""));
-    Path draft = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(draft);
-    Files.createFile(
-        draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(draft, text);
-    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    boolean exists = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+    Path target = exists ? file.toRealPath() : file.toAbsolutePath();
+    // Has mode 700, so nobody can open the draft before it has its final owner and mode.
+    Path staging = Files.createTempDirectory(target.getParent(), ".hotpair-key-");
+    Path draft = staging.resolve("draft");
+    try {
+      if (exists) {
+        Files.copy(target, draft, StandardCopyOption.COPY_ATTRIBUTES); // for its ACL
+      } else {
+        Files.createFile(draft);
+      }
+      Files.setPosixFilePermissions(draft, OWNER_ONLY);
+      try (FileChannel channel = FileChannel.open(draft, WRITE, TRUNCATE_EXISTING)) {
+        Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
+        if (exists) {
+          copyOwnerAndMode(target, draft);
+        }
+        channel.force(true);
+      }
+      Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(draft);
+      Files.delete(staging);
+    }
+    DurableFiles.forceDirectory(target.getParent());
+  }
+
+  /** {@link Files#copy} tries this too, but ignores a failure. */
+  private static void copyOwnerAndMode(Path from, Path to) throws IOException {
+    PosixFileAttributes attributes = Files.readAttributes(from, PosixFileAttributes.class);
+    PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);
+    view.setGroup(attributes.group());
+    view.setOwner(attributes.owner());
+    view.setPermissions(attributes.permissions());
   }
 }

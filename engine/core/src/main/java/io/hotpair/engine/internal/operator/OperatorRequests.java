@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -117,7 +118,10 @@ public class OperatorRequests {
 
   private static void write(Path path, String text) throws IOException {
     Path whole = path.resolveSibling(path.getFileName() + ".tmp");
-    Files.writeString(whole, text, StandardCharsets.UTF_8);
+    // The command and the watchdog may run as different users, such as root with umask 077.
+    Files.deleteIfExists(whole);
+    Files.writeString(whole, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+    whole.toFile().setReadable(true, false); // best effort: some file systems have no modes
     Files.move(whole, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 }
