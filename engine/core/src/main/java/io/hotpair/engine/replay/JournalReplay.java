@@ -132,6 +132,16 @@ public final class JournalReplay implements AutoCloseable {
   }
 
   /**
+   * Whether the replay has stopped at a record that is later than {@link Context#untilNs}. If not,
+   * the journal may end before that time.
+   *
+   * @return false as long as no such record was read.
+   */
+  public boolean hasLaterRecord() {
+    return isPending;
+  }
+
+  /**
    * The state after the last record that was applied.
    *
    * @return the state; its service is the one of the context.

@@ -9,6 +9,9 @@ import org.agrona.DirectBuffer;
  * quantities and order ids are whole numbers of up to 63 bits, more than a double holds exactly.
  */
 public final class OrderBookCodec implements ServiceCodec {
+  /** How the rendering of bytes that are not the order book's begins. */
+  public static final String MALFORMED = "{\"malformed\":\"";
+
   private static final int MAX_HEX_BYTES = 64;
 
   private final OperationDescriber operations = new OperationDescriber();
@@ -43,7 +46,7 @@ public final class OrderBookCodec implements ServiceCodec {
   }
 
   private static void malformed(DirectBuffer buffer, int offset, int length, StringBuilder json) {
-    json.append("{\"malformed\":\"");
+    json.append(MALFORMED);
     for (int i = 0; i < Math.min(length, MAX_HEX_BYTES); i++) {
       int value = buffer.getByte(offset + i) & 0xff;
       json.append(Character.forDigit(value >> 4, 16)).append(Character.forDigit(value & 15, 16));

@@ -7,6 +7,7 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.text.ServiceCodec;
+import io.hotpair.engine.orderbook.OrderBookCodec;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.HexCodec;
@@ -74,7 +75,9 @@ final class FollowCommand extends Subcommand implements OutputListener {
   private boolean isHex;
 
   private final StringBuilder lines = new StringBuilder();
+  private ServiceKind service;
   private ServiceCodec codec;
+  private boolean hasWarned;
   private long printed;
   private String stopped;
   private volatile boolean isEnding;
@@ -89,8 +92,8 @@ final class FollowCommand extends Subcommand implements OutputListener {
     OptionChecks.require(spec, count >= 1, "--count " + count, "1 or more");
     OptionChecks.requireWritable("--position-file", positionFile);
     Settings settings = options.settings();
-    ServiceKind service = ServiceKind.of(settings);
-    codec = isHex ? new HexCodec() : service.newCodec();
+    service = isHex ? ServiceKind.UNKNOWN : ServiceKind.of(settings);
+    codec = service.newCodec();
     FollowerContext context =
         new FollowerContext()
             .settings(settings)
@@ -160,15 +163,37 @@ final class FollowCommand extends Subcommand implements OutputListener {
               .put("timestampNs", output.timestampNs())
               .put("time", time)
               .put("possibleRepeat", output.possibleRepeat());
-      codec.describeOutput(
-          output.buffer(), output.offset(), output.length(), json.member("output"));
+      describe(output, json.member("output"));
       lines.append(json);
     } else {
       lines.append(output.number() + " e" + output.epoch() + " " + time + " ");
-      codec.describeOutput(output.buffer(), output.offset(), output.length(), lines);
+      describe(output, lines);
     }
     lines.append('\n');
     printed++;
+  }
+
+  /** The cluster does not publish which service it runs, so the settings may name another. */
+  private void describe(Output output, StringBuilder text) {
+    int start = text.length();
+    codec.describeOutput(output.buffer(), output.offset(), output.length(), text);
+    if (text.indexOf(OrderBookCodec.MALFORMED, start) != start) {
+      return;
+    }
+    text.setLength(start);
+    new HexCodec().describeOutput(output.buffer(), output.offset(), output.length(), text);
+    if (!hasWarned) {
+      hasWarned = true;
+      err()
+          .println(
+              "hotpair: output "
+                  + output.number()
+                  + " is not an output of the service '"
+                  + service.name()
+                  + "', so such outputs are shown in hex. Set hotpair.service to the service that"
+                  + " the nodes run, or pass --hex");
+      err().flush();
+    }
   }
 
   @Override

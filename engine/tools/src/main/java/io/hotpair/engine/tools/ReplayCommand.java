@@ -225,11 +225,22 @@ final class ReplayCommand extends Tool.OfNode {
   }
 
   private void requireEnd(JournalReplay replay) {
-    long asked = toSequence();
-    if (asked != Long.MAX_VALUE && replay.sequence() < asked) {
+    if (end.sequence != null && replay.sequence() < end.sequence) {
       throw new JournalException(
-          directory + " ends with record " + replay.sequence() + ", before " + asked);
+          directory + " ends with record " + replay.sequence() + ", before " + end.sequence);
     }
+    if (end.momentNs != null && replay.timestampNs() < end.momentNs && !replay.hasLaterRecord()) {
+      throw new JournalException(
+          directory
+              + (replay.sequence() == 0 ? " has no records" : " ends with " + position(replay))
+              + ", so it does not show the state at "
+              + Moments.text(end.momentNs)
+              + ". Leave out --to-time to replay the whole journal");
+    }
+  }
+
+  private static String position(JournalReplay replay) {
+    return "record " + replay.sequence() + " at " + Moments.text(replay.timestampNs());
   }
 
   private void summaryText(

@@ -121,6 +121,12 @@ class FollowCommandTest implements AnswerListener {
       assertTrue(told.out().startsWith("2 e1 "), told.out() + told.err());
       assertTrue(told.out().contains("\"event\":\"FILLED\",\"symbol\":3,\"id\":11"), told.out());
 
+      CommandRun other =
+          follow(settings, "trades", "--from=1", "--count=2", "--set", "hotpair.service=risk");
+      assertEquals(2, other.out().lines().filter(line -> line.contains("{\"hex\":")).count());
+      assertEquals(1, other.err().lines().count(), other.err());
+      assertTrue(other.err().contains("not an output of the service 'risk'"), other.err());
+
       assertRefused(follow(settings, "prices"), "follow one of [trades, book, executions]");
       assertRefused(
           follow(settings, "book", "--position-file", position), "holds the position on trades");

@@ -3,6 +3,7 @@ package io.hotpair.engine.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.internal.text.JsonReader;
 import io.hotpair.engine.kv.KeyValueCommands;
 import io.hotpair.engine.replay.JournalMaker;
 import java.io.IOException;
@@ -134,6 +135,22 @@ class ReplayCommandTest {
     ToolRun.failing(2, List.of("--to-sequence 0"), "replay", directory, "--to-sequence", 0);
     ToolRun.failing(
         2, List.of("mutually exclusive"), "replay", directory, "--to-sequence", 5, "--to-time", 1);
+  }
+
+  @Test
+  void shouldFailForAnEndThatTheJournalDoesNotReach() {
+    Path directory = Journals.small(temp);
+    String summary = ToolRun.of("replay", directory, "--json").lines().get(0);
+    long lastNs = (Long) JsonReader.object(summary).get("timestampNs");
+    assertTrue(
+        ToolRun.of("replay", directory, "--to-time", lastNs)
+            .lines()
+            .get(0)
+            .contains("sequence 10"));
+    List<String> message = List.of("ends with record 10");
+    ToolRun.failing(1, message, "replay", directory, "--to-time", lastNs + 1);
+    ToolRun.failing(1, message, "replay", directory, "--to-time", Long.MAX_VALUE);
+    ToolRun.failing(1, message, "replay", directory, "--to-sequence", Long.MAX_VALUE);
   }
 
   @Test
