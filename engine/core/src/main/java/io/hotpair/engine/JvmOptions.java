@@ -1,5 +1,6 @@
 package io.hotpair.engine;
 
+import io.hotpair.engine.internal.host.NativeAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -69,6 +70,7 @@ public final class JvmOptions {
   public static void requireAll() {
     requireBuffers();
     require(Object.class.getModule().isOpen("java.lang.reflect", OS.class.getModule()));
+    NativeAccess.require();
   }
 
   private static void require(boolean isGiven) {

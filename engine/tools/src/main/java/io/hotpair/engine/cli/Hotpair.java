@@ -67,15 +67,19 @@ public final class Hotpair {
   /** Runs a command; returns its exit code. Errors are one line each. */
   static int execute(PrintWriter out, PrintWriter err, String... arguments) {
     boolean isServing = arguments.length > 0 && SERVING.contains(arguments[0]);
-    int exitCode =
+    CommandLine command =
         new CommandLine(isServing ? new Serving() : new Hotpair())
             .setOut(out)
             .setErr(err)
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setParameterExceptionHandler(OneLineErrors::onWrongParameter)
-            .setExecutionExceptionHandler(OneLineErrors::onFailure)
-            .execute(arguments);
-    out.flush();
-    return exitCode;
+            .setExecutionExceptionHandler(OneLineErrors::onFailure);
+    try {
+      return command.execute(arguments);
+    } catch (OutOfMemoryError | LinkageError e) {
+      return OneLineErrors.onError(e, command);
+    } finally {
+      out.flush();
+    }
   }
 }

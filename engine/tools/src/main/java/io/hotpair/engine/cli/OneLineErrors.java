@@ -2,6 +2,8 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.flow.FlowException;
+import io.hotpair.engine.internal.host.NativeAccess;
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.operator.NotDoneException;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.process.CommandException;
@@ -36,8 +38,8 @@ public final class OneLineErrors {
       print(command, "interrupted; all its processes were ended");
       return INTERRUPTED_EXIT;
     }
-    if (isForPeople(error)) {
-      print(command, line(error));
+    if (isForPeople(error) || outOfMemoryIn(error) != null) {
+      print(command, describe(error));
     } else {
       print(command, "unexpected: " + error);
       error.printStackTrace(command.getErr());
@@ -45,10 +47,34 @@ public final class OneLineErrors {
     return CommandLine.ExitCode.SOFTWARE;
   }
 
+  /** A failure that picocli does not catch; any that has no known remedy is thrown on. */
+  static int onError(Error error, CommandLine command) {
+    if (error instanceof OutOfMemoryError) {
+      print(command, describe(error));
+      return CommandLine.ExitCode.SOFTWARE;
+    }
+    try {
+      NativeAccess.require();
+    } catch (NativeAccess.UnavailableException e) {
+      print(command, line(e));
+      return CommandLine.ExitCode.SOFTWARE;
+    }
+    throw error;
+  }
+
+  /** The error itself or its direct cause; null if neither ran out of memory. */
+  private static OutOfMemoryError outOfMemoryIn(Throwable error) {
+    if (error instanceof OutOfMemoryError itself) {
+      return itself;
+    }
+    return error.getCause() instanceof OutOfMemoryError cause ? cause : null;
+  }
+
   private static boolean isForPeople(Throwable error) {
     return error instanceof CommandException
         || error instanceof FlowException
         || error instanceof JournalException
+        || error instanceof NativeAccess.UnavailableException
         || error instanceof NotDoneException
         || error instanceof RegisterException
         || error instanceof TransportException;
@@ -56,7 +82,17 @@ public final class OneLineErrors {
 
   /** An error's message on one line; its kind as well if the message was not meant for people. */
   static String describe(Throwable error) {
-    return isForPeople(error) ? line(error) : error.getClass().getSimpleName() + ": " + line(error);
+    OutOfMemoryError memory = outOfMemoryIn(error);
+    if (memory == null) {
+      return isForPeople(error)
+          ? line(error)
+          : error.getClass().getSimpleName() + ": " + line(error);
+    }
+    String advice = OutOfMemory.describe(memory) + "; JVM options go in HOTPAIR_JAVA_OPTIONS";
+    if (!isForPeople(error)) {
+      return advice;
+    }
+    return line(error).contains(advice) ? line(error) : line(error) + "; " + advice;
   }
 
   private static String line(Throwable error) {

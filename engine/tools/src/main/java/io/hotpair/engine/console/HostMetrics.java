@@ -2,15 +2,15 @@ package io.hotpair.engine.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
-import io.prometheus.metrics.model.snapshots.Labels;
-import io.hotpair.engine.internal.host.TopologySettings;
 import io.hotpair.engine.tools.DiskUsage;
-import java.util.stream.IntStream;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** What this host's processes say of themselves, as metrics. One thread. */
 final class HostMetrics {
@@ -115,7 +115,8 @@ final class HostMetrics {
 
   private void addStorage(StorageStatus kept, Labels of) {
     if (kept.journalBytes() != DiskUsage.UNKNOWN) {
-      metrics.gauge("hotpair_journal_bytes", "What its journal takes", of, kept.journalBytes());
+      metrics.gauge(
+          "hotpair_journal_bytes", "What its journal takes", of, (double) kept.journalBytes());
     }
     metrics.gauge("hotpair_snapshots", "Snapshots that it has", of, kept.snapshots());
     if (kept.snapshots() > 0) {
@@ -123,7 +124,7 @@ final class HostMetrics {
           "hotpair_snapshot_age_seconds",
           "Since the newest was written; absent if there is none",
           of,
-          kept.snapshotAgeS());
+          (double) kept.snapshotAgeS());
     }
   }
 
@@ -176,11 +177,11 @@ final class HostMetrics {
   }
 
   private void number(String name, String help, Labels labels, NodeStatus node, String counter) {
-    node.known(counter).ifPresent(value -> metrics.gauge(name, help, labels, value));
+    node.known(counter).ifPresent(value -> metrics.gauge(name, help, labels, (double) value));
   }
 
   private void total(String name, String help, Labels labels, NodeStatus node, String counter) {
-    node.known(counter).ifPresent(value -> metrics.counter(name, help, labels, value));
+    node.known(counter).ifPresent(value -> metrics.counter(name, help, labels, (double) value));
   }
 
   private void seconds(String name, String help, Labels labels, NodeStatus node, String counter) {

@@ -19,6 +19,7 @@ public record PinnedAgent(Agent agent, int core) implements Agent {
   /** Keeps the calling thread, and those that it starts, on a core; negative for any. */
   public static void pin(int core) {
     if (core >= 0) {
+      NativeAccess.require(); // without JNA, Affinity silently does nothing
       Affinity.setAffinity(core);
     }
   }

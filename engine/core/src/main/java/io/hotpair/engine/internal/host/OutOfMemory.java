@@ -1,0 +1,42 @@
+package io.hotpair.engine.internal.host;
+
+import java.util.Locale;
+
+/** What an {@link OutOfMemoryError} is about. The JVM tells the kinds apart only by message. */
+public enum OutOfMemory {
+  HEAP("out of heap", "raise -Xmx"),
+  DIRECT("out of direct memory", "raise -XX:MaxDirectMemorySize"),
+  METASPACE("out of metaspace", "raise -XX:MaxMetaspaceSize"),
+  THREADS("cannot start a thread", "raise the limit on tasks (ulimit -u, TasksMax) or on memory"),
+  OTHER("out of memory", "check the limits on memory and on mappings (vm.max_map_count)");
+
+  private final String state;
+  private final String remedy;
+
+  OutOfMemory(String state, String remedy) {
+    this.state = state;
+    this.remedy = remedy;
+  }
+
+  public static OutOfMemory of(OutOfMemoryError error) {
+    String message = String.valueOf(error.getMessage()).toLowerCase(Locale.ROOT);
+    if (message.contains("java heap space") || message.contains("gc overhead limit")) {
+      return HEAP;
+    }
+    if (message.contains("direct buffer memory")) {
+      return DIRECT;
+    }
+    if (message.contains("metaspace")) {
+      return METASPACE;
+    }
+    return message.contains("native thread") ? THREADS : OTHER;
+  }
+
+  /** The cause and the remedy, in one line. */
+  public static String describe(OutOfMemoryError error) {
+    OutOfMemory kind = of(error);
+    String limit =
+        kind == HEAP ? ", limit " + (Runtime.getRuntime().maxMemory() >> 20) + " MiB" : "";
+    return kind.state + " (" + error.getMessage() + limit + "): " + kind.remedy;
+  }
+}

@@ -1,0 +1,36 @@
+package io.hotpair.dist;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One unit serves all three hosts, each with only the settings that docs/deploy.md puts there. */
+class ConsoleUnitTest {
+  private static final Path UNIT =
+      Path.of(System.getProperty("hotpair.home", "../.."))
+          .resolve("engine/dist/src/main/systemd/hotpair-console.service");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node.properties", "watchdog.properties"})
+  void shouldUseTheSettingsThatTheHostHas(String name, @TempDir Path etc) throws Exception {
+    Path settings = Files.createFile(etc.resolve(name));
+    String script =
+        Files.readAllLines(UNIT).stream()
+            .filter(line -> line.matches("(Environment|ExecStart)=.*"))
+            .map(line -> line.replace("Environment=", "export ").replace("ExecStart=", ""))
+            .collect(Collectors.joining("\n"))
+            .replace("$$", "$")
+            .replace("/etc/hotpair", etc.toString())
+            .replace("/opt/hotpair/hotpair", "echo");
+    Process shell = new ProcessBuilder("sh", "-c", script).redirectErrorStream(true).start();
+    assertEquals(
+        "console --config " + settings + " --listen 127.0.0.1\n",
+        new String(shell.getInputStream().readAllBytes(), UTF_8));
+  }
+}
