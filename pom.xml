@@ -54,6 +54,9 @@
     <!-- The quick tier: classes named *Test unless tagged "slow", and *IT only if tagged "quick". -->
     <test.tags>!slow</test.tags>
     <it.tags>quick</it.tags>
+    <!-- Two test JVMs run side by side, with the ports 12000-19999 and 22000-29999. -->
+    <forkCount>2</forkCount>
+    <test.ports>${surefire.forkNumber}2000-${surefire.forkNumber}9999</test.ports>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
@@ -327,6 +330,9 @@
           <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC</argLine>
           <groups>${test.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
+          <environmentVariables>
+            <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
+          </environmentVariables>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
@@ -343,7 +349,11 @@
                would take the half. -->
           <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=1</argLine>
           <groups>${it.tags}</groups>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <trimStackTrace>false</trimStackTrace>
+          <environmentVariables>
+            <HOTPAIR_PORTS>${test.ports}</HOTPAIR_PORTS>
+          </environmentVariables>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
             <hotpair.java>${test.jvm}</hotpair.java>

@@ -8,11 +8,13 @@ import io.aeron.Aeron;
 import io.hotpair.transport.sbe.AnswerStatus;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node's media driver has no counter left when another client comes. */
 @Timeout(60)
+@Tag("slow")
 class ClientRoomTest {
   private static final int TYPE_ID = 2_000;
   private static final int CLIENTS = 8;

@@ -172,8 +172,12 @@ final class Group implements AutoCloseable {
   }
 
   static int freePortBase() {
+    // Each test JVM of a build has its own range.
+    String[] range = System.getenv().getOrDefault("HOTPAIR_PORTS", "10000-31999").split("-", 2);
     for (int i = 0; i < 100; i++) {
-      int base = ThreadLocalRandom.current().nextInt(10_000, 32_000);
+      int base =
+          ThreadLocalRandom.current()
+              .nextInt(Integer.parseInt(range[0]), Integer.parseInt(range[1]) - PORTS);
       if (isFree(base)) {
         return base;
       }

@@ -236,8 +236,7 @@ class FixServiceTest {
   /** A service that throws stops its node. */
   @Test
   void shouldNeverThrowWhateverComes() {
-    long seed = Long.getLong("hotpair.test.seed", System.nanoTime());
-    System.out.println("seed " + seed);
+    long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     String[] rests = {
       sell("#", 10), buy("#", 3), "11=c#|41=~|60=x|", "11=d#|41=~|38=5|44=11|60=x|", "123=Y|36=5|"

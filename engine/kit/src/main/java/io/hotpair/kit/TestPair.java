@@ -7,6 +7,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
@@ -186,7 +187,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   private static IllegalStateException noPorts() {
     return new IllegalStateException(
-        "no free UDP ports between " + PortSearch.FIRST + " and " + PortSearch.END);
+        "no 100 free UDP ports in "
+            + PortRange.ofEnvironment()
+            + ": name another range in HOTPAIR_PORTS");
   }
 
   /**

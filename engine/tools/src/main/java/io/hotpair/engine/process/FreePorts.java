@@ -1,5 +1,6 @@
 package io.hotpair.engine.process;
 
+import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.host.PortSearch;
 
 /**
@@ -23,10 +24,8 @@ public final class FreePorts {
         .orElseThrow(
             () ->
                 new CommandException(
-                    "no free UDP ports between "
-                        + PortSearch.FIRST
-                        + " and "
-                        + PortSearch.END
+                    "not enough free UDP ports in "
+                        + PortRange.ofEnvironment()
                         + ": choose some with --set hotpair.port.base=..."));
   }
 }

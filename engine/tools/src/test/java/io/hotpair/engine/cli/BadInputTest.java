@@ -3,6 +3,7 @@ package io.hotpair.engine.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.hotpair.engine.process.FreePorts;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Membership;
 import java.io.ByteArrayOutputStream;
@@ -161,7 +162,13 @@ class BadInputTest {
   @Test
   @Tag("slow")
   void shouldRefuseAWatchdogWithoutARegister() {
-    CommandRun run = CommandRun.of("watchdog", "--set", "hotpair.dir=" + directory);
+    CommandRun run =
+        CommandRun.of(
+            "watchdog",
+            "--set",
+            "hotpair.dir=" + directory,
+            "--set",
+            "hotpair.port.base=" + FreePorts.findBase());
     assertRefused(1, run, "register", "is missing");
   }
 
@@ -188,7 +195,7 @@ class BadInputTest {
         "--set",
         "hotpair.node.id=" + nodeId,
         "--set",
-        "hotpair.port.base=31200");
+        "hotpair.port.base=" + FreePorts.findBase());
   }
 
   private ChronicleJournal openJournal(int nodeId) {

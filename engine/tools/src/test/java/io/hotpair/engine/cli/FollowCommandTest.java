@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class FollowCommandTest implements AnswerListener {
   }
 
   @Test
+  @Tag("slow")
   void shouldPrintStreamsAndWhatAnOwnerIsTold() {
     Settings settings = settings();
     String position = directory.resolve("position").toString();

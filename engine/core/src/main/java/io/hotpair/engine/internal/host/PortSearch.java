@@ -11,12 +11,6 @@ import java.util.concurrent.ThreadLocalRandom;
  * a pair that serves.
  */
 public final class PortSearch {
-  /** The first port that is tried; those that the system gives out by itself lie above. */
-  public static final int FIRST = 20_000;
-
-  /** The port behind the last one that is tried. */
-  public static final int END = 32_000;
-
   private static final int STEP = 100;
 
   private PortSearch() {}
@@ -29,10 +23,14 @@ public final class PortSearch {
    * @return the first of them; empty if there are none.
    */
   public static OptionalInt findBase(int pairs) {
-    int bases = (END - FIRST) / STEP - pairs + 1;
-    int start = ThreadLocalRandom.current().nextInt(bases);
+    return findBase(pairs, PortRange.ofEnvironment());
+  }
+
+  static OptionalInt findBase(int pairs, PortRange range) {
+    int bases = range.size() / STEP - pairs + 1;
+    int start = ThreadLocalRandom.current().nextInt(Math.max(1, bases));
     for (int i = 0; i < bases; i++) {
-      int base = FIRST + (start + i) % bases * STEP;
+      int base = range.first() + (start + i) % bases * STEP;
       if (isFree(base, base + pairs * STEP)) {
         return OptionalInt.of(base);
       }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.transport.MediaDriverLauncher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WatchdogBacklogTest {
   private static final Settings SETTINGS =
       Settings.defaults()
-          .with(Setting.PORT_BASE, 20_640)
+          .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow())
           .with(Setting.NODES, "0=127.0.0.1,1=127.0.0.1")
           .with(Setting.WATCHDOG_HOST, "127.0.0.1");
 
