@@ -29,11 +29,16 @@ final class EmbedSample {
           public void onDropped(long clientSequence) {
             // this node lost its place before the operation was sequenced: offer it again
           }
+
+          @Override
+          public void onUnknown(long clientSequence) {
+            // this node stopped after sequencing it: check the state before offering it again
+          }
         };
     ReplicaContext context = new ReplicaContext().settings(settings).service(new TallyService());
     try (Replica replica = Replica.launch(context)) {
       InProcessIngress ingress = replica.ingress(answers);
-      for (int offered = 0; offered < operations; ) {
+      for (int offered = 0; offered < operations && replica.isRunning(); ) {
         switch (ingress.tryClaim(Long.BYTES)) {
           case InProcessIngress.CLAIMED -> {
             ingress.buffer().putLong(ingress.offset(), 1);
@@ -44,7 +49,7 @@ final class EmbedSample {
           default -> throw new IllegalStateException();
         }
       }
-      while (answered.get() < operations) {
+      while (answered.get() < operations && replica.isRunning()) {
         Thread.onSpinWait();
       }
       return tally.get();

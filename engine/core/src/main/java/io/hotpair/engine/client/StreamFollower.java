@@ -238,10 +238,11 @@ public final class StreamFollower implements AutoCloseable {
   /**
    * Whether nothing more comes.
    *
-   * @return true once the listener was told why.
+   * @return true once the listener was told why, and after {@link #close}.
    */
   public boolean isStopped() {
-    return (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;
+    boolean hasEnded = (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;
+    return hasEnded || guard.isShut();
   }
 
   /**

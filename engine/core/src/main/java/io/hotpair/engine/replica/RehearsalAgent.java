@@ -21,6 +21,7 @@ import io.hotpair.transport.sbe.ViewEncoder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
@@ -60,8 +61,8 @@ final class RehearsalAgent implements Agent {
     try {
       rehearse();
     } catch (IOException | RuntimeException | Error e) {
-      // An interrupt is the node's end, which is nobody's failure.
-      if (!Thread.currentThread().isInterrupted()) {
+      // The node's end cancels the warm-up, which is not a failure.
+      if (!Thread.currentThread().isInterrupted() && !sharedRole.isStopped()) {
         log.event("notRehearsed", "why", String.valueOf(e.getMessage()));
         new IsolatedFaults(log).onTaskFailed(roleName(), e);
       }
@@ -89,6 +90,9 @@ final class RehearsalAgent implements Agent {
 
   /** As it comes from the watchdog: in a frame. */
   private void tell(Node node, Member member, View view) {
+    if (sharedRole.isStopped()) {
+      throw new CancellationException(); // or close() would wait for the whole warm-up
+    }
     KeptView kept = new KeptView(0, view, List.of(), List.of(), -1, 0);
     ViewEncoder encoder =
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());

@@ -32,6 +32,7 @@ public final class ProcessFile implements AutoCloseable {
   private static final String PREFIX = "hotpair.process-";
   private static final String SUFFIX = ".properties";
   private static final String NOTICE = "notice.";
+  private static final String OWN_NOTICE = "statusFile";
   private static final Duration LEFT_BEHIND = Duration.ofDays(1);
 
   /** Of what follows the command's name in a process's stat, which may have blanks itself. */
@@ -88,8 +89,8 @@ public final class ProcessFile implements AutoCloseable {
     String id = pid + "-" + Integer.toHexString((name + directory).hashCode());
     ProcessFile file = new ProcessFile(memory().resolve(PREFIX + id + SUFFIX), properties);
     removeLeftBehind(name, directory);
-    log.notices().listen((notice, isOver) -> file.update(log.notices()));
-    if (!file.update(log.notices())) {
+    log.notices().listen((notice, isOver) -> file.publish(log.notices()));
+    if (!file.publish(log.notices())) {
       log.event("notShown", "file", file.path());
     }
     return file;
@@ -127,6 +128,21 @@ public final class ProcessFile implements AutoCloseable {
         one.delete();
       }
     }
+  }
+
+  private boolean publish(Notices notices) {
+    boolean isWritten = update(notices);
+    if (isWritten) {
+      notices.clear(OWN_NOTICE);
+    } else {
+      notices.raise(
+          OWN_NOTICE,
+          "STATUS_FILE_FAILED: The status file "
+              + file
+              + " cannot be written. The process keeps serving, but 'hotpair status' may miss it or"
+              + " its notices. Make that directory writable and free space in it.");
+    }
+    return isWritten;
   }
 
   private synchronized boolean update(Notices notices) {

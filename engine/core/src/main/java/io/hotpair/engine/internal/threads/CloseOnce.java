@@ -79,28 +79,25 @@ public final class CloseOnce {
    * Returns whether the release has ended. An interrupt is preserved, and does not end the wait.
    */
   private boolean await(long timeoutNs) {
+    // The release runs the last callbacks, which may call close() or System.exit, too.
+    boolean canEnd = releasing != Thread.currentThread();
     long startNs = System.nanoTime();
     boolean isInterrupted = false;
-    while (!outcome.isDone() && canEnd() && System.nanoTime() - startNs < timeoutNs) {
+    while (!outcome.isDone() && canEnd && System.nanoTime() - startNs < timeoutNs) {
       try {
         outcome.get(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
         isInterrupted = true;
-      } catch (ExecutionException | TimeoutException e) {
-        // The loop's condition decides.
+      } catch (TimeoutException e) {
+        canEnd = releasing == null || !CallbackThreads.isExiting(releasing);
+      } catch (ExecutionException e) {
+        throw new IllegalStateException("invariant: the outcome completes normally", e);
       }
     }
     if (isInterrupted) {
       Thread.currentThread().interrupt();
     }
     return outcome.isDone();
-  }
-
-  /** The release runs the last callbacks, which may call close() or System.exit, too. */
-  private boolean canEnd() {
-    Thread thread = releasing;
-    return thread == null
-        || (thread != Thread.currentThread() && !CallbackThreads.isExiting(thread));
   }
 
   private void reportUnawaited(Throwable failure) {
