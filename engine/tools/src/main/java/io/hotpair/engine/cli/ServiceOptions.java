@@ -37,8 +37,13 @@ final class ServiceOptions {
     if (classPath != null) {
       all = all.with(Setting.SERVICE_JAR, absolute(classPath));
     }
+    String name = all.isGiven(Setting.SERVICE) ? all.get(Setting.SERVICE) : null;
+    ServiceKind kind =
+        classPath == null
+            ? ServiceKind.of(all)
+            : ServiceKind.inJarsOrGenerated(name, all.get(Setting.SERVICE_JAR));
     // So other processes need not look for it again.
-    return all.with(Setting.SERVICE, ServiceKind.of(all).name());
+    return all.with(Setting.SERVICE, kind.name());
   }
 
   /** Other processes may start in another directory. */

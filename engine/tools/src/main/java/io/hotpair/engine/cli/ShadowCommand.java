@@ -78,13 +78,22 @@ final class ShadowCommand extends Subcommand {
     Settings settings = options.settings();
     String name = service == null ? named(settings) : service;
     String present = against == null ? settings.get(Setting.SERVICE_JAR) : against;
+    ServiceKind presentBuild =
+        against == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, against);
+    ServiceKind newBuild =
+        jar == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, jar);
+    say("present build: " + presentBuild.build());
+    say("new build: " + newBuild.build());
+    if (rules < 0 && presentBuild.build().equals(newBuild.build())) {
+      say("warning: both are loaded from the same file; see --jar and --against");
+    }
     Path directory = from == null ? ShownProcess.directoryOf(settings) : from;
     CommittedPosition committed = new CommittedPosition(directory);
     Shadow.Plan plan =
         new Shadow.Plan(
             directory,
-            ServiceKind.of(name, present),
-            ServiceKind.of(name, jar == null ? present : jar),
+            presentBuild,
+            newBuild,
             settings.getInt(Setting.SESSION_WINDOW, 1, 1 << 20),
             rules,
             from == null ? committed : () -> Long.MAX_VALUE,

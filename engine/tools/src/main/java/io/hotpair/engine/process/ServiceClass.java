@@ -3,18 +3,9 @@ package io.hotpair.engine.process;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.service.OperationGenerator;
 import io.hotpair.engine.service.ReplicatedService;
-import java.io.File;
-import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
@@ -26,42 +17,49 @@ import java.util.stream.Collectors;
 /** A service of the user's own, found by the name of its class. */
 final class ServiceClass {
   private static final String SETTING = "hotpair.service (--service) = ";
-  private static final String JAR_SETTING = "hotpair.service.jar (--jar) = ";
-  private static final String ALL_JARS = "*";
 
   private final Constructor<? extends ReplicatedService> constructor;
+  private final ServiceJars jars;
   private final ClassLoader loader;
 
-  private ServiceClass(Constructor<? extends ReplicatedService> constructor, ClassLoader loader) {
+  private ServiceClass(
+      Constructor<? extends ReplicatedService> constructor, ServiceJars jars, ClassLoader loader) {
     this.constructor = constructor;
+    this.jars = jars;
     this.loader = loader;
   }
 
   /** Name of the one class that jars name as their service. */
   static String provided(String classPath) {
-    List<Provider<ReplicatedService>> found = named(ReplicatedService.class, loader(classPath));
+    ServiceJars jars = new ServiceJars(classPath);
+    List<Provider<ReplicatedService>> found =
+        named(ReplicatedService.class, jars, jars.newLoader());
     if (found.size() == 1) {
       return found.get(0).type().getName();
     }
     String what = found.isEmpty() ? "names no service in META-INF/services" : "has " + all(found);
-    throw new SettingsException(
-        JAR_SETTING
+    String message =
+        ServiceJars.SETTING
             + classPath
             + ": "
             + what
-            + "; say with hotpair.service (--service) which class it is");
+            + "; say with hotpair.service (--service) which class it is";
+    throw found.isEmpty() ? jars.explain(message) : new SettingsException(message);
   }
 
   /** What jars name in META-INF/services. */
-  private static <T> List<Provider<T>> named(Class<T> type, ClassLoader loader) {
-    return follow(() -> ServiceLoader.load(type, loader).stream().toList());
+  private static <T> List<Provider<T>> named(Class<T> type, ServiceJars jars, ClassLoader loader) {
+    return follow(jars, () -> ServiceLoader.load(type, loader).stream().toList());
   }
 
-  private static <T> T follow(Supplier<T> lookup) {
+  private static <T> T follow(ServiceJars jars, Supplier<T> lookup) {
     try {
       return lookup.get();
     } catch (ServiceConfigurationError e) {
-      throw new SettingsException("META-INF/services cannot be followed: " + e.getMessage());
+      String cause = e.getCause() == null ? "" : ": " + e.getCause();
+      throw jars.explain("META-INF/services cannot be followed: " + e.getMessage() + cause);
+    } catch (LinkageError e) {
+      throw jars.explain("META-INF/services cannot be followed: " + describe(e));
     }
   }
 
@@ -71,27 +69,79 @@ final class ServiceClass {
 
   /** Finds the class; whatever is wrong with it is said in one line. */
   static ServiceClass find(String name, String classPath) {
-    ClassLoader loader = loader(classPath);
+    ServiceJars jars = new ServiceJars(classPath);
+    ClassLoader loader = jars.newLoader();
     try {
       Class<?> type = Class.forName(name, true, loader);
       if (!ReplicatedService.class.isAssignableFrom(type)) {
         throw refuse(name, "the class is no " + ReplicatedService.class.getName());
       }
-      return new ServiceClass(constructor(name, type.asSubclass(ReplicatedService.class)), loader);
+      return new ServiceClass(
+          constructor(name, type.asSubclass(ReplicatedService.class)), jars, loader);
     } catch (ClassNotFoundException e) {
       String place =
           classPath.isEmpty()
               ? "on the class path; say with hotpair.service.jar (--jar) where it is"
               : "in " + classPath;
-      throw refuse(
-          name,
-          "neither orderbook, risk, clearing or kv, nor a class with its package that is " + place);
+      throw jars.explain(
+          SETTING
+              + name
+              + ": neither orderbook, risk, clearing or kv, nor a class with its package that is "
+              + place);
+    } catch (NoClassDefFoundError e) {
+      throw jars.explain(SETTING + name + ": " + describe(e));
     } catch (LinkageError e) {
-      throw refuse(
-          name,
-          "the class cannot be loaded ("
-              + e
-              + "); hotpair.service.jar must name all jars that it needs");
+      throw refuse(name, describe(e));
+    }
+  }
+
+  private static String describe(LinkageError error) {
+    if (error instanceof ExceptionInInitializerError) {
+      return "a static initializer threw " + error.getCause();
+    }
+    String remedy;
+    if (error instanceof UnsupportedClassVersionError) {
+      remedy = "compile it with --release " + Runtime.version().feature() + ", or use a newer Java";
+    } else if (error instanceof ClassFormatError) {
+      remedy = "its class file is corrupt: build it again";
+    } else if (error instanceof UnsatisfiedLinkError) {
+      remedy = "a native library that it needs is missing or cannot be loaded";
+    } else if (!(error instanceof NoClassDefFoundError)) {
+      remedy = "it was compiled against other versions of the classes that it uses";
+    } else if (String.valueOf(error.getMessage()).contains("wrong name")) {
+      remedy = "give its name with its package, and the directory in which that package starts";
+    } else {
+      remedy = "hotpair.service.jar must name all jars that it needs";
+    }
+    return "the class cannot be loaded (" + error + "); " + remedy;
+  }
+
+  /** The jar or directory from which the class was loaded. */
+  String origin() {
+    return constructor
+        .getDeclaringClass()
+        .getProtectionDomain()
+        .getCodeSource()
+        .getLocation()
+        .getPath();
+  }
+
+  /** Whether the named jars themselves declare a generator. */
+  boolean hasOwnGenerator() {
+    return loader instanceof ServiceJarLoader own && own.declares(OperationGenerator.class);
+  }
+
+  /** Refuses a class that the named jars lack, and that Hotpair's class path supplied instead. */
+  void requireInJars(String classPath) {
+    Class<?> type = constructor.getDeclaringClass();
+    if (type.getClassLoader() != loader) {
+      throw jars.explain(
+          classPath
+              + " does not contain "
+              + type.getName()
+              + ", so the build in "
+              + origin()
+              + " would be used instead. Name the jar that contains the class.");
     }
   }
 
@@ -99,7 +149,7 @@ final class ServiceClass {
   static void refuseClassPath(String name, String classPath) {
     if (!classPath.isEmpty()) {
       throw new SettingsException(
-          JAR_SETTING
+          ServiceJars.SETTING
               + classPath
               + ": name the class in it with hotpair.service (--service), which is "
               + name);
@@ -124,49 +174,6 @@ final class ServiceClass {
     return new SettingsException(SETTING + name + ": " + why);
   }
 
-  /** Its classes stay loaded as long as the process lives. */
-  private static ClassLoader loader(String classPath) {
-    ClassLoader own = ServiceClass.class.getClassLoader();
-    if (classPath.isEmpty()) {
-      return own;
-    }
-    List<URL> urls = new ArrayList<>();
-    for (String entry : classPath.split(File.pathSeparator)) {
-      for (Path file : files(entry)) {
-        urls.add(url(file));
-      }
-    }
-    return new URLClassLoader(urls.toArray(URL[]::new), own);
-  }
-
-  /** As in a class path, where {@code lib/*} stands for all jars of a directory. */
-  private static List<Path> files(String entry) {
-    boolean isAll = entry.endsWith(ALL_JARS);
-    Path path = Path.of(isAll ? entry.substring(0, entry.length() - 1) : entry);
-    if (!(isAll ? Files.isDirectory(path) : Files.isReadable(path))) {
-      throw new SettingsException(
-          JAR_SETTING + entry + ": there is no such " + (isAll ? "directory" : "file"));
-    }
-    if (!isAll) {
-      return List.of(path);
-    }
-    List<Path> jars = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(path, "*.jar")) {
-      found.forEach(jars::add);
-    } catch (IOException e) {
-      throw new SettingsException(JAR_SETTING + entry + " cannot be read: " + e.getMessage());
-    }
-    return jars;
-  }
-
-  private static URL url(Path file) {
-    try {
-      return file.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new SettingsException(JAR_SETTING + file + " cannot be read: " + e.getMessage());
-    }
-  }
-
   ReplicatedService newInstance() {
     try {
       return constructor.newInstance();
@@ -179,14 +186,14 @@ final class ServiceClass {
 
   /** Makes operations for it, if its jars name such a class. */
   Optional<OperationGenerator> newGenerator() {
-    List<Provider<OperationGenerator>> found = named(OperationGenerator.class, loader);
+    List<Provider<OperationGenerator>> found = named(OperationGenerator.class, jars, loader);
     if (found.size() > 1) {
       throw new SettingsException(
           "META-INF/services has the generators "
               + all(found)
               + ": leave one of them, or name a file with --operations");
     }
-    return found.stream().findFirst().map(only -> follow(only::get));
+    return found.stream().findFirst().map(only -> follow(jars, only));
   }
 
   private CommandException failure(Throwable cause) {

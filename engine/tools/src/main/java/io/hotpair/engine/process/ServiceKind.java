@@ -57,14 +57,16 @@ public final class ServiceKind {
   private final FlowKind flow;
   private final Supplier<ReplicatedService> services;
   private final Supplier<ServiceCodec> codecs;
-  private final Supplier<Optional<OperationGenerator>> generators;
+
+  /** Null for a built-in service. */
+  private final ServiceClass type;
 
   private ServiceKind(
       String name,
       FlowKind flow,
       Supplier<ReplicatedService> services,
       Supplier<ServiceCodec> codecs) {
-    this(name, flow, services, codecs, Optional::empty);
+    this(name, flow, services, codecs, null);
   }
 
   private ServiceKind(
@@ -72,12 +74,12 @@ public final class ServiceKind {
       FlowKind flow,
       Supplier<ReplicatedService> services,
       Supplier<ServiceCodec> codecs,
-      Supplier<Optional<OperationGenerator>> generators) {
+      ServiceClass type) {
     this.name = name;
     this.flow = flow;
     this.services = services;
     this.codecs = codecs;
-    this.generators = generators;
+    this.type = type;
   }
 
   /** The service that the settings name, or the jar that they name. */
@@ -102,8 +104,33 @@ public final class ServiceKind {
       }
     }
     ServiceClass type = ServiceClass.find(name, classPath);
-    return new ServiceKind(
-        name, FlowKind.RECORDED, type::newInstance, HexCodec::new, type::newGenerator);
+    return new ServiceKind(name, FlowKind.RECORDED, type::newInstance, HexCodec::new, type);
+  }
+
+  /**
+   * Like {@link #of(String, String)}, for a command that examines the build in the given jars.
+   * Refuses jars without the service's class, even if another build is on the class path.
+   */
+  public static ServiceKind inJars(String name, String classPath) {
+    ServiceKind kind = of(name, classPath);
+    if (kind.type != null) {
+      kind.type.requireInJars(classPath);
+    }
+    return kind;
+  }
+
+  /** Like {@link #inJars}, but the jars may instead supply a generator for an installed service. */
+  public static ServiceKind inJarsOrGenerated(String name, String classPath) {
+    ServiceKind kind = of(name, classPath);
+    if (kind.type != null && !kind.type.hasOwnGenerator()) {
+      kind.type.requireInJars(classPath);
+    }
+    return kind;
+  }
+
+  /** Its name, and where its class was loaded from. */
+  public String build() {
+    return name + (type == null ? ", built in" : " from " + type.origin());
   }
 
   /** Its name as in the settings. */
@@ -138,7 +165,9 @@ public final class ServiceKind {
    * beside the service has made, if there is any.
    */
   public Optional<Path> recorded(Path given) {
-    return given == null ? generators.get().map(ServiceKind::generate) : Optional.of(given);
+    return given != null || type == null
+        ? Optional.ofNullable(given)
+        : type.newGenerator().map(ServiceKind::generate);
   }
 
   /** Writes what a user's generator makes into a file, which goes with this process. */

@@ -39,7 +39,7 @@ final class ServiceOption {
   ServiceKind choice() {
     if (choice == null) {
       try {
-        choice = ServiceKind.of(name, classPath);
+        choice = ServiceKind.inJars(name, classPath);
       } catch (SettingsException e) {
         throw new ParameterException(command.commandLine(), e.getMessage(), e);
       }

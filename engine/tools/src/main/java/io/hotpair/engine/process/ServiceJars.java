@@ -1,0 +1,116 @@
+package io.hotpair.engine.process;
+
+import io.hotpair.engine.config.SettingsException;
+import java.io.File;
+import java.io.IOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipFile;
+
+/** The jars and directories of {@code hotpair.service.jar}. */
+final class ServiceJars {
+  static final String SETTING = "hotpair.service.jar (--jar) = ";
+
+  private static final String ALL_JARS = "*";
+
+  private final List<Path> files = new ArrayList<>();
+
+  /** Takes a class path, in which {@code lib/*} stands for all jars of a directory. */
+  ServiceJars(String classPath) {
+    for (String entry : classPath.split(File.pathSeparator, -1)) {
+      if (!entry.isEmpty()) {
+        files.addAll(files(entry));
+      }
+    }
+  }
+
+  private static List<Path> files(String entry) {
+    boolean isAll = entry.endsWith(ALL_JARS);
+    Path path = Path.of(isAll ? entry.substring(0, entry.length() - 1) : entry);
+    if (isAll ? !Files.isDirectory(path) : Files.notExists(path)) {
+      throw new SettingsException(
+          SETTING + entry + ": there is no such " + (isAll ? "directory" : "file"));
+    }
+    if (!Files.isReadable(path)) {
+      throw new SettingsException(
+          SETTING + entry + ": user " + System.getProperty("user.name") + " may not read it");
+    }
+    if (!isAll) {
+      return List.of(path);
+    }
+    List<Path> jars = new ArrayList<>();
+    try (DirectoryStream<Path> found = Files.newDirectoryStream(path, "*.jar")) {
+      found.forEach(jars::add);
+    } catch (IOException e) {
+      throw new SettingsException(SETTING + entry + " cannot be read: " + e.getMessage());
+    }
+    // Directory order differs between hosts, and decides between two copies of a class.
+    jars.sort(null);
+    return jars;
+  }
+
+  /** A loader whose classes stay loaded as long as the process lives. */
+  ClassLoader newLoader() {
+    ClassLoader own = ServiceJars.class.getClassLoader();
+    return files.isEmpty()
+        ? own
+        : new ServiceJarLoader(files.stream().map(ServiceJars::url).toArray(URL[]::new), own);
+  }
+
+  private static URL url(Path file) {
+    try {
+      return file.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new SettingsException(SETTING + file + " cannot be read: " + e.getMessage());
+    }
+  }
+
+  /**
+   * Explains why something was not found. A class loader silently skips a jar that it cannot use,
+   * so such a jar is named in preference to the given symptom.
+   */
+  SettingsException explain(String symptom) {
+    for (Path file : files) {
+      String defect = Files.isDirectory(file) ? defectOfDirectory(file) : defectOfJar(file);
+      if (defect != null) {
+        return new SettingsException(SETTING + file + ": " + defect);
+      }
+    }
+    return new SettingsException(symptom);
+  }
+
+  private static String defectOfDirectory(Path directory) {
+    Path boot = directory.resolve("BOOT-INF");
+    return Files.isDirectory(boot)
+        ? "this is an unpacked Spring Boot fat jar. Use " + classPathIn(boot.toString())
+        : null;
+  }
+
+  private static String defectOfJar(Path jar) {
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      for (String root : List.of("BOOT-INF", "WEB-INF")) {
+        if (zip.stream().anyMatch(entry -> entry.getName().startsWith(root + "/classes/"))) {
+          return (root.equals("BOOT-INF") ? "this is a Spring Boot fat jar" : "this is a war file")
+              + ", whose classes and libraries are nested under "
+              + root
+              + " and cannot be loaded from there. Unpack it with 'unzip "
+              + jar
+              + " -d app', then use "
+              + classPathIn("app/" + root);
+        }
+      }
+      return null;
+    } catch (IOException e) {
+      return "it cannot be opened as a jar (" + e.getMessage() + "); build or copy it again";
+    }
+  }
+
+  private static String classPathIn(String root) {
+    return "--jar '" + root + "/classes" + File.pathSeparator + root + "/lib/*'";
+  }
+}
