@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -22,7 +23,7 @@ public final class ChronicleJournal implements Journal {
   private final EpochTable epochs;
   private volatile EpochTable publishedEpochs;
   private final int maxRecordLength;
-  private final long segmentMaxRecords;
+  private final RollPlan rollPlan;
   private final long incarnation;
   private final boolean gaveUpRecords;
   private final boolean hasLostWrites;
@@ -37,7 +38,7 @@ public final class ChronicleJournal implements Journal {
     this.context = context;
     this.lock = lock;
     maxRecordLength = context.maxRecordLength();
-    segmentMaxRecords = context.segmentMaxRecords;
+    rollPlan = new RollPlan(context.segmentMaxRecords, context.segmentTargetBytes);
     SegmentStore store = new SegmentStore(context.directory);
     new NodeIdentity(context.clusterName, context.nodeId)
         .claim(context.directory, !store.list().isEmpty());
@@ -64,6 +65,7 @@ public final class ChronicleJournal implements Journal {
     segments.forceFound(lastSequence());
     incarnation = new IncarnationFile(context.directory).next();
     segments.begin(epochs, lastSequence());
+    rollPlan.onSegment(lastSequence() + 1);
     writeErrors.forgetOld();
     hasLostWrites = writeErrors.areNoted();
   }
@@ -175,10 +177,9 @@ public final class ChronicleJournal implements Journal {
       throw new IllegalArgumentException(
           "epoch " + epoch + " of record " + sequence + " is below " + epochs.lastEpoch());
     }
-    if (sequence - segments.firstSequence() >= segmentMaxRecords) {
-      roll();
-    }
+    rollIfDue(sequence);
     write(buffer, offset, length, sequence);
+    rollPlan.onAppended(sequence, length);
     boolean isNewEpoch = epoch != epochs.lastEpoch();
     epochs.onRecord(epoch, sequence);
     if (isNewEpoch) {
@@ -216,10 +217,32 @@ public final class ChronicleJournal implements Journal {
     epochs.cut(sequence);
     publishedEpochs = epochs.copy();
     failures.shield("cut to " + sequence, () -> segments.cut(epochs, sequence));
+    rollPlan.onSegment(sequence + 1);
+  }
+
+  private void rollIfDue(long sequence) {
+    if (rollPlan.mustRoll(sequence)) {
+      roll();
+    } else if (rollPlan.shouldRoll(sequence)) {
+      if (segments.isNextReady(epochs, sequence - 1)) {
+        roll();
+      } else {
+        rollPlan.postpone(sequence);
+      }
+    }
   }
 
   private void roll() {
     failures.shield("begin a segment", () -> segments.roll(epochs, lastSequence()));
+    rollPlan.onSegment(lastSequence() + 1);
+  }
+
+  /**
+   * Asks for a new segment to begin within the next few records, so that the current one can be
+   * pruned. It takes effect only while {@link #maintain} is being called. Any thread.
+   */
+  public void rollSoon() {
+    rollPlan.request();
   }
 
   /**
@@ -232,11 +255,30 @@ public final class ChronicleJournal implements Journal {
    *     more because of that would else stand in the way of a node that has room.
    */
   public void maintain() {
-    long first = segments.firstSequence();
-    boolean isNear = lastSequence() - first >= segmentMaxRecords / 2;
+    RollPlan.Next next = rollPlan.next();
+    boolean isNear = lastSequence() >= next.prepareAt();
     beside(
         "make its next segment",
-        () -> segments.maintain(publishedEpochs, first + segmentMaxRecords, isNear));
+        () -> segments.maintain(publishedEpochs, next.firstSequence(), isNear));
+  }
+
+  /**
+   * Why the last call of {@link #maintain} could not create the next segment. The journal remains
+   * usable: the owner creates that segment itself when it needs it. Any thread.
+   *
+   * @return the cause, or null if there was no such failure.
+   */
+  public Exception preallocationFailure() {
+    return segments.preallocationFailure();
+  }
+
+  /**
+   * Lists the segments with their sizes. It reads the disk: any thread but the owner's.
+   *
+   * @return the segments, oldest first; the last one is being appended to.
+   */
+  public List<SegmentUsage> usage() {
+    return segments.usage(lastSequence());
   }
 
   /** Does work beside the owner, whose journal a refusal here does not end by itself. */
@@ -312,6 +354,7 @@ public final class ChronicleJournal implements Journal {
     }
     failures.shield(
         "go on behind record " + history.lastSequence(), () -> segments.beginAnew(history));
+    rollPlan.onSegment(history.lastSequence() + 1);
     epochs.resetTo(history);
     publishedEpochs = epochs.copy();
     lastSequence.setRelease(history.lastSequence());
@@ -379,6 +422,7 @@ public final class ChronicleJournal implements Journal {
     private int blockBytes = DEFAULT_BLOCK_BYTES;
     private long minFreeBytes = DEFAULT_MIN_FREE_BYTES;
     private long segmentMaxRecords = SegmentQueues.MAX_RECORDS;
+    private long segmentTargetBytes = Long.MAX_VALUE;
     private Path archiveDirectory;
 
     /**
@@ -400,6 +444,8 @@ public final class ChronicleJournal implements Journal {
       require(
           segmentMaxRecords > 0 && segmentMaxRecords <= SegmentQueues.MAX_RECORDS,
           "segmentMaxRecords is " + segmentMaxRecords + ": 1 to " + SegmentQueues.MAX_RECORDS);
+      require(
+          segmentTargetBytes > 0, "segmentTargetBytes is " + segmentTargetBytes + ": 1 or more");
       return this;
     }
 
@@ -481,8 +527,22 @@ public final class ChronicleJournal implements Journal {
     }
 
     /**
+     * After about how many bytes of records a new segment begins. If {@link
+     * ChronicleJournal#maintain} has not created that segment yet, the current one grows to at most
+     * four times this size before appending waits for the disk.
+     *
+     * @param value 1 or more; by default only the number of records counts.
+     * @return this.
+     */
+    public Context segmentTargetBytes(long value) {
+      segmentTargetBytes = value;
+      return this;
+    }
+
+    /**
      * Where segments go that are no longer needed. It becomes a journal directory of its own, which
-     * tools read.
+     * tools read. If it belongs to another node, the subdirectory {@code <cluster>-node-<id>} is
+     * used instead.
      *
      * @param value a directory, or null (the default): they are deleted.
      * @return this.

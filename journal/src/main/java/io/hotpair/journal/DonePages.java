@@ -7,8 +7,6 @@ import net.openhft.chronicle.bytes.BytesStore;
  * back to them here, and the system keeps the file as long as it has room. One thread.
  */
 final class DonePages {
-  private static final long PAGE_BYTES = 4096;
-
   /**
    * As many at a time; as many stay before the position. Few, as the file is forced each second:
    * that takes its time for each page that is still in this process's memory, and cores with it.
@@ -31,7 +29,7 @@ final class DonePages {
       return;
     }
     long from = Math.max(doneTo, block.start());
-    long to = (position - STEP_BYTES) / PAGE_BYTES * PAGE_BYTES;
+    long to = (position - STEP_BYTES) / MemoryAdvice.PAGE_BYTES * MemoryAdvice.PAGE_BYTES;
     if (from < to && block.inside(from) && block.inside(to - 1)) {
       MemoryAdvice.leave(block.addressForRead(from), to - from);
       doneTo = to;

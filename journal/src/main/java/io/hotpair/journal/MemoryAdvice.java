@@ -2,9 +2,13 @@ package io.hotpair.journal;
 
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
+import net.openhft.chronicle.core.OS;
 
 /** madvise(2), which Java has no words for. 64-bit Linux; elsewhere it refuses. Any thread. */
 final class MemoryAdvice {
+  /** Addresses must be multiples of this: 4 KiB on x86, up to 64 KiB on ARM and POWER. */
+  static final int PAGE_BYTES = OS.pageSize();
+
   private static final int NORMAL = 0;
   private static final int RANDOM = 1;
   private static final int NOT_NEEDED = 4;

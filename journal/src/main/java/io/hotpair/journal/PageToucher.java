@@ -15,7 +15,7 @@ import org.agrona.concurrent.Agent;
  * page would end the process. Linux 5.14 or later; elsewhere this does nothing.
  */
 public final class PageToucher implements Agent {
-  private static final long PAGE_BYTES = 4096;
+  private static final long PAGE_BYTES = MemoryAdvice.PAGE_BYTES;
 
   /** No more, as a force writes what is ready and unused to the disk, too. */
   private static final long MIN_AHEAD_BYTES = 64 << 10;
@@ -27,7 +27,7 @@ public final class PageToucher implements Agent {
    * As many at a time. While the kernel makes pages ready, some 12 microseconds for each on a
    * virtual machine, no other thread has the core; between two steps they may.
    */
-  private static final long STEP_BYTES = 32 << 10;
+  private static final long STEP_BYTES = Math.max(32 << 10, PAGE_BYTES);
 
   /**
    * From so much ahead on, some 12 MB a second, it counts more what pages cost than for how long a

@@ -1,8 +1,10 @@
 package io.hotpair.journal;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -32,7 +34,7 @@ final class WritableSegments implements AutoCloseable {
   private volatile boolean isMaintained;
   private volatile boolean isClosed;
   private volatile SegmentAppender appender;
-  private volatile long firstSequence;
+  private volatile Exception preallocationFailure;
 
   /**
    * A segment that the owner has gone on from, and its file, which stays open until it is forced.
@@ -92,12 +94,16 @@ final class WritableSegments implements AutoCloseable {
    * {@link #maintain}; else as {@link #begin}.
    */
   void roll(EpochTable epochs, long lastSequence) throws IOException {
-    SegmentId next = nextId(epochs, lastSequence, false);
-    if (!spare.fits(next, epochs) || !unforced.get().isEmpty()) {
+    if (isNextReady(epochs, lastSequence)) {
+      goOn(nextId(epochs, lastSequence, false), epochs);
+    } else {
       begin(epochs, lastSequence);
-      return;
     }
-    goOn(next, epochs);
+  }
+
+  /** Whether a roll after this record would not have to wait for the disk. */
+  boolean isNextReady(EpochTable epochs, long lastSequence) {
+    return spare.fits(nextId(epochs, lastSequence, false), epochs) && unforced.get().isEmpty();
   }
 
   /**
@@ -133,7 +139,6 @@ final class WritableSegments implements AutoCloseable {
     // Before the map, so that whoever forces the new segment sees what must be forced first.
     SegmentAppender former = appender;
     unforced.updateAndGet(list -> append(list, new Unforced(before, former.file())));
-    firstSequence = next.firstSequence();
     left.add(former::leave);
     appender = made;
     map.updateAndGet(now -> now.with(next));
@@ -165,7 +170,31 @@ final class WritableSegments implements AutoCloseable {
     EpochTable table = epochs.copy();
     table.restoreEnd(nextFirst - 1);
     SegmentId next = nextId(table, nextFirst - 1, false);
-    spare.make(next, new SegmentHeader(blockBytes, bootId, table), isNear);
+    try {
+      spare.make(next, new SegmentHeader(blockBytes, bootId, table), isNear);
+      preallocationFailure = null;
+    } catch (IOException | RuntimeException e) {
+      preallocationFailure = e; // no record is affected, and the next call tries again
+    }
+  }
+
+  /** Why the spare segment could not be created, or null. Any thread. */
+  Exception preallocationFailure() {
+    return preallocationFailure;
+  }
+
+  /** The segments and their sizes, oldest first. Any thread. */
+  List<SegmentUsage> usage(long lastSequence) {
+    SegmentMap now = map.get();
+    List<SegmentUsage> usage = new ArrayList<>();
+    for (SegmentId segment : now.effective()) {
+      // Null, and lengths of 0, if a truncation has just removed the segment.
+      File[] files = store.path(segment).toFile().listFiles();
+      long bytes = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+      long last = segment.equals(now.last()) ? lastSequence : now.end(segment);
+      usage.add(new SegmentUsage(segment.firstSequence(), last, bytes));
+    }
+    return usage;
   }
 
   /** Closes what the owner has gone on from, and what cursors have done with. */
@@ -247,7 +276,6 @@ final class WritableSegments implements AutoCloseable {
 
   private SegmentId create(EpochTable epochs, long lastSequence, boolean isBase)
       throws IOException {
-    firstSequence = lastSequence + 1;
     SegmentId next = nextId(epochs, lastSequence, isBase);
     store.create(next, new SegmentHeader(blockBytes, bootId, epochs));
     appender = SegmentAppender.open(store.path(next), blockBytes, space, errors);
@@ -299,8 +327,10 @@ final class WritableSegments implements AutoCloseable {
   void prune(long upToSequence) throws IOException {
     removal.lock();
     try {
+      pruner.resume();
       List<SegmentId> gone = map.get().wholeUpTo(upToSequence);
       if (!gone.isEmpty()) {
+        forceBefore(); // an archived segment must be complete on disk
         // A segment that goes may be all that keeps an older one void: that goes before it.
         removeSupersededLocked();
         // Before the files go, so that a cursor which misses a segment finds the map changed.
@@ -319,11 +349,6 @@ final class WritableSegments implements AutoCloseable {
   void force(long lastSequence) throws IOException {
     forceBefore();
     appender.file().force(lastSequence);
-  }
-
-  /** First sequence of the segment that is appended to. Any thread. */
-  long firstSequence() {
-    return firstSequence;
   }
 
   /** Which segment holds which record. Any thread. */

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** What Linux says about the pages of a real segment, in this process's page tables. */
 class PageToucherTest {
   private static final int BLOCK_BYTES = 64 << 20;
-  private static final int PAGE_BYTES = 4096;
+  private static final int PAGE_BYTES = MemoryAdvice.PAGE_BYTES;
 
   /** How many pages are ready at the least. */
-  private static final int PAGES = 16;
+  private static final int PAGES = (64 << 10) / PAGE_BYTES;
 
   private static final Path PAGES_OF_SELF = Path.of("/proc/self/pagemap");
   private static final Path MAPPINGS = Path.of("/proc/self/smaps");

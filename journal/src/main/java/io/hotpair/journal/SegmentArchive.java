@@ -1,0 +1,141 @@
+package io.hotpair.journal;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * Moves pruned segments to an archive, which is a journal directory that the tools can read.
+ *
+ * <p>Several nodes may be configured with the same directory. The first node that archives there
+ * owns it, and every other node uses a subdirectory of its own. One thread at a time.
+ */
+final class SegmentArchive {
+  private static final String BEFORE = "before-";
+
+  private final SegmentStore store;
+  private final Path configured;
+
+  SegmentArchive(SegmentStore store, Path configured) {
+    this.store = store;
+    this.configured = configured;
+  }
+
+  /**
+   * Archives a segment. On the same file system the segment is moved, otherwise it is copied and
+   * the caller deletes it. Can be repeated after a failure or a crash.
+   */
+  void add(SegmentId segment) throws IOException {
+    SegmentStore archive = new SegmentStore(claimDirectory());
+    Path target = archive.path(segment);
+    DurableFiles.createDirectories(target.getParent());
+    boolean isSameDisk =
+        Files.getFileStore(store.journalDirectory()).equals(Files.getFileStore(target.getParent()));
+    if (!isSameDisk && Files.exists(target) && isCopied(segment, target)) {
+      return;
+    }
+    if (!continues(archive, segment)) {
+      setAside(archive.journalDirectory());
+    }
+    if (isSameDisk) {
+      DurableFiles.rename(store.path(segment), target);
+    } else {
+      copy(segment, target);
+    }
+  }
+
+  /** Returns the directory that holds this node's segments and no other node's. */
+  private Path claimDirectory() throws IOException {
+    NodeIdentity self = NodeIdentity.read(store.journalDirectory());
+    String cluster = URLEncoder.encode(self.clusterName(), StandardCharsets.UTF_8);
+    Path subdirectory = configured.resolve(cluster + "-node-" + self.nodeId());
+    if (!Files.exists(subdirectory) && tryClaim(configured, self)) {
+      return configured;
+    }
+    identify(subdirectory);
+    return subdirectory;
+  }
+
+  private boolean tryClaim(Path directory, NodeIdentity self) throws IOException {
+    if (Files.exists(directory.resolve(DirectoryLock.FILE_NAME))) {
+      return false; // a node's live journal, possibly this node's own
+    }
+    identify(directory);
+    // An empty file is another node's claim that is still being written.
+    return Files.size(directory.resolve(NodeIdentity.FILE_NAME)) > 0
+        && NodeIdentity.read(directory).equals(self);
+  }
+
+  /** Creates the directory and names this node as its owner, unless it has an owner already. */
+  private void identify(Path directory) throws IOException {
+    DurableFiles.createDirectories(directory);
+    Path identity = directory.resolve(NodeIdentity.FILE_NAME);
+    try {
+      // The copy creates its target exclusively, so only one of two racing nodes succeeds.
+      Files.copy(store.journalDirectory().resolve(NodeIdentity.FILE_NAME), identity);
+    } catch (FileAlreadyExistsException e) {
+      return;
+    }
+    DurableFiles.forceFile(identity);
+    DurableFiles.forceDirectory(directory);
+  }
+
+  /**
+   * Whether the segment directly follows what is archived. It does not after the node was
+   * re-initialized or installed a snapshot, and readers would then skip records or find a gap.
+   */
+  private static boolean continues(SegmentStore archive, SegmentId segment) throws IOException {
+    SegmentMap archived = archive.list();
+    if (archived.isEmpty()) {
+      return true;
+    }
+    SegmentId last = archived.last();
+    // A segment is fsynced to its end before it is pruned, so its mark covers all its records.
+    return !segment.isBase()
+        && segment.ordinal() > last.ordinal()
+        && segment.firstSequence() > last.firstSequence()
+        && segment.firstSequence() <= ForcedMark.read(archive.path(last)) + 1;
+  }
+
+  /** Moves the archived segments to the next free {@code before-N}, a journal of its own. */
+  private void setAside(Path archive) throws IOException {
+    int number = 1;
+    while (Files.exists(archive.resolve(BEFORE + number))) {
+      number++;
+    }
+    Path before = archive.resolve(BEFORE + number);
+    identify(before);
+    Path segments = archive.resolve(SegmentStore.DIRECTORY_NAME);
+    DurableFiles.rename(segments, before.resolve(SegmentStore.DIRECTORY_NAME));
+    DurableFiles.createDirectories(segments);
+  }
+
+  /** Whether an earlier attempt copied the segment but did not get to delete it. */
+  private boolean isCopied(SegmentId segment, Path target) throws IOException {
+    for (Path file : DurableFiles.list(store.path(segment))) {
+      Path copy = target.resolve(file.getFileName().toString());
+      if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void copy(SegmentId segment, Path target) throws IOException {
+    Path aside = target.resolveSibling(DurableFiles.ASIDE_PREFIX + segment);
+    if (Files.exists(aside)) {
+      DurableFiles.deleteTree(aside);
+    }
+    Files.createDirectory(aside);
+    for (Path file : DurableFiles.list(store.path(segment))) {
+      Files.copy(
+          file, aside.resolve(file.getFileName().toString()), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    DurableFiles.forceTree(aside);
+    DurableFiles.rename(aside, target);
+  }
+}
