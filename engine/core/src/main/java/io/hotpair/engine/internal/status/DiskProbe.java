@@ -31,12 +31,13 @@ public final class DiskProbe implements Agent {
 
   /**
    * The counter shows since when the disk has not answered, 0 while it need not; notices are told
-   * without a disk.
+   * without a disk. Raises a notice at once if the directory is on a network file system.
    */
   public DiskProbe(Path directory, AtomicCounter waitsSinceNs, Notices notices) {
     this.directory = directory.toAbsolutePath().normalize();
     this.waitsSinceNs = waitsSinceNs;
     this.notices = notices;
+    NetworkFileSystems.warn(this.directory, notices);
   }
 
   @Override

@@ -1,0 +1,60 @@
+package io.hotpair.engine.internal.status;
+
+import io.hotpair.engine.events.Notices;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/** Warns if a journal or register is on a network file system. */
+final class NetworkFileSystems {
+  /** Types as in /proc/mounts. Local file systems on network block devices are safe. */
+  private static final Set<String> TYPES =
+      Set.of(
+          "nfs",
+          "nfs4",
+          "cifs",
+          "smb3",
+          "smbfs",
+          "9p",
+          "afs",
+          "ceph",
+          "glusterfs",
+          "lustre",
+          "gpfs",
+          "beegfs",
+          "fuse.sshfs",
+          "fuse.glusterfs",
+          "fuse.ceph",
+          "fuse.ceph-fuse",
+          "fuse.s3fs",
+          "fuse.gcsfuse",
+          "fuse.juicefs",
+          "fuse.rclone");
+
+  private NetworkFileSystems() {}
+
+  /** Raises a notice if the directory, which must exist, is on a network file system. */
+  static void warn(Path directory, Notices notices) {
+    try {
+      warn(directory, Files.getFileStore(directory).type(), notices);
+    } catch (IOException e) {
+      // Some containers hide their mount table. An unknown type is no reason for a warning.
+    }
+  }
+
+  static void warn(Path directory, String type, Notices notices) {
+    if (TYPES.contains(type)) {
+      notices.raise(
+          "fileSystem",
+          "NETWORK_FILE_SYSTEM: "
+              + directory
+              + " is on a network file system ("
+              + type
+              + "). Committed operations can be LOST: file locks, memory-mapped files and fsync"
+              + " are not reliable there, and an outage of the file server stalls every process"
+              + " that uses it. Stop this process and move hotpair.dir to a local disk or a block"
+              + " volume.");
+    }
+  }
+}
