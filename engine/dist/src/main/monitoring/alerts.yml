@@ -103,6 +103,20 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} {{ $labels.process }}: the disk is full in some hours"
           action: Make room, or keep less (hotpair.retention, hotpair.output.log.bytes).
+      - alert: HotpairSnapshotFails
+        expr: hotpair_snapshot_failing == 1
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: snapshots fail; the node serves, but its journal grows"
+          action: Run 'hotpair status' on that host for the cause. Fix it, then run 'hotpair snapshot'.
+      - alert: HotpairStorageTaskFails
+        expr: hotpair_storage_tasks_failing > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: segments cannot be deleted, archived or preallocated"
+          action: Run 'hotpair status' on that host for the cause. The node retries by itself.
       - alert: HotpairSlow
         expr: >-
           histogram_quantile(0.99, sum by (cluster, le) (rate(hotpair_operation_seconds_bucket[5m]))) > 0.1

@@ -9,6 +9,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.host.PortSearch;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.service.ReplicatedService;
@@ -75,7 +76,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private AskingClient client;
 
   private TestPair(Supplier<ReplicatedService> services) {
-    this.services = services;
+    this.services = new CheckedServiceFactory(services);
     // A pause of a busy build machine is no death; one that is killed is noticed sooner anyway.
     asked =
         Settings.defaults()
@@ -88,7 +89,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * A pair that carries a service; it is not started yet.
    *
    * @param services gives a new, empty instance at each call: one for each node, and others that
-   *     take snapshots.
+   *     take snapshots. {@link #start} refuses a supplier that returns the same instance twice.
    * @return the pair.
    */
   public static TestPair of(Supplier<ReplicatedService> services) {

@@ -205,7 +205,7 @@ public enum Setting {
       Task.DISK,
       "hotpair.output.log.bytes",
       "4294967296",
-      "how much of the service's outputs is kept for those who were away, in bytes",
+      "maximum size of the output log in bytes; only outputs that a link has not consumed can exceed it",
       "followers and owners stay away for longer, or the disk is small"),
   RETENTION(
       Task.DISK,

@@ -15,6 +15,8 @@ import java.util.function.LongConsumer;
 
 /** What happens to a node, as lines of its event log. */
 final class LoggedNodeEvents implements NodeEvents {
+  private static final String UNREADABLE_NOTICE = "recordUnreadable";
+
   private static final String DIVERGENCE = "divergence";
   private static final String RULES = "rules";
 
@@ -68,6 +70,9 @@ final class LoggedNodeEvents implements NodeEvents {
   @Override
   public void onView(View view, NodeRole role) {
     noteView(view);
+    if (view.members().size() > 1) {
+      log.notices().clear(UNREADABLE_NOTICE); // the joining replica has caught up after all
+    }
     if (roles != null) {
       roles.onView(role, view);
     }
@@ -123,6 +128,19 @@ final class LoggedNodeEvents implements NodeEvents {
     } else {
       log.notices().raise(RULES, awaited.text(), Notices.SETTLING_NS);
     }
+  }
+
+  @Override
+  public void onUnreadableRecord(String reason) {
+    log.event("recordUnreadable", "message", reason);
+    log.notices()
+        .raise(
+            UNREADABLE_NOTICE,
+            "RECORD_UNREADABLE: this node keeps serving, but it could not read a record for a"
+                + " joining replica, which needs a snapshot instead. Do not restart this node"
+                + " before the other one is a hot standby. Run 'hotpair snapshot' on this host."
+                + " Cause: "
+                + reason);
   }
 
   @Override

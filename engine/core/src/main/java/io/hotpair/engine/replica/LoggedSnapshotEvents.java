@@ -8,12 +8,13 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** What happens to a node's snapshots, as lines of its event log. */
-record LoggedSnapshotEvents(EventLog log) implements SnapshotEvents {
-  private static final String NOTICE = "snapshot";
+record LoggedSnapshotEvents(EventLog log, StorageHealth health) implements SnapshotEvents {
+  /** Replaced by the notice of a failed snapshot, and cleared with it. */
+  private static final String NOTICE = StorageHealth.SNAPSHOT_NOTICE;
 
   @Override
   public void onTaken(Snapshotter.Taken taken) {
-    log.notices().clear(NOTICE);
+    health.onSnapshotTaken();
     log.event(
         "snapshot",
         "sequence",
@@ -33,7 +34,7 @@ record LoggedSnapshotEvents(EventLog log) implements SnapshotEvents {
   @Override
   public void onNotTaken(long sequence, String why) {
     log.event("snapshotFailed", "sequence", sequence, "message", why);
-    log.notices().raise(NOTICE, "no snapshot could be taken: " + why);
+    health.onSnapshotFailed(why);
   }
 
   @Override
@@ -48,7 +49,7 @@ record LoggedSnapshotEvents(EventLog log) implements SnapshotEvents {
         Long.toHexString(divergence.replayedDigest()),
         "message",
         divergence.getMessage());
-    log.notices().raise(NOTICE, divergence.getMessage());
+    health.onSnapshotFailed(divergence.getMessage());
   }
 
   @Override
@@ -70,5 +71,15 @@ record LoggedSnapshotEvents(EventLog log) implements SnapshotEvents {
   @Override
   public void onPruned(long firstSequence) {
     log.event("pruned", "firstSequence", firstSequence);
+  }
+
+  @Override
+  public void onRetentionFailed(String why) {
+    health.onFailed(StorageHealth.Task.JOURNAL_RETENTION, why);
+  }
+
+  @Override
+  public void onRetentionRecovered() {
+    health.onSucceeded(StorageHealth.Task.JOURNAL_RETENTION);
   }
 }

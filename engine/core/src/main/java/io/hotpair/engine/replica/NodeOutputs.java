@@ -1,13 +1,9 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.output.LateFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.JournalCursor;
-import io.hotpair.journal.RecordFlyweight;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
@@ -20,53 +16,51 @@ final class NodeOutputs implements Agent, AutoCloseable {
   /** Directory of the log in that of the node: a journal, which the tools read. */
   private static final String DIRECTORY_NAME = "outputs";
 
-  /** The unit in which old outputs go. */
-  private static final long SEGMENT_RECORDS = 500_000;
-
-  private static final int BLOCK_BYTES = 8 << 20;
-  private static final long UPKEEP_MS = 100;
+  private static final long UPKEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** What was not forced is verified at the next start, which waits for that. */
-  private static final long FORCE_MS = 1_000;
-
-  private static final long RETENTION_MS = 10_000;
+  private static final long FORCE_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final LateFeeds late;
   private final LinkHolds holds;
   private final ChronicleJournal log;
   private final Agent toucher;
-  private final long mostBytes;
-  private final long longestMs;
-  private long nextUpkeepMs;
-  private long nextForceMs;
+  private final OutputRetention retention;
+  private final StorageHealth health;
+  private long nextUpkeepNs = System.nanoTime();
+  private long nextForceNs = nextUpkeepNs;
   private long forcedRecords;
-  private long nextRetentionMs;
 
-  private NodeOutputs(Settings settings, ChronicleJournal log, LateFeeds late, LinkHolds holds) {
+  private NodeOutputs(
+      ChronicleJournal log,
+      LateFeeds late,
+      LinkHolds holds,
+      OutputRetention retention,
+      StorageHealth health) {
     this.holds = holds;
     this.log = log;
     this.late = late;
+    this.retention = retention;
+    this.health = health;
     toucher = log == null ? null : log.pageToucher();
-    mostBytes = settings.getLong(Setting.OUTPUT_LOG_BYTES, 1 << 20, Long.MAX_VALUE >> 1);
-    longestMs =
-        TimeUnit.HOURS.toMillis(settings.getLong(Setting.OUTPUT_LOG_HOURS, 1, Short.MAX_VALUE));
   }
 
   /** Opens the log, if the service has any use for it, and ties it to the node. */
-  static NodeOutputs open(ReplicaContext context, Node node, Runnable wake) {
+  static NodeOutputs open(ReplicaContext context, Node node, Runnable wake, StorageHealth health) {
     ReplicaSettings settings = context.checked;
+    OutputRetention retention = new OutputRetention(settings.all);
     ChronicleJournal log = null;
     if (node.replicated().outputStreams() != null) {
       ChronicleJournal.Context place =
           settings.journalIn(settings.directory.resolve(DIRECTORY_NAME));
-      log = ChronicleJournal.open(place.blockBytes(BLOCK_BYTES).segmentMaxRecords(SEGMENT_RECORDS));
+      log = ChronicleJournal.open(retention.configure(place));
     }
     LateFeeds late =
         new LateFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
     // Nobody takes anything from an observer, so it keeps nothing for anybody either.
     LinkHolds holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(context.feeding);
     node.keepOutputs(log, late, holds);
-    return new NodeOutputs(settings.all, log, late, holds);
+    return new NodeOutputs(log, late, holds, retention, health);
   }
 
   @Override
@@ -74,18 +68,15 @@ final class NodeOutputs implements Agent, AutoCloseable {
     int count = late.work();
     if (log != null) {
       count += toucher.doWork();
-      long nowMs = System.currentTimeMillis();
-      if (nowMs >= nextUpkeepMs) {
-        nextUpkeepMs = nowMs + UPKEEP_MS;
-        log.maintain();
+      long nowNs = System.nanoTime();
+      if (nowNs - nextUpkeepNs >= 0) {
+        nextUpkeepNs = nowNs + UPKEEP_NS;
+        health.maintain(log, StorageHealth.Task.OUTPUT_PREALLOCATION);
+        prune();
       }
-      if (nowMs >= nextForceMs) {
-        nextForceMs = nowMs + FORCE_MS;
+      if (nowNs - nextForceNs >= 0) {
+        nextForceNs = nowNs + FORCE_NS;
         force();
-      }
-      if (nowMs >= nextRetentionMs) {
-        nextRetentionMs = nowMs + RETENTION_MS;
-        letOldGo(nowMs);
       }
     }
     return count;
@@ -99,25 +90,16 @@ final class NodeOutputs implements Agent, AutoCloseable {
     }
   }
 
-  private void letOldGo(long nowMs) {
-    long first = log.firstSequence();
-    long endOfSegment = first + SEGMENT_RECORDS - 1;
-    if (endOfSegment >= log.lastSequence() || endOfSegment >= holds.heldFrom()) {
+  private void prune() {
+    long nowMs = System.currentTimeMillis();
+    if (!retention.isDue(log, nowMs)) {
       return;
     }
-    long averageBytes = log.appendedBytes() / Math.max(1, log.appendedRecords());
-    boolean isTooMuch = (log.lastSequence() - first) * averageBytes > mostBytes;
-    if (isTooMuch || nowMs - timeMs(endOfSegment) > longestMs) {
-      log.prune(endOfSegment);
-    }
-  }
-
-  private long timeMs(long position) {
-    try (JournalCursor cursor = log.cursor(position)) {
-      cursor.next();
-      RecordFlyweight record = new RecordFlyweight();
-      record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-      return TimeUnit.NANOSECONDS.toMillis(record.timestampNs());
+    try {
+      retention.run(log, holds.heldFrom(), nowMs);
+      health.onSucceeded(StorageHealth.Task.OUTPUT_RETENTION);
+    } catch (RuntimeException e) {
+      health.onFailed(StorageHealth.Task.OUTPUT_RETENTION, e.toString());
     }
   }
 

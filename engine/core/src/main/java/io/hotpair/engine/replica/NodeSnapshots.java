@@ -3,7 +3,9 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.internal.snapshot.FileSnapshotDepot;
+import io.hotpair.engine.internal.snapshot.HeapGuard;
 import io.hotpair.engine.internal.snapshot.JournalSource;
 import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.Retention;
@@ -17,7 +19,6 @@ import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Journal;
-import io.hotpair.journal.JournalException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -36,6 +37,7 @@ final class NodeSnapshots implements AutoCloseable {
   private final SnapshotEvents events;
   private final Pacer pacer;
   private final FileSnapshotDepot depot;
+  private final HeapGuard heap;
 
   /** Null if the node takes no snapshots. */
   private SnapshotKeeper keeper;
@@ -43,18 +45,24 @@ final class NodeSnapshots implements AutoCloseable {
   private volatile long installed;
   private long nextNs = System.nanoTime();
 
-  NodeSnapshots(ReplicaContext context, ChronicleJournal journal) {
+  NodeSnapshots(ReplicaContext context, ChronicleJournal journal, StorageHealth health) {
     this.context = context;
     this.journal = journal;
     settings = context.checked.snapshots;
     cluster = context.checked.clusterName;
     store = new SnapshotStore(context.checked.directory);
     store.prepare();
-    events = new LoggedSnapshotEvents(context.eventLog);
+    events = new LoggedSnapshotEvents(context.eventLog, health);
     pacer = new Pacer(settings.cpuPercent(), SystemNanoClock.INSTANCE);
     depot =
         new FileSnapshotDepot(
             store, cluster, context.service.name(), settings.shortcutRecords(), pacer, events);
+    CheckedServiceFactory factory = context.serviceFactory;
+    heap = new HeapGuard(factory == null ? 0 : factory.initialBytes());
+    if (factory != null && factory.probeFailure() != null) {
+      events.onNotTaken(
+          0, "the service factory threw " + SnapshotException.describe(factory.probeFailure()));
+    }
   }
 
   SnapshotDepot depot() {
@@ -91,6 +99,7 @@ final class NodeSnapshots implements AutoCloseable {
             cluster,
             terms.sessionWindow(),
             pacer,
+            heap,
             SystemNanoClock.INSTANCE);
     keeper =
         new SnapshotKeeper(
@@ -161,8 +170,8 @@ final class NodeSnapshots implements AutoCloseable {
       long bytes = store.write(header, node.replicated(), Pacer.none());
       long writeNs = System.nanoTime() - startNs;
       events.onTaken(new Snapshotter.Taken(sequence, header.epoch(), bytes, 0, 0, writeNs));
-    } catch (SnapshotException | JournalException e) {
-      events.onNotTaken(sequence, e.getMessage());
+    } catch (Throwable e) { // whatever the service throws, the shutdown must continue
+      events.onNotTaken(sequence, SnapshotException.describe(e));
     } finally {
       if (isInterrupted) {
         Thread.currentThread().interrupt();

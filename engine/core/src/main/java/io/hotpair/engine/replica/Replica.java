@@ -64,6 +64,7 @@ public final class Replica implements AutoCloseable {
   private final FailureLatch failure;
   private final RoleAgent roles;
   private final ChronicleJournal journal;
+  private final StorageHealth storage;
   private final NodeSnapshots snapshots;
   private final MediaDriverLauncher driver;
   private final TransportPeerOutput output;
@@ -78,6 +79,7 @@ public final class Replica implements AutoCloseable {
     this.context = context;
     settings = context.checked;
     log = context.isOwnEventLog ? opened(context.eventLog) : context.eventLog;
+    storage = new StorageHealth(log);
     failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
     closer = new CloseOnce(this::release, failure::fail);
     roles = context.roleListener == null ? null : newRoleAgent();
@@ -85,7 +87,7 @@ public final class Replica implements AutoCloseable {
       journal = opened(openJournal());
       log.event(
           "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
-      snapshots = opened(new NodeSnapshots(context, journal));
+      snapshots = opened(new NodeSnapshots(context, journal, storage));
       SnapshotFile base = snapshots.base();
       driver = openDriver();
       output = new TransportPeerOutput(settings.nodeId, driver::invoke);
@@ -96,7 +98,7 @@ public final class Replica implements AutoCloseable {
       if (settings.isObserver) {
         node.observe();
       }
-      outputs = opened(NodeOutputs.open(context, node, driver::wake));
+      outputs = opened(NodeOutputs.open(context, node, driver::wake, storage));
       if (base != null) {
         node.startFrom(base);
         log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
@@ -337,7 +339,7 @@ public final class Replica implements AutoCloseable {
     NodeCounters counters =
         openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
     node.protocol().peers().expect(topology.nodeIds());
-    Upkeep upkeep = new Upkeep(settings, journal, node, log);
+    Upkeep upkeep = new Upkeep(settings, journal, node, log, storage);
     ReplicaAgent sequencing =
         new ReplicaAgent(
             driver,

@@ -9,6 +9,7 @@ import io.hotpair.engine.events.NoticeListener;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.output.LinkHolds;
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.service.ReplicatedService;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ import org.agrona.concurrent.IdleStrategy;
 public final class ReplicaContext {
   Settings settings = Settings.defaults();
   ReplicatedService service;
-  Supplier<ReplicatedService> serviceFactory;
+  CheckedServiceFactory serviceFactory;
   EventLog eventLog;
   private NoticeListener noticeListener;
   RoleListener roleListener;
@@ -106,11 +107,12 @@ public final class ReplicaContext {
    * Sets where instances of the service come from: one is carried, another one, beside it, takes
    * snapshots from the journal. Without it the replica takes no snapshots.
    *
-   * @param value gives a new, empty instance at each call.
+   * @param value returns a new, empty instance on every call; instances must share no mutable
+   *     state. It is called twice at launch, which fails if it returns the same instance twice.
    * @return this.
    */
   public ReplicaContext serviceFactory(Supplier<ReplicatedService> value) {
-    serviceFactory = value;
+    serviceFactory = value == null ? null : new CheckedServiceFactory(value);
     return this;
   }
 
@@ -255,14 +257,15 @@ public final class ReplicaContext {
    *
    * @return this.
    * @throws SettingsException if one of them cannot be used.
-   * @throws IllegalStateException if there is no service, or it was concluded before.
+   * @throws IllegalStateException if there is no service, if the service factory does not return
+   *     new instances, or if the context was concluded before.
    */
   public ReplicaContext conclude() {
     if (checked != null) {
       throw new IllegalStateException("a context serves one launch only");
     }
-    if (service == null && serviceFactory != null) {
-      service = serviceFactory.get();
+    if (serviceFactory != null) {
+      service = serviceFactory.launch(service);
     }
     if (service == null) {
       throw new IllegalStateException("set the service that the replica is to carry");

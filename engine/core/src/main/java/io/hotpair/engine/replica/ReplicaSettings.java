@@ -168,6 +168,10 @@ final class ReplicaSettings {
 
   /** For a journal of this node, wherever it is kept. */
   ChronicleJournal.Context journalIn(Path place) {
-    return new ChronicleJournal.Context().directory(place).clusterName(clusterName).nodeId(nodeId);
+    return new ChronicleJournal.Context()
+        .directory(place)
+        .clusterName(clusterName)
+        .nodeId(nodeId)
+        .segmentTargetBytes(snapshots.segmentBytes());
   }
 }

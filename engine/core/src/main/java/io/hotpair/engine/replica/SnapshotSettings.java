@@ -28,6 +28,8 @@ record SnapshotSettings(
     long holdRecords,
     long diskLowBytes) {
   private static final long MOST = Long.MAX_VALUE >> 1;
+  private static final long MIN_SEGMENT_BYTES = 16 << 20;
+  private static final long MAX_SEGMENT_BYTES = 1 << 30;
 
   /**
    * So many records are sent, journaled and applied while a snapshot comes and the rest follows.
@@ -47,6 +49,12 @@ record SnapshotSettings(
    */
   long shortcutRecords() {
     return policy == RetentionPolicy.DELETE ? RECORDS_TO_REPLAY * schedule.replayRecords() : 0;
+  }
+
+  /** Target size of a journal segment: the journal is pruned in whole segments only. */
+  long segmentBytes() {
+    long quarter = schedule.bytes() == 0 ? MAX_SEGMENT_BYTES : schedule.bytes() / 4;
+    return Math.max(MIN_SEGMENT_BYTES, Math.min(quarter, MAX_SEGMENT_BYTES));
   }
 
   static SnapshotSettings of(Settings settings) {

@@ -26,10 +26,17 @@ final class Upkeep {
   private final ChronicleJournal journal;
   private final Node node;
   private final EventLog log;
+  private final StorageHealth health;
   private volatile boolean isDiskLow;
   private volatile long freeBytes;
 
-  Upkeep(ReplicaSettings settings, ChronicleJournal journal, Node node, EventLog log) {
+  Upkeep(
+      ReplicaSettings settings,
+      ChronicleJournal journal,
+      Node node,
+      EventLog log,
+      StorageHealth health) {
+    this.health = health;
     directory = settings.directory;
     lowBytes = settings.snapshots.diskLowBytes();
     rulesRequests = new RulesRequests(directory);
@@ -46,7 +53,7 @@ final class Upkeep {
 
   int doWork() {
     lookAtDisk();
-    journal.maintain();
+    health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);
     rulesRequests.serve(this::raiseRules, log);
     return 0;
   }
@@ -105,5 +112,6 @@ final class Upkeep {
   /** Shows what is on the disk. Sequencing thread. */
   void show(NodeCounters counters, long newestSnapshot) {
     counters.storage(journal.firstSequence(), newestSnapshot, freeBytes, isDiskLow);
+    health.show(counters);
   }
 }

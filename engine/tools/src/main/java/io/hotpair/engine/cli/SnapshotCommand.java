@@ -8,6 +8,7 @@ import io.hotpair.engine.process.SnapshotRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +45,10 @@ final class SnapshotCommand extends Subcommand {
               + " s: the node does not run, or is still at it; "
               + request.file()
               + " stays, delete it to take the request back");
+    }
+    Optional<String> failure = request.failure();
+    if (failure.isPresent()) {
+      throw new CommandException("the node could not take a snapshot: " + failure.get());
     }
     List<SnapshotStore.Entry> entries = store.list();
     if (entries.isEmpty()) {

@@ -104,6 +104,20 @@ final class HostMetrics {
     total("hotpair_node_outputs", "Outputs that there have been", of, own, "outputs");
     number("hotpair_node_followers", "Who follows outputs here", of, own, "followers");
     number("hotpair_disk_free_bytes", "Free on its disk", of, own, "disk free bytes");
+    total(
+        "hotpair_snapshot_failures", "Snapshot attempts that failed", of, own, "snapshot failures");
+    number(
+        "hotpair_snapshot_failing",
+        "1 if the last snapshot attempt failed",
+        of,
+        own,
+        "snapshot failing");
+    number(
+        "hotpair_storage_tasks_failing",
+        "Pruning, archiving and preallocation tasks whose last attempt failed",
+        of,
+        own,
+        "failing storage tasks");
     number("hotpair_disk_low", "1 while nothing is taken from clients", of, own, "disk low");
     seconds(
         "hotpair_node_watchdog_silent_seconds",

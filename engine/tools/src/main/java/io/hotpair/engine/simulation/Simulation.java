@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.List;
 import java.util.function.Supplier;
@@ -76,9 +77,12 @@ public final class Simulation {
    *
    * @throws AssertionError that names the seed, the promise, the fewest faults and operations that
    *     it takes, and what happened then.
+   * @throws IllegalStateException if the supplier returns the same instance twice.
    */
   public void run() {
-    Guest guest = new Guest(services, operations);
+    CheckedServiceFactory factory = new CheckedServiceFactory(services);
+    factory.launch(null); // else a singleton would be reported as a failed simulation run
+    Guest guest = new Guest(factory, operations);
     SimulationOptions options =
         new SimulationOptions(from, seeds, nodes, Fault.all(), 1, false, guest);
     for (long seed = from; seed < from + seeds; seed++) {

@@ -104,6 +104,9 @@ class AlertRulesIT {
     expect(running("low").with("n1", "disk low", 1), List.of("DiskLow"));
     expect(running("fills").with("n0", "disk free bytes", 1_500_000_000), List.of("DiskFills"));
     expect(running("unmeasured").with("n0", "disk free bytes", 0), List.of());
+    expect(running("snapshot").with("n1", "snapshot failing", 1), List.of("SnapshotFails"));
+    expect(running("recovered").with("n1", "snapshot failures", 3), List.of());
+    expect(running("archive").with("n0", "failing storage tasks", 1), List.of("StorageTaskFails"));
     expect(running("slow").withSlowOperations(), List.of("Slow"));
     expect(running("nervous").with("w0", "false suspicions", 9), List.of("FalseSuspicions"));
     expect(

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -25,6 +26,8 @@ public final class CatchUp {
   private final CatchUpOutput output;
   private final BooleanSupplier isTurnOver;
   private final NanoClock clock;
+  private final Consumer<String> onUnreadable;
+  private final CatchUpHolds holds = new CatchUpHolds();
   private final CatchUpServer records;
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
@@ -38,47 +41,64 @@ public final class CatchUp {
   private long outputsMovedAtNs;
   private volatile long heldFrom = Long.MAX_VALUE;
 
-  /** {@link #poll} sends records until the turn is over. */
+  /**
+   * {@link #poll} sends records until the turn is over.
+   *
+   * @param onUnreadable receives the reason if a record cannot be read for a joining replica.
+   */
   public CatchUp(
       Journal journal,
       SnapshotDepot depot,
       AdoptedView protocol,
       CatchUpOutput output,
       BooleanSupplier isTurnOver,
+      Consumer<String> onUnreadable,
       NanoClock clock) {
+    this.onUnreadable = onUnreadable;
     this.journal = journal;
     this.protocol = protocol;
     this.output = output;
     this.isTurnOver = isTurnOver;
     this.clock = clock;
-    records = new CatchUpServer(journal, protocol, output, isTurnOver);
-    snapshots = new SnapshotServer(journal, protocol, depot, output);
+    records = new CatchUpServer(journal, protocol, output, isTurnOver, onUnreadable);
+    snapshots = new SnapshotServer(records, holds, protocol, depot, output);
     receiver = new SnapshotReceiver(depot, output);
   }
 
   /** Has the output log, which is kept in that journal, go with snapshots. */
   public void withOutputs(OutputLog log, Journal ofLog) {
     outputLog = log;
-    outputs = new CatchUpServer(ofLog, protocol, output, isTurnOver);
+    outputs = new CatchUpServer(ofLog, protocol, output, isTurnOver, onUnreadable);
   }
 
   /** Sends what followers have asked for, as far as there is room. */
   public int poll(long nowNs) {
     int work = records.poll(nowNs) + snapshots.poll(nowNs);
     work += outputs == null ? 0 : outputs.poll(nowNs);
-    heldFrom = Math.min(records.heldFrom(), snapshots.heldFrom());
+    heldFrom = holds.poll(protocol.isSequencing(), nowNs);
     return work;
   }
 
-  /**
-   * The first record that a follower is still being sent, or {@link Long#MAX_VALUE}. Any thread.
-   */
+  /** Handles a heartbeat of a peer. */
+  public void onHeartbeat(int nodeId) {
+    holds.onHeartbeat(nodeId);
+  }
+
+  /** Handles a peer's acknowledgement of the records up to a sequence. */
+  public void onAck(int nodeId, long epoch, long sequence) {
+    if (heldFrom != Long.MAX_VALUE && epoch == protocol.view().epoch()) {
+      holds.onAppended(nodeId, sequence, journal.lastSequence());
+    }
+  }
+
+  /** The first record that a joining replica still needs, or {@link Long#MAX_VALUE}. Any thread. */
   public long heldFrom() {
     return heldFrom;
   }
 
   /** The first record that a follower is to be sent; for those before it, it gets a snapshot. */
   public long firstRecordFor(PeerMessage.AlignRequest request) {
+    records.retryUnreadable();
     return snapshots.firstRecordFor(request);
   }
 
@@ -98,19 +118,19 @@ public final class CatchUp {
   }
 
   private void onRequest(PeerMessage.CatchUpRequest request) {
-    if (request.fromSequence() < journal.firstSequence() && protocol.isSequencing()) {
+    long first = records.firstFor(request.from());
+    if (request.fromSequence() < first && protocol.isSequencing()) {
       // The records were pruned since it was aligned: it has to know.
       int nodeId = protocol.self().nodeId();
       output.send(
-          new PeerMessage.AlignReply(
-              nodeId, request.from(), request.epoch(), 0, 0, 0, 0, journal.firstSequence()));
-    } else {
-      records.onRequest(request);
+          new PeerMessage.AlignReply(nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first));
+    } else if (records.onRequest(request)) {
+      holds.onRecordsRequest(request.from().nodeId(), request.fromSequence(), request.toSequence());
     }
   }
 
   private void onRequest(PeerMessage.OutputsRequest request) {
-    long first = outputLog.first();
+    long first = outputs.firstFor(request.from());
     if (first > request.fromPosition()) {
       int nodeId = protocol.self().nodeId();
       output.send(new PeerMessage.OutputsReply(nodeId, request.from(), request.epoch(), first));

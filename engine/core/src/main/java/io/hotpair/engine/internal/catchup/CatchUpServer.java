@@ -3,11 +3,13 @@ package io.hotpair.engine.internal.catchup;
 import io.hotpair.engine.internal.protocol.AdoptedView;
 import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.JournalException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * On the primary: sends records out of its journal to followers that asked (P8 a), a few in each
@@ -31,7 +33,11 @@ final class CatchUpServer {
   private final CatchUpOutput output;
   private final BooleanSupplier isTurnOver;
   private final Follower[] followers = new Follower[NodeIds.MAX];
+  private final Consumer<String> onUnreadable;
   private int active;
+
+  /** The last record that could not be read for a joining replica; 0 for none. */
+  private long unreadable;
 
   private static final class Follower {
     private final int nodeId;
@@ -49,15 +55,20 @@ final class CatchUpServer {
 
   /** The turn bounds {@link #poll}: records that are long, or on the disk only, take their time. */
   CatchUpServer(
-      Journal journal, AdoptedView protocol, CatchUpOutput output, BooleanSupplier isTurnOver) {
+      Journal journal,
+      AdoptedView protocol,
+      CatchUpOutput output,
+      BooleanSupplier isTurnOver,
+      Consumer<String> onUnreadable) {
+    this.onUnreadable = onUnreadable;
     this.journal = journal;
     this.protocol = protocol;
     this.output = output;
     this.isTurnOver = isTurnOver;
   }
 
-  /** A follower asks for records. */
-  void onRequest(PeerMessage.CatchUpRequest request) {
+  /** Handles a request for records; false if it is not served. */
+  boolean onRequest(PeerMessage.CatchUpRequest request) {
     int followerId = request.from().nodeId();
     long fromSequence = request.fromSequence();
     boolean isServed =
@@ -67,7 +78,7 @@ final class CatchUpServer {
             && fromSequence >= journal.firstSequence()
             && fromSequence <= journal.lastSequence() + 1;
     if (!isServed) {
-      return;
+      return false;
     }
     Follower follower = followers[followerId];
     if (follower == null) {
@@ -79,10 +90,11 @@ final class CatchUpServer {
             && follower.incarnation == request.from().incarnation()
             && fromSequence == follower.end + 1;
     if (!isContinued && !begin(follower, fromSequence)) {
-      return;
+      return false;
     }
     follower.incarnation = request.from().incarnation();
     follower.end = request.toSequence();
+    return true;
   }
 
   private boolean begin(Follower follower, long fromSequence) {
@@ -105,17 +117,21 @@ final class CatchUpServer {
     return true;
   }
 
-  /** The first record that a follower still reads; {@link Long#MAX_VALUE} if none does. */
-  long heldFrom() {
-    long least = Long.MAX_VALUE;
-    if (active > 0) {
-      for (Follower follower : followers) {
-        if (follower != null && follower.cursor != null && follower.next <= follower.end) {
-          least = Math.min(least, follower.next);
-        }
-      }
-    }
-    return least;
+  /** The first record that a replica can be sent; it needs a snapshot for the earlier ones. */
+  long firstFor(Member replica) {
+    long first = journal.firstSequence();
+    return isMember(replica.nodeId(), replica.incarnation())
+        ? first
+        : Math.max(first, unreadable + 1);
+  }
+
+  /** Forgets a read error, which may have been temporary. */
+  void retryUnreadable() {
+    unreadable = 0;
+  }
+
+  private boolean isMember(int nodeId, long incarnation) {
+    return protocol.view().names(nodeId, incarnation);
   }
 
   /** Sends what there is room for. */
@@ -165,13 +181,25 @@ final class CatchUpServer {
         follower.isRecordWaiting = follower.cursor.next();
       } catch (JournalException e) {
         if (follower.next >= journal.firstSequence()) {
-          throw e;
+          onReadError(follower, e);
         }
-        close(follower); // pruned before it was sent: the follower is told when it asks again
+        close(follower); // the replica is directed to a snapshot when it asks again
         return false;
       }
     }
     return follower.isRecordWaiting;
+  }
+
+  /**
+   * A member can take over from a primary whose journal is damaged. A joining replica cannot, so
+   * stopping the primary would stop the cluster.
+   */
+  private void onReadError(Follower follower, JournalException error) {
+    if (isMember(follower.nodeId, follower.incarnation)) {
+      throw error;
+    }
+    unreadable = Math.max(unreadable, follower.next);
+    onUnreadable.accept(error.getMessage());
   }
 
   private int close(Follower follower) {

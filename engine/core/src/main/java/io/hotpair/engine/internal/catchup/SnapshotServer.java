@@ -6,7 +6,6 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.protocol.Member;
-import io.hotpair.journal.Journal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -27,7 +26,8 @@ final class SnapshotServer {
    */
   private static final int MOST_IN_VAIN = 200;
 
-  private final Journal journal;
+  private final CatchUpServer records;
+  private final CatchUpHolds holds;
   private final AdoptedView protocol;
   private final SnapshotDepot depot;
   private final CatchUpOutput output;
@@ -45,8 +45,14 @@ final class SnapshotServer {
     private int inVain;
   }
 
-  SnapshotServer(Journal journal, AdoptedView protocol, SnapshotDepot depot, CatchUpOutput output) {
-    this.journal = journal;
+  SnapshotServer(
+      CatchUpServer records,
+      CatchUpHolds holds,
+      AdoptedView protocol,
+      SnapshotDepot depot,
+      CatchUpOutput output) {
+    this.records = records;
+    this.holds = holds;
     this.protocol = protocol;
     this.depot = depot;
     this.output = output;
@@ -59,13 +65,13 @@ final class SnapshotServer {
   long firstRecordFor(PeerMessage.AlignRequest request) {
     int followerId = request.from().nodeId();
     if (!NodeIds.isValid(followerId)) {
-      return journal.firstSequence();
+      return records.firstFor(request.from());
     }
     boolean isMember = protocol.view().names(followerId, request.from().incarnation());
     Transfer transfer = transferTo(followerId);
     transfer.shortcut = isMember ? 0 : depot.shortcut(request.lastSequence());
     transfer.inVain = 0;
-    return Math.max(journal.firstSequence(), transfer.shortcut + 1);
+    return Math.max(records.firstFor(request.from()), transfer.shortcut + 1);
   }
 
   private Transfer transferTo(int followerId) {
@@ -87,7 +93,7 @@ final class SnapshotServer {
     }
     long sequence = request.snapshotSequence();
     Transfer transfer = transferTo(followerId);
-    long least = Math.max(journal.firstSequence() - 1, transfer.shortcut);
+    long least = Math.max(records.firstFor(request.from()) - 1, transfer.shortcut);
     SnapshotDepot.Served snapshot = transfer.snapshot;
     boolean isSame =
         snapshot != null
@@ -106,6 +112,7 @@ final class SnapshotServer {
     }
     transfer.snapshot = snapshot;
     transfer.follower = request.from();
+    holds.onSnapshotRequest(followerId, snapshot.sequence());
     transfer.next =
         snapshot.sequence() == sequence ? Math.min(request.offset(), snapshot.length()) : 0;
     long length = Math.max(0, request.endOffset() - request.offset());
@@ -118,7 +125,14 @@ final class SnapshotServer {
       int nodeId = protocol.self().nodeId();
       output.send(
           new PeerMessage.AlignReply(
-              nodeId, request.from(), request.epoch(), 0, 0, 0, 0, journal.firstSequence()));
+              nodeId,
+              request.from(),
+              request.epoch(),
+              0,
+              0,
+              0,
+              0,
+              records.firstFor(request.from())));
     }
   }
 
@@ -144,19 +158,6 @@ final class SnapshotServer {
       end(transfer);
     }
     return count;
-  }
-
-  /** The first record behind a snapshot that a follower is getting. */
-  long heldFrom() {
-    long least = Long.MAX_VALUE;
-    if (active > 0) {
-      for (Transfer transfer : transfers) {
-        if (transfer != null && transfer.snapshot != null) {
-          least = Math.min(least, transfer.snapshot.sequence() + 1);
-        }
-      }
-    }
-    return least;
   }
 
   private int send(Transfer transfer) {
@@ -189,6 +190,7 @@ final class SnapshotServer {
 
   private int end(Transfer transfer) {
     if (transfer.snapshot != null) {
+      transfer.snapshot.release();
       transfer.snapshot = null;
       transfer.servedAtNs = 0;
       active--;

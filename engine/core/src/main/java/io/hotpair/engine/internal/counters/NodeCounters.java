@@ -30,6 +30,9 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter sessions;
   private final Counter followers;
   private final Counter outputs;
+  private final Counter snapshotFailures;
+  private final Counter snapshotFailing;
+  private final Counter failingStorageTasks;
 
   /** The group is empty unless Aeron's counters file has those of several. */
   public NodeCounters(Aeron aeron, int nodeId, String group, int nodes) {
@@ -56,6 +59,9 @@ public final class NodeCounters implements AutoCloseable {
     sessions = counters.add(type + 18, "sessions");
     followers = counters.add(type + 19, "followers");
     outputs = counters.add(type + 20, "outputs");
+    snapshotFailures = counters.add(type + 21, "snapshot failures");
+    snapshotFailing = counters.add(type + 22, "snapshot failing (1: the last attempt failed)");
+    failingStorageTasks = counters.add(type + 23, "failing storage tasks");
   }
 
   /** Shows the node's role, and its view. */
@@ -94,6 +100,16 @@ public final class NodeCounters implements AutoCloseable {
     snapshotSequence.setRelease(snapshotAt);
     diskFreeBytes.setRelease(freeBytes);
     diskLow.setRelease(isLow ? 1 : 0);
+  }
+
+  /**
+   * Shows how many snapshots have failed so far, whether the last one did, and how many other
+   * storage tasks are failing now.
+   */
+  public void storageFailures(long snapshots, boolean isSnapshotFailing, int failingTasks) {
+    snapshotFailing.setRelease(isSnapshotFailing ? 1 : 0);
+    snapshotFailures.setRelease(snapshots);
+    failingStorageTasks.setRelease(failingTasks);
   }
 
   /** Shows since when the node waits for its disk. */

@@ -151,7 +151,9 @@ public final class Node implements AutoCloseable {
     acks =
         new AckSender(
             journal, protocol, output, observer, records::inProcessSequence, waits.ackHoldNs());
-    catchUp = new CatchUp(journal, depot, protocol, output, turn::isOver, nanoClock);
+    catchUp =
+        new CatchUp(
+            journal, depot, protocol, output, turn::isOver, events::onUnreadableRecord, nanoClock);
   }
 
   /**
@@ -543,6 +545,7 @@ public final class Node implements AutoCloseable {
       int fromId, long fromIncarnation, long epoch, long held, long committed, long nowNs) {
     if (NodeIds.isValid(fromId)) {
       protocol.onAck(fromId, fromIncarnation, epoch, held, committed, nowNs);
+      catchUp.onAck(fromId, epoch, held);
     }
   }
 
@@ -556,6 +559,7 @@ public final class Node implements AutoCloseable {
   /** What was heard of a node was a heartbeat, with the version of the view that it has adopted. */
   public void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
     protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
+    catchUp.onHeartbeat(fromId);
     if (relay != null && !protocol.isOutside()) {
       relay.onHeartbeat(fromId, fromIncarnation, version, nowNs);
     }
@@ -740,9 +744,7 @@ public final class Node implements AutoCloseable {
     return applyStage.applied();
   }
 
-  /**
-   * The first record that a follower is still being sent, or {@link Long#MAX_VALUE}. Any thread.
-   */
+  /** The first record that a joining replica still needs, or {@link Long#MAX_VALUE}. Any thread. */
   public long heldFrom() {
     return catchUp.heldFrom();
   }

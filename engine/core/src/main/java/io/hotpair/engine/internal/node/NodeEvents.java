@@ -41,6 +41,9 @@ public interface NodeEvents {
   /** A snapshot from the primary took the place of this node's state and journal. */
   default void onSnapshotInstalled(long sequence) {}
 
+  /** The primary could not read a record that a joining replica had requested. */
+  default void onUnreadableRecord(String reason) {}
+
   /** Other rules are in force from a record on, which is in the journal. */
   default void onRules(RuleVersions inForce) {}
 

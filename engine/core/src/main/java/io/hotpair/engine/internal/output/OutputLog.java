@@ -150,7 +150,11 @@ public final class OutputLog {
     }
     known.wrap(former.buffer(), former.offset(), length);
     made.wrap(buffer, offset, length);
-    return known.equals(made);
+    boolean isSame = known.equals(made);
+    if (position == journal.lastSequence()) {
+      closeFormer(); // an idle cursor would keep its segment on disk after it is pruned
+    }
+    return isSame;
   }
 
   private void closeFormer() {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.agrona.CloseHelper;
@@ -20,6 +21,10 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private final long shortcutRecords;
   private final Pacer pacer;
   private final SnapshotEvents events;
+
+  /** The served snapshot, and earlier ones that transfers are still reading. */
+  private final List<ServedFile> open = new ArrayList<>();
+
   private volatile long wantedSequence = Long.MIN_VALUE;
   private volatile ServedFile served;
   private volatile PartialFile complete;
@@ -67,7 +72,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   public Served served(long leastSequence, long preferredSequence) {
     wantedSequence = preferredSequence;
     ServedFile now = served;
-    return now != null && now.sequence() >= leastSequence ? now : null;
+    return now != null && now.sequence() >= leastSequence && now.tryAcquire() ? now : null;
   }
 
   @Override
@@ -173,7 +178,24 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
       wantedSequence = Long.MIN_VALUE;
       count += serve(wanted) ? 1 : 0;
     }
+    closeUnused();
     return count;
+  }
+
+  /**
+   * A deleted file takes up disk space until it is closed. Closing it can be slow, so it is not
+   * left to the sequencing thread.
+   */
+  private void closeUnused() {
+    for (int i = open.size() - 1; i >= 0; i--) {
+      ServedFile file = open.get(i);
+      if ((file != served || file.isDeleted()) && file.tryRetire()) {
+        if (file == served) {
+          served = null;
+        }
+        CloseHelper.quietClose(open.remove(i));
+      }
+    }
   }
 
   private void verifyReceived() {
@@ -227,19 +249,26 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   /** Opens the snapshot that a follower has a part of, or the newest. */
   private boolean serve(long preferredSequence) {
     ServedFile now = served;
-    List<SnapshotStore.Entry> entries = store.list();
+    List<SnapshotStore.Entry> entries;
+    try {
+      entries = store.list();
+    } catch (SnapshotException e) {
+      events.onSkipped(store.directory(), e.getMessage()); // the joining replica asks again
+      return false;
+    }
     entries.sort(Comparator.comparing(entry -> entry.sequence() != preferredSequence));
     for (SnapshotStore.Entry entry : entries) {
       if (now != null && now.sequence() == entry.sequence()) {
         return false;
       }
       try {
-        // One that was served before may be in use: its file is closed when nobody has it any more.
-        served = new ServedFile(SnapshotFile.verify(entry.path(), pacer));
+        ServedFile file = new ServedFile(SnapshotFile.verify(entry.path(), pacer));
+        open.add(file);
+        served = file;
         return true;
       } catch (SnapshotException e) {
         events.onSkipped(entry.path(), e.getMessage());
-      } catch (IOException | UncheckedIOException e) {
+      } catch (IOException | RuntimeException | OutOfMemoryError e) {
         events.onSkipped(entry.path(), e.toString());
       }
     }
@@ -248,6 +277,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(served, partial);
+    CloseHelper.quietCloseAll(open);
+    CloseHelper.quietClose(partial);
   }
 }

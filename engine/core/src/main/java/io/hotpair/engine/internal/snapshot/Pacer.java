@@ -19,6 +19,7 @@ public final class Pacer {
   private final int percent;
   private final NanoClock clock;
   private final LongConsumer rest;
+  private final Runnable check;
   private long sliceStartNs;
 
   /** With a share of one core, 1 to 100. */
@@ -27,6 +28,11 @@ public final class Pacer {
   }
 
   Pacer(int percent, NanoClock clock, LongConsumer rest) {
+    this(percent, clock, rest, () -> {});
+  }
+
+  private Pacer(int percent, NanoClock clock, LongConsumer rest, Runnable check) {
+    this.check = check;
     this.percent = percent;
     this.clock = clock;
     this.rest = rest;
@@ -40,11 +46,17 @@ public final class Pacer {
 
   /** One with less of a core, for what may take its time. */
   Pacer leisurely() {
-    return new Pacer(Math.max(1, percent * 2 / 5), clock, rest);
+    return new Pacer(Math.max(1, percent * 2 / 5), clock, rest, check);
+  }
+
+  /** Returns a pacer that also runs a check after each step; the check throws to end the work. */
+  Pacer checking(Runnable check) {
+    return new Pacer(percent, clock, rest, check);
   }
 
   /** Some work was done: rests if it is time. */
   public void onWork() {
+    check.run();
     long restNs = restNs();
     if (restNs > 0) {
       rest.accept(restNs);

@@ -3,11 +3,16 @@ package io.hotpair.engine.internal.snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.MutableDirectBuffer;
 
 /** A verified snapshot file, open for sending; it can be read even after it was deleted. */
 final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
+  private static final int RETIRED = -1;
+
+  private final AtomicInteger users = new AtomicInteger();
   private final SnapshotFile snapshot;
   private final FileChannel file;
   private ByteBuffer bytes = ByteBuffer.allocate(0);
@@ -15,6 +20,25 @@ final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
   ServedFile(SnapshotFile snapshot) throws IOException {
     this.snapshot = snapshot;
     file = FileChannel.open(snapshot.path(), StandardOpenOption.READ);
+  }
+
+  /** Registers a transfer that reads the file; false if the file is retired. Any thread. */
+  boolean tryAcquire() {
+    return users.updateAndGet(count -> count == RETIRED ? RETIRED : count + 1) != RETIRED;
+  }
+
+  @Override
+  public void release() {
+    users.decrementAndGet();
+  }
+
+  /** Refuses further transfers, unless one is running; true if the file can be closed now. */
+  boolean tryRetire() {
+    return users.compareAndSet(0, RETIRED);
+  }
+
+  boolean isDeleted() {
+    return !Files.exists(snapshot.path());
   }
 
   @Override

@@ -16,8 +16,6 @@ import java.util.function.LongConsumer;
  * thread.
  */
 final class ShadowState {
-  private static final int BATCH = 64;
-
   private final ReplicatedState state;
   private final RecordFlyweight record = new RecordFlyweight();
   private final RecordPlayer player = new RecordPlayer(record);
@@ -58,11 +56,9 @@ final class ShadowState {
         player.apply(state);
         onApplied();
         check.accept(sequence);
-        if (sequence % BATCH == 0) {
-          pacer.onWork();
-          if (Thread.currentThread().isInterrupted()) {
-            throw new SnapshotException("interrupted at record " + sequence);
-          }
+        pacer.onWork();
+        if (Thread.currentThread().isInterrupted()) {
+          throw new SnapshotException("interrupted at record " + sequence);
         }
       }
     }

@@ -27,6 +27,9 @@ public interface SnapshotDepot {
      * longer be read.
      */
     int read(long position, MutableDirectBuffer target, int length);
+
+    /** Ends this use of the snapshot. Call it once for each time that the depot returned it. */
+    default void release() {}
   }
 
   /**

@@ -9,7 +9,7 @@ public interface SnapshotEvents {
 
   default void onTaken(Snapshotter.Taken taken) {}
 
-  /** No snapshot could be taken, and why; it is tried again when the next one is due. */
+  /** No snapshot could be taken, and why; it is retried after a delay. */
   default void onNotTaken(long sequence, String why) {}
 
   /** The live state and the second instance differ. */
@@ -26,4 +26,10 @@ public interface SnapshotEvents {
 
   /** The journal was pruned, and now begins there. */
   default void onPruned(long firstSequence) {}
+
+  /** Old snapshots or segments could not be deleted or archived; it is retried after a delay. */
+  default void onRetentionFailed(String why) {}
+
+  /** Deleting and archiving succeeded after a failure. */
+  default void onRetentionRecovered() {}
 }

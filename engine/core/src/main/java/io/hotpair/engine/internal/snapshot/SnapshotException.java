@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
+import io.hotpair.journal.JournalException;
+
 /** A snapshot that cannot be written, read or used. The message names the file and what to do. */
 public class SnapshotException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -11,5 +13,14 @@ public class SnapshotException extends RuntimeException {
 
   public SnapshotException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** Describes a failure in one line; an unexpected one with its type and where it was thrown. */
+  public static String describe(Throwable failure) {
+    if (failure instanceof SnapshotException || failure instanceof JournalException) {
+      return failure.getMessage();
+    }
+    StackTraceElement[] trace = failure.getStackTrace();
+    return trace.length == 0 ? failure.toString() : failure + " at " + trace[0];
   }
 }

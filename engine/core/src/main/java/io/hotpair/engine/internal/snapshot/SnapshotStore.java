@@ -201,7 +201,7 @@ public final class SnapshotStore {
     } catch (IOException | UncheckedIOException e) {
       deleteQuietly(aside);
       throw new SnapshotException("cannot write snapshot " + target + ": " + e, e);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       deleteQuietly(aside);
       throw e;
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.service.ReplicatedService;
+import java.lang.ref.SoftReference;
 import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
@@ -17,9 +18,17 @@ public final class Snapshotter {
   private final String cluster;
   private final int sessionWindow;
   private final Pacer pacer;
+  private final Pacer guarded;
   private final Pacer leisurely;
   private final NanoClock clock;
-  private ShadowState shadow;
+  private final HeapGuard heap;
+
+  /**
+   * The second instance, or null. Between calls the JVM may collect it rather than run out of
+   * memory; it is then rebuilt from the newest snapshot.
+   */
+  private SoftReference<ShadowState> retained;
+
   private long replayed;
   private long replayNs;
 
@@ -48,14 +57,40 @@ public final class Snapshotter {
       int sessionWindow,
       Pacer pacer,
       NanoClock clock) {
+    this(store, source, services, cluster, sessionWindow, pacer, new HeapGuard(0), clock);
+  }
+
+  /** The same, with a guard that was created before the serving instance had any state. */
+  public Snapshotter(
+      SnapshotStore store,
+      JournalSource source,
+      Supplier<ReplicatedService> services,
+      String cluster,
+      int sessionWindow,
+      Pacer pacer,
+      HeapGuard heap,
+      NanoClock clock) {
     this.store = store;
     this.source = source;
     this.services = services;
     this.cluster = cluster;
     this.sessionWindow = sessionWindow;
     this.pacer = pacer;
-    leisurely = pacer.leisurely();
+    this.heap = heap;
+    guarded = pacer.checking(heap::check);
+    leisurely = guarded.leisurely();
     this.clock = clock;
+  }
+
+  /**
+   * Checks that the second instance exists already or can be expected to fit in the heap.
+   *
+   * @throws SnapshotException if it cannot.
+   */
+  void requireRoom() {
+    if (retained == null || retained.refersTo(null)) {
+      heap.requireRoom(store.newest().length());
+    }
   }
 
   /**
@@ -68,18 +103,22 @@ public final class Snapshotter {
    */
   public long follow(long sequence, long most, boolean isPressing) {
     try {
-      long startNs = clock.nanoTime();
-      ShadowState at = shadowBefore(sequence);
-      long from = at.sequence();
-      Pacer pace = isPressing ? pacer : leisurely;
-      at.replay(source.journal(), from + Math.min(sequence - from, most), pace, this::check);
-      replayed += at.sequence() - from;
-      replayNs += clock.nanoTime() - startNs;
-      return at.sequence();
-    } catch (RuntimeException | Error e) {
-      forget();
+      return advance(sequence, most, isPressing ? guarded : leisurely).sequence();
+    } catch (Throwable e) {
+      onFailure(e);
       throw e;
     }
+  }
+
+  private ShadowState advance(long sequence, long most, Pacer pace) {
+    long startNs = clock.nanoTime();
+    ShadowState shadow = shadowBefore(sequence);
+    long from = shadow.sequence();
+    long to = from + Math.min(sequence - from, most);
+    shadow.replay(source.journal(), to, pace, at -> check(shadow, source.digest(at)));
+    replayed += to - from;
+    replayNs += clock.nanoTime() - startNs;
+    return shadow;
   }
 
   /**
@@ -100,29 +139,37 @@ public final class Snapshotter {
    */
   Taken take(long sequence, long liveDigest) {
     try {
-      follow(sequence, Long.MAX_VALUE, true);
-      check(sequence, liveDigest);
-      long startNs = clock.nanoTime();
-      source.forceUpTo(sequence);
-      SnapshotHeader header = shadow.header(cluster);
-      long bytes = store.write(header, shadow.state(), pacer);
-      long writeNs = clock.nanoTime() - startNs;
-      Taken taken = new Taken(sequence, header.epoch(), bytes, replayed, replayNs, writeNs);
-      replayed = 0;
-      replayNs = 0;
-      return taken;
-    } catch (RuntimeException | Error e) {
-      forget();
+      return write(advance(sequence, Long.MAX_VALUE, guarded), liveDigest);
+    } catch (Throwable e) {
+      onFailure(e);
       throw e;
     }
   }
 
+  private Taken write(ShadowState shadow, long liveDigest) {
+    check(shadow, liveDigest);
+    long startNs = clock.nanoTime();
+    source.forceUpTo(shadow.sequence());
+    SnapshotHeader header = shadow.header(cluster);
+    long bytes = store.write(header, shadow.state(), guarded);
+    long writeNs = clock.nanoTime() - startNs;
+    Taken taken = new Taken(shadow.sequence(), header.epoch(), bytes, replayed, replayNs, writeNs);
+    replayed = 0;
+    replayNs = 0;
+    return taken;
+  }
+
   private ShadowState shadowBefore(long sequence) {
+    ShadowState shadow = retained == null ? null : retained.get();
     if (shadow == null || shadow.sequence() > sequence) {
+      heap.onCreating();
+      heap.check();
       shadow = new ShadowState(services.get(), sessionWindow);
+      retained = new SoftReference<>(shadow);
+      heap.check();
       SnapshotFile base = newestUpTo(sequence);
       if (base != null) {
-        shadow.restore(base, pacer);
+        shadow.restore(base, guarded);
       }
     }
     if (shadow.sequence() + 1 < source.journal().firstSequence()) {
@@ -150,23 +197,36 @@ public final class Snapshotter {
     return null;
   }
 
-  private void check(long sequence) {
-    check(sequence, source.digest(sequence));
-  }
-
-  private void check(long sequence, long liveDigest) {
+  private static void check(ShadowState shadow, long liveDigest) {
     if (liveDigest != JournalSource.NO_DIGEST) {
       long digest = shadow.state().digest();
       // The live node keeps a digest that looks like none, as that of an empty state may, as 1.
       if (digest != liveDigest && !(digest == JournalSource.NO_DIGEST && liveDigest == 1)) {
-        throw new SnapshotDivergenceException(sequence, liveDigest, digest);
+        throw new SnapshotDivergenceException(shadow.sequence(), liveDigest, digest);
       }
+    }
+  }
+
+  private void onFailure(Throwable cause) {
+    heap.onFailure(cause);
+    forget();
+  }
+
+  /** Marks the second instance as in use, so that the JVM keeps it while memory is sufficient. */
+  @SuppressWarnings("ReturnValueIgnored")
+  void keepAlive() {
+    if (retained != null) {
+      retained.get();
     }
   }
 
   /** Lets the second instance go; the next snapshot begins from the last one. */
   public void forget() {
-    shadow = null;
+    if (retained != null) {
+      retained.clear();
+      retained = null;
+    }
+    heap.onDropped();
     replayed = 0;
     replayNs = 0;
   }

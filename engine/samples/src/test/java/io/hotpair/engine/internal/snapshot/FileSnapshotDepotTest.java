@@ -83,6 +83,18 @@ class FileSnapshotDepotTest {
   }
 
   @Test
+  void shouldCloseADeletedSnapshotWhenItsLastTransferEnds() {
+    SnapshotDepot.Served snapshot = served(150, 0);
+    primary.store.delete(primary.store.list().get(0));
+    from.work();
+    assertEquals(PIECE, snapshot.read(0, piece, PIECE));
+    snapshot.release();
+    from.work();
+    assertEquals(-1, snapshot.read(0, piece, PIECE));
+    assertNull(from.served(150, 0));
+  }
+
+  @Test
   void shouldKeepASnapshotThatCameWholeAndGiveItOut() throws IOException {
     SnapshotDepot.Served snapshot = served(150, 0);
     assertEquals(200, snapshot.sequence());

@@ -1,0 +1,115 @@
+package io.hotpair.engine.internal.snapshot;
+
+import io.hotpair.engine.service.ReplicatedService;
+import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Supplier;
+
+/**
+ * Wraps a user's service factory and rejects an instance that it has returned before. Replaying the
+ * journal into an instance that is already in use would corrupt its state. Any thread.
+ */
+public final class CheckedServiceFactory implements Supplier<ReplicatedService> {
+  /** How many instances are remembered, besides the serving one. */
+  private static final int REMEMBERED = 64;
+
+  private final Supplier<ReplicatedService> factory;
+  private final Deque<WeakReference<ReplicatedService>> recent = new ArrayDeque<>();
+  private ReplicatedService serving;
+  private long initialBytes;
+  private Throwable probeFailure;
+
+  /** The factory broke its contract, as opposed to having thrown an exception itself. */
+  private static final class ContractViolation extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    ContractViolation(String what) {
+      super(
+          "the service factory returned "
+              + what
+              + ". It must create a new, empty instance on every call, as MyService::new does:"
+              + " each node and each background snapshot needs its own. With Spring, use a"
+              + " prototype-scoped bean and pass ObjectProvider::getObject.");
+    }
+  }
+
+  public CheckedServiceFactory(Supplier<ReplicatedService> factory) {
+    this.factory = factory;
+  }
+
+  /**
+   * Returns a new instance.
+   *
+   * @throws IllegalStateException if the factory returns null or a known instance.
+   */
+  @Override
+  public ReplicatedService get() {
+    ReplicatedService service = factory.get();
+    if (service == null) {
+      throw new ContractViolation("null");
+    }
+    remember(service);
+    return service;
+  }
+
+  private synchronized void remember(ReplicatedService service) {
+    if (service == serving || recent.stream().anyMatch(known -> known.refersTo(service))) {
+      throw new ContractViolation(
+          "the same instance of " + service.getClass().getName() + " twice");
+    }
+    if (recent.size() == REMEMBERED) {
+      recent.removeFirst();
+    }
+    recent.addLast(new WeakReference<>(service));
+  }
+
+  /**
+   * Returns the instance that a replica is to serve with, and calls the factory twice in all, so
+   * that a singleton is refused at launch. Call it once, before any other thread uses this factory.
+   *
+   * @param given the instance that the user supplied, or null to take one from the factory.
+   * @throws IllegalStateException if the factory returns null or the same instance twice.
+   */
+  public ReplicatedService launch(ReplicatedService given) {
+    serving = given == null ? getAndMeasure() : given;
+    if (factory instanceof CheckedServiceFactory) {
+      return serving; // the test kit has already compared the instances of its two nodes
+    }
+    if (given != null) {
+      probe();
+    }
+    // Probing must not exhaust the heap. If it is skipped, get() still protects the serving state.
+    if (probeFailure == null && 2 * initialBytes < Runtime.getRuntime().maxMemory()) {
+      probe();
+    }
+    return serving;
+  }
+
+  private void probe() {
+    try {
+      getAndMeasure();
+    } catch (ContractViolation e) {
+      throw e;
+    } catch (Throwable e) {
+      probeFailure = e; // the node can serve without a second instance
+    }
+  }
+
+  private ReplicatedService getAndMeasure() {
+    long before = JvmHeap.INSTANCE.usedBytes();
+    ReplicatedService service = get();
+    initialBytes = Math.max(0, JvmHeap.INSTANCE.usedBytes() - before);
+    return service;
+  }
+
+  /** Roughly how much heap a new, empty instance took in {@link #launch}. */
+  public long initialBytes() {
+    return initialBytes;
+  }
+
+  /** What the factory threw when {@link #launch} asked for another instance, or null. */
+  public Throwable probeFailure() {
+    return probeFailure;
+  }
+}

@@ -1,0 +1,123 @@
+package io.hotpair.engine.internal.snapshot;
+
+import java.lang.ref.SoftReference;
+
+/**
+ * Keeps the second instance of the service from taking the heap that the serving instance needs. An
+ * {@link OutOfMemoryError} hits whichever thread allocates next, and both nodes would get it at the
+ * same record.
+ *
+ * <p>A snapshot does not start if an estimate says that the instance cannot fit. The estimate can
+ * be too low, so a tight heap also gets a softly referenced reserve. The JVM frees the reserve
+ * before it throws that error in any thread. The serving threads then have room, and {@link #check}
+ * abandons the snapshot. Snapshot thread only.
+ */
+public final class HeapGuard {
+  private static final int RESERVE_FRACTION = 16;
+  private static final long MAX_RESERVE_BYTES = 32 << 20;
+
+  /** Small enough not to be a humongous object in G1. */
+  private static final int CHUNK_BYTES = 256 << 10;
+
+  /**
+   * A state is assumed to take at most this many times its snapshot's length. Without that limit,
+   * the heap of the embedding application would count as state.
+   */
+  private static final int MAX_EXPANSION = 32;
+
+  private final Heap heap;
+  private final long initialBytes;
+  private final long baselineBytes;
+  private final long reserveBytes;
+
+  /** Null while the heap is not tight. Package-private so that tests can clear it. */
+  SoftReference<byte[][]> reserve;
+
+  /** The last attempt ran out of memory. */
+  private boolean wasExhausted;
+
+  /** A value of {@link Heap#retainedBytes} that includes an instance which is gone by now. */
+  private long staleBytes;
+
+  /**
+   * Creates it before the serving instance has any state.
+   *
+   * @param initialBytes heap that an empty instance takes; 0 if unknown.
+   */
+  public HeapGuard(long initialBytes) {
+    this(JvmHeap.INSTANCE, initialBytes);
+  }
+
+  HeapGuard(Heap heap, long initialBytes) {
+    this.heap = heap;
+    this.initialBytes = initialBytes;
+    baselineBytes = heap.usedBytes();
+    reserveBytes = Math.min(heap.maxBytes() / RESERVE_FRACTION, MAX_RESERVE_BYTES);
+  }
+
+  /**
+   * Checks that a second instance can be expected to fit.
+   *
+   * @param snapshotBytes length of the newest snapshot; 0 if there is none.
+   * @throws SnapshotException if it cannot.
+   */
+  void requireRoom(long snapshotBytes) {
+    long measured = heap.retainedBytes();
+    long retained = Math.max(initialBytes, measured == staleBytes ? 0 : measured);
+    long growth = Math.max(0, retained - baselineBytes);
+    if (snapshotBytes > 0) {
+      growth = Math.min(growth, MAX_EXPANSION * snapshotBytes);
+    }
+    // After the estimate has proved too low, count everything on the heap as state.
+    long needed = wasExhausted ? retained : initialBytes + growth;
+    if (retained + needed + reserveBytes > heap.maxBytes()) {
+      throw noRoom("is not expected to fit");
+    }
+  }
+
+  /**
+   * Checks the heap while the second instance is being worked on. Call it for each record or frame.
+   *
+   * @throws SnapshotException if the heap is exhausted; the instance must be dropped at once.
+   */
+  void check() {
+    if (reserve != null && reserve.get() != null) {
+      return;
+    }
+    long freeBytes = heap.maxBytes() - heap.usedBytes();
+    // The JVM may also clear a soft reference merely because it was not used for a while.
+    if (reserve != null && freeBytes < heap.maxBytes() / 4) {
+      wasExhausted = true;
+      throw noRoom("did not fit");
+    }
+    reserve =
+        freeBytes < heap.maxBytes() / 2
+            ? new SoftReference<>(new byte[(int) (reserveBytes / CHUNK_BYTES)][CHUNK_BYTES])
+            : null;
+  }
+
+  /** Notes why the second instance failed. */
+  void onFailure(Throwable cause) {
+    wasExhausted |= cause instanceof OutOfMemoryError;
+  }
+
+  /** A new second instance is about to be created. */
+  void onCreating() {
+    wasExhausted = false;
+  }
+
+  /** The second instance was dropped. */
+  void onDropped() {
+    reserve = null;
+    staleBytes = wasExhausted ? 0 : heap.retainedBytes();
+  }
+
+  private SnapshotException noRoom(String finding) {
+    return new SnapshotException(
+        "a second instance of the service "
+            + finding
+            + " in the heap of "
+            + (heap.maxBytes() >> 20)
+            + " MiB; set -Xmx to at least 2.5 times the size of the state");
+  }
+}

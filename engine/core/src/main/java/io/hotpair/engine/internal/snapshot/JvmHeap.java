@@ -1,0 +1,35 @@
+package io.hotpair.engine.internal.snapshot;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+
+/** The heap of this JVM. */
+enum JvmHeap implements Heap {
+  INSTANCE;
+
+  @Override
+  public long maxBytes() {
+    return Runtime.getRuntime().maxMemory();
+  }
+
+  @Override
+  public long usedBytes() {
+    Runtime runtime = Runtime.getRuntime();
+    return runtime.totalMemory() - runtime.freeMemory();
+  }
+
+  @Override
+  public long retainedBytes() {
+    long bytes = 0;
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      // Eden and survivor spaces have no usage threshold, whatever the collector calls them.
+      if (pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported()) {
+        MemoryUsage afterCollection = pool.getCollectionUsage();
+        bytes += afterCollection == null ? 0 : afterCollection.getUsed();
+      }
+    }
+    return bytes;
+  }
+}

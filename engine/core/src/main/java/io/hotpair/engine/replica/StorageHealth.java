@@ -1,0 +1,107 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.journal.ChronicleJournal;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Reports background storage work that fails while the node keeps serving: as an event, a notice
+ * and a counter. Any thread.
+ */
+final class StorageHealth {
+  static final String SNAPSHOT_NOTICE = "snapshot";
+
+  /** Background work other than snapshots. */
+  enum Task {
+    JOURNAL_RETENTION(
+        "retention",
+        "RETENTION_FAILED: old snapshots or journal segments could not be deleted or archived",
+        "The node keeps serving and retries, but its disk fills up. Check hotpair.dir and"
+            + " hotpair.retention.archive.dir."),
+    OUTPUT_RETENTION(
+        "retention.outputs",
+        "RETENTION_FAILED: old outputs could not be deleted",
+        "The node keeps serving and retries, but its disk fills up. Check hotpair.dir."),
+    JOURNAL_PREALLOCATION(
+        "preallocation",
+        "PREALLOCATION_FAILED: the journal's next segment could not be created",
+        Task.PREALLOCATION_ADVICE),
+    OUTPUT_PREALLOCATION(
+        "preallocation.outputs",
+        "PREALLOCATION_FAILED: the output log's next segment could not be created",
+        Task.PREALLOCATION_ADVICE);
+
+    private static final String PREALLOCATION_ADVICE =
+        "The node keeps serving and retries. It stops if this still fails when the current segment"
+            + " is full. Check hotpair.dir and the limit on open files.";
+
+    private final String notice;
+    private final String state;
+    private final String advice;
+
+    Task(String notice, String state, String advice) {
+      this.notice = notice;
+      this.state = state;
+      this.advice = advice;
+    }
+  }
+
+  private final EventLog log;
+  private final Set<Task> failing = ConcurrentHashMap.newKeySet();
+  private final AtomicLong snapshotFailures = new AtomicLong();
+  private volatile boolean isSnapshotFailing;
+
+  StorageHealth(EventLog log) {
+    this.log = log;
+  }
+
+  void onSnapshotFailed(String why) {
+    snapshotFailures.incrementAndGet();
+    isSnapshotFailing = true;
+    log.notices()
+        .raise(
+            SNAPSHOT_NOTICE,
+            "SNAPSHOT_FAILED: no snapshot could be taken: "
+                + why
+                + ". The node keeps serving and retries. Its journal grows until a snapshot"
+                + " succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
+  }
+
+  void onSnapshotTaken() {
+    isSnapshotFailing = false;
+    log.notices().clear(SNAPSHOT_NOTICE);
+  }
+
+  /** A task failed. Repeated failures are reported once, as some tasks run ten times a second. */
+  void onFailed(Task task, String why) {
+    if (failing.add(task)) {
+      log.event("storageTaskFailed", "task", task.notice, "message", why);
+      log.notices().raise(task.notice, task.state + ": " + why + ". " + task.advice);
+    }
+  }
+
+  void onSucceeded(Task task) {
+    if (failing.remove(task)) {
+      log.notices().clear(task.notice);
+    }
+  }
+
+  /** Runs a journal's maintenance, and reports whether its next segment could be created. */
+  void maintain(ChronicleJournal journal, Task preallocation) {
+    journal.maintain();
+    Exception failure = journal.preallocationFailure();
+    if (failure == null) {
+      onSucceeded(preallocation);
+    } else {
+      onFailed(preallocation, failure.toString());
+    }
+  }
+
+  /** Publishes the counters. Allocates nothing. */
+  void show(NodeCounters counters) {
+    counters.storageFailures(snapshotFailures.get(), isSnapshotFailing, failing.size());
+  }
+}

@@ -1,0 +1,73 @@
+package io.hotpair.engine.internal.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Test;
+
+class CheckedServiceFactoryTest {
+  private static final class Idle implements ReplicatedService {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      return 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {}
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {}
+  }
+
+  private final ReplicatedService bean = new Idle();
+
+  private static void assertRefused(String why, Runnable call) {
+    String message = assertThrows(IllegalStateException.class, call::run).getMessage();
+    assertTrue(message.contains(why) && message.contains("new, empty instance"), message);
+  }
+
+  @Test
+  void shouldRefuseASingletonAtLaunchHoweverTheServingInstanceIsGiven() {
+    String why = "the same instance of " + Idle.class.getName();
+    assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(null));
+    assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(bean));
+    assertRefused(why, () -> new CheckedServiceFactory(() -> bean).launch(new Idle()));
+  }
+
+  @Test
+  void shouldRefuseNull() {
+    assertRefused("returned null", () -> new CheckedServiceFactory(() -> null).launch(bean));
+  }
+
+  @Test
+  void shouldNeverHandOutTheServingInstanceOfAPool() {
+    AtomicInteger calls = new AtomicInteger();
+    CheckedServiceFactory factory =
+        new CheckedServiceFactory(() -> calls.getAndIncrement() % 100 == 0 ? bean : new Idle());
+    assertSame(bean, factory.launch(null));
+    while (calls.get() < 100) {
+      assertNotSame(bean, factory.get());
+    }
+    assertRefused("the same instance", factory::get);
+  }
+
+  @Test
+  void shouldLaunchIfOnlyTheSecondInstanceCannotBeCreated() {
+    OutOfMemoryError failure = new OutOfMemoryError("Java heap space");
+    CheckedServiceFactory factory =
+        new CheckedServiceFactory(
+            () -> {
+              throw failure;
+            });
+    assertSame(bean, factory.launch(bean));
+    assertSame(failure, factory.probeFailure());
+  }
+}

@@ -1,0 +1,81 @@
+package io.hotpair.engine.internal.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class HeapGuardTest {
+  private static final long MIB = 1 << 20;
+
+  private long used = 10 * MIB;
+  private long retained;
+
+  private final Heap heap =
+      new Heap() {
+        @Override
+        public long maxBytes() {
+          return 128 * MIB;
+        }
+
+        @Override
+        public long usedBytes() {
+          return used;
+        }
+
+        @Override
+        public long retainedBytes() {
+          return retained;
+        }
+      };
+
+  private final HeapGuard guard = new HeapGuard(heap, 0);
+
+  @Test
+  void shouldRefuseToStartOnceTheStateCannotFitTwice() {
+    retained = 60 * MIB;
+    assertDoesNotThrow(() -> guard.requireRoom(0));
+    retained = 70 * MIB;
+    String message = assertThrows(SnapshotException.class, () -> guard.requireRoom(0)).getMessage();
+    assertTrue(message.contains("heap of 128 MiB") && message.contains("-Xmx"), message);
+  }
+
+  @Test
+  void shouldCountWhatAnEmptyInstancePreallocates() {
+    assertThrows(SnapshotException.class, () -> new HeapGuard(heap, 65 * MIB).requireRoom(100));
+  }
+
+  @Test
+  void shouldNotMistakeTheApplicationsHeapForStateUntilAnAttemptHasFailed() {
+    retained = 90 * MIB;
+    assertDoesNotThrow(() -> guard.requireRoom(100_000));
+    guard.onFailure(new OutOfMemoryError());
+    guard.onDropped();
+    assertThrows(SnapshotException.class, () -> guard.requireRoom(100_000));
+    retained = 40 * MIB;
+    assertDoesNotThrow(() -> guard.requireRoom(100_000));
+  }
+
+  @Test
+  void shouldIgnoreAMeasurementThatIncludesADroppedInstance() {
+    retained = 90 * MIB;
+    guard.onFailure(new SnapshotException("the disk is full"));
+    guard.onDropped();
+    assertDoesNotThrow(() -> guard.requireRoom(0));
+  }
+
+  @Test
+  void shouldAbandonTheSnapshotOnlyIfTheReserveWasFreedForLackOfMemory() {
+    guard.check();
+    assertNull(guard.reserve, "a roomy heap needs no reserve");
+    used = 70 * MIB;
+    guard.check();
+    guard.reserve.clear();
+    assertDoesNotThrow(guard::check);
+    used = 120 * MIB;
+    guard.reserve.clear();
+    assertThrows(SnapshotException.class, guard::check);
+  }
+}

@@ -1,0 +1,84 @@
+package io.hotpair.engine.internal.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.flow.FlowKind;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A second instance that outgrows a real heap, in a JVM that exits on any OutOfMemoryError. */
+class SnapshotHeapIT {
+  @TempDir private Path directory;
+
+  @Test
+  void shouldAbandonTheSnapshotBeforeAnyThreadRunsOutOfMemory() throws Exception {
+    for (String collector : List.of("Serial", "G1")) {
+      Path output = directory.resolve(collector + ".log");
+      Process process =
+          new ProcessBuilder(
+                  System.getProperty("hotpair.java", "java"),
+                  "@" + Path.of(System.getProperty("hotpair.home", "."), ".mvn/java-options"),
+                  "-Xmx64m",
+                  "-XX:+Use" + collector + "GC",
+                  "-XX:+ExitOnOutOfMemoryError",
+                  "-XX:TieredStopAtLevel=1",
+                  "-cp",
+                  System.getProperty("java.class.path"),
+                  Hog.class.getName(),
+                  directory.resolve(collector).toString())
+              .redirectErrorStream(true)
+              .redirectOutput(output.toFile())
+              .start();
+      try {
+        assertTrue(process.waitFor(2, TimeUnit.MINUTES), collector + " is still running");
+      } finally {
+        process.destroyForcibly();
+      }
+      String text = collector + ": " + Files.readString(output);
+      assertEquals(0, process.exitValue(), text);
+      assertTrue(text.contains("did not fit in the heap"), text);
+    }
+  }
+
+  /** Keeps 64 KiB for each operation. */
+  static final class Hog implements ReplicatedService {
+    private final List<byte[]> state = new ArrayList<>();
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      state.add(new byte[64 << 10]);
+      return 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {
+      state.forEach(bytes -> output.frame(new UnsafeBuffer(bytes), 0, bytes.length));
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {}
+
+    public static void main(String[] arguments) {
+      try (SnapshotFixture node = new SnapshotFixture(Path.of(arguments[0]), FlowKind.KEY_VALUES)) {
+        node.append(1500);
+        new Snapshotter(
+                node.store, node, Hog::new, "test", SnapshotFixture.WINDOW, Pacer.none(), () -> 0)
+            .take(node.committed());
+      } catch (SnapshotException e) {
+        System.out.println(e.getMessage());
+      }
+    }
+  }
+}
