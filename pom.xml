@@ -336,6 +336,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -356,6 +357,7 @@
           </environmentVariables>
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
             <hotpair.java>${test.jvm}</hotpair.java>
           </systemPropertyVariables>
         </configuration>

@@ -95,4 +95,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The jar with the test fixtures exists only if tests are built. -->
+    <profile>
+      <id>fixtures</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

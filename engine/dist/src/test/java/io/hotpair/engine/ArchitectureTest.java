@@ -37,6 +37,25 @@ class ArchitectureTest {
           .should(new ShowOnlyUserTypes());
 
   @ArchTest
+  static final ArchRule productionShouldNotKnowTheSimulator =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.hotpair.engine.simulation..", "io.hotpair.engine.cli..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.hotpair.engine.simulation..");
+
+  @ArchTest
+  static final ArchRule worldsShouldReadNoFilesAndUseNoNetwork =
+      noClasses()
+          .that()
+          .resideInAPackage("io.hotpair.engine.simulation")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(
+              "java.io", "java.nio.file..", "java.net..", "io.aeron..", "net.openhft..");
+
+  @ArchTest
   static final ArchRule protocolShouldBePlainCode =
       classes()
           .that()

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.ChildProcess;
-import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.harness.PairObserver;
 import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.harness.Site;
@@ -13,7 +12,6 @@ import io.hotpair.engine.harness.Testbed;
 import io.hotpair.engine.process.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,7 +23,6 @@ final class ProcessPair implements AutoCloseable {
 
   private static final long PAUSE_NS = 1_000_000;
   private static final long END_TIMEOUT_MS = 60_000;
-  private static final int SHOWN_EVENTS = 30;
 
   private final Settings settings;
   private final Site site;
@@ -88,7 +85,7 @@ final class ProcessPair implements AutoCloseable {
     }
   }
 
-  /** The state of each process and the latest events, for a failure message. */
+  /** The state of each process, for a failure message. */
   private String state() {
     StringBuilder text = new StringBuilder();
     for (ChildProcess process : fleet.all()) {
@@ -96,11 +93,6 @@ final class ProcessPair implements AutoCloseable {
           .append(process.name())
           .append(process.isAlive() ? " is running: " : " exited with " + process.exitCode() + ": ")
           .append(process.lastLine());
-    }
-    List<LoggedEvent> events = observer.events();
-    for (LoggedEvent event :
-        events.subList(Math.max(0, events.size() - SHOWN_EVENTS), events.size())) {
-      text.append('\n').append(event);
     }
     return text.toString();
   }
