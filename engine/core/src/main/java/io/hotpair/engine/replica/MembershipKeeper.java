@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.Membership;
+import io.hotpair.transport.ClusterId;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -38,9 +39,7 @@ final class MembershipKeeper {
       kept.flush();
     }
     if (version > 0 || register.wanted() != register.id()) {
-      long registerId = register.wanted();
-      membership.keep(membership.clusterId(), registerId, Math.max(version, membership.version()));
-      register.onStored(registerId);
+      store(ClusterId.UNKNOWN, register.wanted(), version);
     }
     long nowNs = System.nanoTime();
     if (nowNs - nextForceNs >= 0) {
@@ -48,6 +47,23 @@ final class MembershipKeeper {
       force();
     }
     return 0;
+  }
+
+  /**
+   * Stores the cluster that has registered this process, and that cluster's register id. They are
+   * on disk when this returns. Any thread.
+   */
+  void join(long clusterId, long registerId) {
+    store(clusterId, registerId, 0);
+  }
+
+  /** Two threads store, each with values that it read earlier, so nothing stored may go back. */
+  private synchronized void store(long clusterId, long registerId, long version) {
+    membership.keep(
+        clusterId == ClusterId.UNKNOWN ? membership.clusterId() : clusterId,
+        Math.max(registerId, membership.registerId()),
+        Math.max(version, membership.version()));
+    register.onStored(membership.registerId());
   }
 
   private void force() {

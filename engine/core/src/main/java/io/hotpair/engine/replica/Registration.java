@@ -52,6 +52,7 @@ final class Registration {
   private static final String NOTICE = "letIn";
 
   private final ClaimFrame claim;
+  private final MembershipKeeper keeper;
   private final Membership membership;
   private final FollowedRegister register;
   private final ClusterId cluster;
@@ -74,6 +75,7 @@ final class Registration {
       MembershipKeeper keeper,
       ClusterId cluster,
       Node node) {
+    this.keeper = keeper;
     membership = keeper.membership;
     register = keeper.register;
     this.cluster = cluster;
@@ -245,9 +247,8 @@ final class Registration {
     }
     Welcome answer = open.values().iterator().next();
     // What the directory belongs to is on its disk before the node takes part.
-    membership.keep(answer.clusterId(), answer.registerId(), own().ownVersion());
+    keeper.join(answer.clusterId(), answer.registerId());
     cluster.set(answer.clusterId());
-    register.onStored(answer.registerId());
     knownTo = answer.registerId();
     isTurnedAway = false;
     whyNobodyServes = "";
