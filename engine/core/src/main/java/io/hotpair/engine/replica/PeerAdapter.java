@@ -59,6 +59,9 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
       return;
     }
     hostClocks.onHeard(Topology.WATCHDOG_ID, view.hostTimeNs());
+    if (node.outputs() != null) {
+      node.outputs().onCurrentEpoch(view.epoch());
+    }
     boolean isNews =
         node.isViewNews(targetId, targetIncarnation, view.version(), System.nanoTime());
     if (view.edition() == ViewFrame.LAST_WORD) {

@@ -11,6 +11,8 @@ import org.agrona.collections.LongArrayList;
  */
 final class LateFeed {
   private static final int LIMIT = 256;
+  private static final String CAUSES =
+      "after a restore, a forced promotion or a power failure of all hosts";
 
   private final Feed feed;
   private final OutputLog log;
@@ -18,6 +20,7 @@ final class LateFeed {
   private final long lastPosition;
   private final long end;
   private final long epoch;
+  private final boolean isDiverged;
   private final OutputRecord output = new OutputRecord();
 
   /** Where the numbers are that it lacks, the last one first, if these are all. */
@@ -27,13 +30,20 @@ final class LateFeed {
   private boolean isFound;
   private boolean isRecordWaiting;
 
-  /** It is behind the stream as it is now. */
-  LateFeed(Feed feed, OutputLog log, long lastNumber, long lastPosition, long epoch) {
+  /** With the stream as it is now, and the result of the subscriber's {@link AheadCheck}. */
+  LateFeed(
+      Feed feed,
+      OutputLog log,
+      long lastNumber,
+      long lastPosition,
+      long epoch,
+      boolean isDiverged) {
     this.feed = feed;
     this.log = log;
     this.lastNumber = lastNumber;
     this.lastPosition = lastPosition;
     this.epoch = epoch;
+    this.isDiverged = isDiverged;
     end = log.end();
   }
 
@@ -65,22 +75,45 @@ final class LateFeed {
 
   /** The follower has all that there is, or more than that: then history is another. */
   private void checkEnd() {
-    long had = feed.next() - 1;
-    boolean isLost = had > lastNumber && feed.epoch() != 0 && feed.epoch() < epoch;
-    if (isLost) {
-      refuseHistory(lastNumber + 1);
-    } else {
+    if (!isDiverged) {
       feed.position(end);
+      return;
+    }
+    boolean isBeyond = feed.next() - 1 > lastNumber;
+    // Stands if the log is pruned, or cannot be read.
+    refuseAtOrBefore(isBeyond ? lastNumber + 1 : lastNumber);
+    if (lastNumber == 0) {
+      refuseFrom(1);
+    } else if (lastPosition >= log.first()) {
+      cursor = log.cursor(lastPosition);
+      read(lastPosition);
+      if (output.epoch() > feed.epoch()) {
+        refuseFromFirstOfLaterEpoch();
+      } else if (isBeyond && feed.epoch() < epoch) {
+        refuseFrom(lastNumber + 1);
+      }
     }
   }
 
-  private void refuseHistory(long from) {
+  private void refuseFrom(long from) {
     feed.refuse(
         "history differs from output "
             + from
-            + " on, after a loss of power of all hosts or an operator's force: undo what followed"
-            + " from there, then follow behind output "
+            + " on, "
+            + CAUSES
+            + ": undo what followed from there, then follow behind output "
             + (from - 1));
+  }
+
+  /** The subscriber's epoch does not show where the two histories part. */
+  private void refuseAtOrBefore(long latest) {
+    feed.refuse(
+        "history differs from output "
+            + latest
+            + " on, or from an earlier one, "
+            + CAUSES
+            + ": undo what followed from all outputs since the backup or the failure, then follow"
+            + " behind the last output before them");
   }
 
   /** Goes back to the number that is wanted; false if the follower is stopped. */
@@ -107,7 +140,7 @@ final class LateFeed {
       read(back);
     }
     if (feed.epoch() != 0 && output.previousEpoch() != feed.epoch()) {
-      refuseHistory(firstOfOtherHistory());
+      refuseBeforeOutput();
       return false;
     }
     long wanted = output.position();
@@ -120,12 +153,27 @@ final class LateFeed {
     return true;
   }
 
-  /** The first number whose epoch is above that of the last one that was taken. */
-  private long firstOfOtherHistory() {
+  /** The output before the one just read has another epoch here than the subscriber saw. */
+  private void refuseBeforeOutput() {
+    if (output.previousEpoch() > feed.epoch()) {
+      refuseFromFirstOfLaterEpoch();
+    } else {
+      refuseAtOrBefore(output.number() - 1);
+    }
+  }
+
+  /**
+   * Goes back from the output just read to the first one of a later epoch than the subscriber's.
+   */
+  private void refuseFromFirstOfLaterEpoch() {
     while (output.previousEpoch() > feed.epoch() && output.previous() >= log.first()) {
       read(output.previous());
     }
-    return output.number();
+    if (output.previousEpoch() > feed.epoch()) {
+      refuseAtOrBefore(output.number() - 1); // the log does not reach back far enough
+    } else {
+      refuseFrom(output.number());
+    }
   }
 
   private void read(long position) {

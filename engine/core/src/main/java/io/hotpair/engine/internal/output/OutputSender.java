@@ -37,6 +37,7 @@ public final class OutputSender {
 
   /** A follower as this thread knows it, wherever its feed is now. */
   private static final class Follower {
+    private final AheadCheck ahead = new AheadCheck();
     private Feed feed;
     private FollowRequest latest;
     private boolean isLate;
@@ -72,6 +73,10 @@ public final class OutputSender {
   private final RecentOutputs recent = new RecentOutputs();
   private final OutputRecord output = new OutputRecord();
   private final AtomicLong said = new AtomicLong();
+
+  /** The epoch that the watchdog has published since the last look around; 0 if it has not. */
+  private final AtomicLong publishedEpoch = new AtomicLong();
+
   private volatile int following;
   private long nextSayNs;
   private int nextInTurn;
@@ -106,6 +111,11 @@ public final class OutputSender {
   /** A follower says where it is. Any thread. */
   public void onFollow(FollowRequest request) {
     requests.add(request);
+  }
+
+  /** The active watchdog has published a view with this epoch. Any thread. */
+  public void onCurrentEpoch(long epoch) {
+    publishedEpoch.lazySet(epoch);
   }
 
   /** The service said something. */
@@ -187,7 +197,8 @@ public final class OutputSender {
             log,
             streams.lastNumber(streamId),
             streams.lastPosition(streamId),
-            streams.epoch()));
+            streams.epoch(),
+            follower.ahead.isDiverged(follower.feed, streams)));
   }
 
   private void onBack(Feed back) {
@@ -254,6 +265,7 @@ public final class OutputSender {
       follower.feed.refuse(follower.refusal);
     } else if (follower.latest.ask() > follower.feed.request().ask()) {
       follower.feed = follower.feed.restarted(follower.latest);
+      follower.ahead.reset();
       begin(follower);
     }
   }
@@ -319,6 +331,7 @@ public final class OutputSender {
   }
 
   private void lookAround(long nowNs, boolean isAnswering) {
+    long currentEpoch = publishedEpoch.getAndSet(0);
     for (int i = followers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
       Follower follower = followers.get(i);
       if (nowNs - follower.heardNs > SILENT_NS) {
@@ -327,9 +340,23 @@ public final class OutputSender {
         giveUp(follower);
       } else if (isAnswering && !follower.isLate) {
         follower.tell(streams == null ? 0 : streams.lastNumber(follower.feed.streamId()), nowNs);
+        checkHistory(follower, currentEpoch);
       }
     }
     following = followers.size();
+  }
+
+  /** Repeated, as a subscriber may reconnect before this node has applied the new epoch's start. */
+  private void checkHistory(Follower follower, long currentEpoch) {
+    if (streams == null || follower.feed.isStopped()) {
+      return;
+    }
+    if (currentEpoch != 0) {
+      follower.ahead.onCurrentEpoch(follower.feed, currentEpoch);
+    }
+    if (follower.ahead.isDiverged(follower.feed, streams)) {
+      handOver(follower);
+    }
   }
 
   /** How many outputs there have been, however often this node was started. Any thread. */

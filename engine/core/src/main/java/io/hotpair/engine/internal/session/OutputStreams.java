@@ -157,6 +157,12 @@ public final class OutputStreams implements Outputs {
     return last;
   }
 
+  /** Epoch of the last output of a stream; 0 if there is none. */
+  public long lastEpoch(long streamId) {
+    Stream stream = streams.get(streamId);
+    return stream == null ? 0 : stream.epoch;
+  }
+
   /** The last number of a stream; 0 if there is none. */
   public long lastNumber(long streamId) {
     Stream stream = streams.get(streamId);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.output;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,12 +20,15 @@ import io.hotpair.journal.ChronicleJournal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Followers that are behind a log of 5,000 outputs, of which every hundredth is to an owner. */
 class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
@@ -45,6 +49,9 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   private OutputLog log;
   private Outputs outputs;
   private OutputStreams streams;
+  private ReplicatedState state;
+  private String refusal = "";
+  private long nowNs;
 
   @BeforeEach
   void fill() {
@@ -58,7 +65,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
                 .segmentMaxRecords(SEGMENT_RECORDS)
                 .minFreeBytes(0));
     log = new OutputLog(journal);
-    ReplicatedState state = new ReplicatedState(this, this, 8);
+    state = new ReplicatedState(this, this, 8);
     state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     streams = state.outputStreams();
     for (int i = 1; i <= COUNT; i++) {
@@ -94,7 +101,8 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
             log,
             streams.lastNumber(streamId),
             streams.lastPosition(streamId),
-            streams.epoch()));
+            streams.epoch(),
+            new AheadCheck().isDiverged(feed, streams)));
     Feed back = null;
     for (int turns = 0; back == null && turns < COUNT; turns++) {
       late.work();
@@ -133,8 +141,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
 
   @Test
   void shouldLeaveAtOnceWhereAFollowerGoesElsewhere() {
-    OutputSender sender =
-        new OutputSender(streams, log, (streamId, channel) -> this, late, LinkHolds.NONE, 1024);
+    OutputSender sender = newSender();
     sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, ""));
     sender.poll(0, true, null);
     late.work();
@@ -176,6 +183,69 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
     assertEquals(List.of(-26L), sent);
   }
 
+  /** The owner's outputs 26 to 50 are of epoch 5, and the subscriber has others, of epoch 4. */
+  @ParameterizedTest
+  @ValueSource(longs = {50, 70})
+  void shouldNameTheFirstDifferentOutputToASubscriberAtOrBeyondTheEnd(long taken) {
+    follow(OWNER, taken, 4).say(0);
+    assertEquals(List.of(-26L), sent);
+    assertTrue(refusal.endsWith("follow behind output 25"), refusal);
+  }
+
+  @Test
+  void shouldServeASubscriberThatIsAtTheEndOrAheadOfThisNode() {
+    assertFalse(follow(OWNER, 50, 5).isStopped());
+    assertFalse(follow(OWNER, 70, 5).isStopped());
+    assertFalse(follow(OWNER, 70, 6).isStopped());
+  }
+
+  @Test
+  void shouldNotAdviseToKeepAnOutputOfADiscardedHigherEpoch() {
+    follow(OWNER, 40, 9).say(0);
+    assertTrue(refusal.contains("from output 40 on, or from an earlier one"), refusal);
+  }
+
+  @Test
+  void shouldStopASubscriberThatReconnectedBeforeTheNewEpochBegan() {
+    OutputSender sender = newSender();
+    look(sender, 70, 5, 0);
+    assertEquals("", refusal);
+    state.at(6, COUNT + 1, COUNT + 1);
+    look(sender, 70, 5, 0);
+    assertTrue(refusal.endsWith("follow behind output 50"), refusal);
+  }
+
+  @Test
+  void shouldStopASubscriberOfAHigherEpochOnlyIfTheWatchdogKeepsPublishingALowerOne() {
+    OutputSender sender = newSender();
+    for (long published : new long[] {0, 9}) { // cut off from the watchdog, then behind it
+      for (int i = 0; i < 2 * AheadCheck.CONFIRMATIONS; i++) {
+        look(sender, 70, 9, published);
+      }
+    }
+    look(sender, 70, 9, 5); // a delayed view
+    assertEquals("", refusal);
+    for (int i = 0; i < AheadCheck.CONFIRMATIONS; i++) {
+      look(sender, 70, 9, 5);
+    }
+    assertTrue(refusal.contains("from output 51 on, or from an earlier one"), refusal);
+  }
+
+  private OutputSender newSender() {
+    return new OutputSender(streams, log, (streamId, channel) -> this, late, LinkHolds.NONE, 1024);
+  }
+
+  /** A subscriber reports its position, the watchdog its epoch (0 for silence), and time passes. */
+  private void look(OutputSender sender, long taken, long epoch, long publishedEpoch) {
+    sender.onFollow(new FollowRequest(1, 1, 1, OWNER, "", taken, epoch, 1, ""));
+    sender.onCurrentEpoch(publishedEpoch);
+    for (int turn = 0; turn < 3; turn++) {
+      nowNs += TimeUnit.MILLISECONDS.toNanos(50);
+      sender.poll(nowNs, true, null);
+      late.work();
+    }
+  }
+
   @Override
   public AnswerChannel.Result send(
       AnswerChannel.Status status,
@@ -194,8 +264,10 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
       case OUTPUTS_GONE -> sent.add(-number);
       case OUTPUTS_REFUSED -> {
         String reason = buffer.getStringWithoutLengthUtf8(offset, length);
+        refusal = reason;
         sent.add(-Long.parseLong(reason.replaceAll(".*from output (\\d+) on.*", "$1")));
       }
+      case OUTPUTS_UP_TO -> {}
       default -> throw new AssertionError(status);
     }
     return AnswerChannel.Result.SENT;
