@@ -66,7 +66,7 @@ class RegisterErrorsTest {
     try (FileChannel channel = FileChannel.open(register, StandardOpenOption.WRITE)) {
       channel.truncate(PAGE_LENGTH + 100);
     }
-    assertRefused(watchdog(), "no sound header", "damaged");
+    assertRefused(watchdog(), "no sound header", "damaged", "empty hotpair.dir", "nothing is lost");
   }
 
   @Test
@@ -75,7 +75,7 @@ class RegisterErrorsTest {
       channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), PAGE_LENGTH + 16);
       channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 2 * PAGE_LENGTH + 16);
     }
-    assertRefused(watchdog(), "damaged in both slots");
+    assertRefused(watchdog(), "damaged in both slots", "empty hotpair.dir", "nothing is lost");
   }
 
   @Test

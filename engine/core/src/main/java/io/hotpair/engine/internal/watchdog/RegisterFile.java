@@ -91,17 +91,12 @@ final class RegisterFile implements AutoCloseable {
       try {
         header = RegisterLayout.readHeader(page);
       } catch (RegisterException e) {
-        throw new RegisterException("register " + path + " cannot be read: " + e.getMessage());
+        throw unusable("cannot be read: " + e.getMessage());
       }
     }
     if (header == null) {
-      throw new RegisterException(
-          "register "
-              + path
-              + " has no sound header ("
-              + channel.size()
-              + " bytes): it is damaged, or no register; give back a newest copy, or create a new"
-              + " one (--create-for) and force a node");
+      throw unusable(
+          "has no sound header (" + channel.size() + " bytes): it is damaged, or not a register");
     }
   }
 
@@ -112,12 +107,19 @@ final class RegisterFile implements AutoCloseable {
       slots[i] = isRead ? RegisterSlot.fromPage(page, header.format()) : null;
     }
     if (slots[0] == null && slots[1] == null) {
-      throw new RegisterException(
-          "register "
-              + path
-              + " is damaged in both slots: give back a newest copy, or create a"
-              + " new one and force a node");
+      throw unusable("is damaged in both slots");
     }
+  }
+
+  private RegisterException unusable(String problem) {
+    return new RegisterException(
+        "register "
+            + path
+            + " "
+            + problem
+            + ". Running nodes keep serving, but this watchdog provides no failover. To rebuild the"
+            + " register from the nodes, start the watchdog with an empty hotpair.dir while all"
+            + " nodes are running; nothing is lost");
   }
 
   Header header() {

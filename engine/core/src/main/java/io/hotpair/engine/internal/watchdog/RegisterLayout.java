@@ -136,8 +136,7 @@ final class RegisterLayout {
               + OLD_FORMAT
               + " and "
               + FORMAT
-              + ": run the version that wrote it, or create a new one (--create-for) and force a"
-              + " node");
+              + ": run the version that wrote it");
     }
     byte[] name = new byte[page.getInt()];
     page.get(name);
