@@ -8,8 +8,8 @@ import java.util.List;
  * Who carries on. Only the watchdog makes a view; nodes adopt it. Immutable.
  *
  * @param version +1 at every change of view; 0 before the first.
- * @param epoch +1 whenever another node, or another incarnation, becomes primary; 0 before the
- *     first.
+ * @param epoch rises whenever another node, or another incarnation, becomes primary; 0 before the
+ *     first. A failover adds 1; a cold start or a forced promotion may skip many numbers.
  * @param primaryId node that sequences, a member; {@link #NO_PRIMARY} only in version 0.
  * @param members in ascending order of node id, each node once.
  * @param isForced whether an operator began this epoch, whatever was lost (P9).

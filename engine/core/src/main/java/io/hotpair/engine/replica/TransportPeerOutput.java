@@ -77,7 +77,8 @@ final class TransportPeerOutput implements PeerOutput {
 
   @Override
   public void passOn(KeptView view, Member to) {
-    ViewFrame.encode(transport.control().beginView(), view, to, ViewFrame.PASSED_ON, 0, 0);
+    KeptView relayed = ViewFrame.fit(view, transport.control().maxBodyLength());
+    ViewFrame.encode(transport.control().beginView(), relayed, to, ViewFrame.PASSED_ON, 0, 0);
     transport.control().send();
   }
 

@@ -87,9 +87,11 @@ public final class Watchdog implements AutoCloseable {
    * Makes a node primary alone because an operator says so, whatever may be lost: only for when the
    * others will never come back. The events say what that is.
    *
-   * @param nodeId to carry on; it must be running.
+   * @param nodeId to promote; it must be running. If its process has yet to register, the result
+   *     waits for that for up to five seconds.
    * @return completes with the new view, or with an {@link IllegalArgumentException} or {@link
-   *     IllegalStateException} that says what is wrong.
+   *     IllegalStateException} that says what is wrong. If the register cannot be written, it
+   *     completes with that failure and the watchdog stops.
    */
   public CompletableFuture<View> force(int nodeId) {
     return running.force(nodeId);

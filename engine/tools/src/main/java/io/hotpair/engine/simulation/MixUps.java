@@ -126,12 +126,13 @@ final class MixUps {
       return;
     }
     try {
-      if (world.sabotage().breaks(Break.CARRY_A_DECISION_OUT_AGAIN)) {
-        protocol.force(nodeId, watchdog.monotonicNs());
-      } else {
-        protocol.carryOut(toForce(nodeId), watchdog.monotonicNs());
+      boolean isForced =
+          world.sabotage().breaks(Break.CARRY_A_DECISION_OUT_AGAIN)
+              ? protocol.force(nodeId, watchdog.monotonicNs())
+              : protocol.carryOut(toForce(nodeId), watchdog.monotonicNs());
+      if (isForced) {
+        throw new Violation("decisions-count-once", "node " + nodeId + " was forced in " + view);
       }
-      throw new Violation("decisions-count-once", "node " + nodeId + " was forced in " + view);
     } catch (SpentDecisionException | IllegalStateException e) {
       // it does nothing, as it should
     } catch (IllegalArgumentException e) {
@@ -260,10 +261,11 @@ final class MixUps {
         WatchdogProtocol protocol = watchdog.protocol();
         boolean isStuck = protocol.isStandingBy() && watchdog.isWaiting();
         long version = isStuck ? protocol.view().version() : OperatorDecision.UNNAMED;
-        protocol.carryOut(
-            new OperatorDecision(OperatorDecision.Kind.FORCE, best.id(), version),
-            watchdog.monotonicNs());
-        say(best, "forces node-# on host #");
+        OperatorDecision force =
+            new OperatorDecision(OperatorDecision.Kind.FORCE, best.id(), version);
+        if (protocol.carryOut(force, watchdog.monotonicNs())) {
+          say(best, "forces node-# on host #");
+        }
       } catch (SpentDecisionException | IllegalStateException e) {
         // nothing waits for it, or not yet
       }

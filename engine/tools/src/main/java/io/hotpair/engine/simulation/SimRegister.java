@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** The register: durable as soon as it is written. The watchdog may die before or after that. */
@@ -24,6 +26,7 @@ final class SimRegister implements Register {
   static final long FIRST_ID = 1;
 
   private final Chance chance;
+  private final LongSupplier wallClockNs;
   private final StepPoints points;
   private final Sabotage sabotage;
   private final Consumer<View> onWritten;
@@ -47,7 +50,8 @@ final class SimRegister implements Register {
 
   /** What a copy of the register's file is when it is opened somewhere else. */
   SimRegister copy() {
-    SimRegister copy = new SimRegister(nodes, chance, points, sabotage, onWritten, onLedger);
+    SimRegister copy =
+        new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
     copy.nodeIds.retainAll(nodeIds);
     copy.entry = entry;
     copy.lastEntry = entry;
@@ -63,12 +67,14 @@ final class SimRegister implements Register {
   SimRegister(
       int nodes,
       Chance chance,
+      LongSupplier wallClockNs,
       StepPoints points,
       Sabotage sabotage,
       Consumer<View> onWritten,
       LedgerListener onLedger) {
     this.onLedger = onLedger;
     this.chance = chance;
+    this.wallClockNs = wallClockNs;
     this.sabotage = sabotage;
     this.points = points;
     this.onWritten = onWritten;
@@ -159,7 +165,8 @@ final class SimRegister implements Register {
 
   /** An empty directory in its place. */
   SimRegister lost() {
-    SimRegister empty = new SimRegister(nodes, chance, points, sabotage, onWritten, onLedger);
+    SimRegister empty =
+        new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
     empty.id = 0;
     empty.isMoved = true;
     return empty;
@@ -168,6 +175,11 @@ final class SimRegister implements Register {
   @Override
   public int draw() {
     return sabotage.breaks(Break.DRAW_THE_SAME_NUMBER_TWICE) ? 7 : chance.below(Integer.MAX_VALUE);
+  }
+
+  @Override
+  public long wallClockMs() {
+    return TimeUnit.NANOSECONDS.toMillis(wallClockNs.getAsLong());
   }
 
   @Override

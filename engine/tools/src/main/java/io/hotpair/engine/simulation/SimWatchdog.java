@@ -57,6 +57,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
         new SimRegister(
             world.swarm().nodes(),
             chance,
+            () -> SimClock.trueNs(world.nowNs()),
             points,
             world.sabotage(),
             view -> world.checks().onRegister(view),

@@ -336,6 +336,11 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   @Override
+  public long wallClockMs() {
+    return System.currentTimeMillis();
+  }
+
+  @Override
   public Ledger ledger() {
     return current.kept().ledger();
   }

@@ -16,21 +16,46 @@ final class OperatorQueue {
   private static final int CAPACITY = 16;
 
   private static final long ANSWER_DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final String INCOMPLETE =
+      "the forced promotion is incomplete: the register was changed to accept the node, but the node"
+          + " has not registered. Check that the node is running, fix what its notices report, and"
+          + " force it again";
 
   private final ManyToOneConcurrentArrayQueue<Request> requests =
       new ManyToOneConcurrentArrayQueue<>(CAPACITY);
-  private Request done;
+  private Request current;
+
+  /** The view that the current request has led to; null while the request is incomplete. */
   private View reached;
-  private long doneAtNs;
+
+  private long startedAtNs;
+  private long servedAtNs;
   private volatile boolean isClosed;
 
-  private record Request(
-      ObjLongConsumer<WatchdogProtocol> action, CompletableFuture<View> answer) {}
+  /** Work for the watchdog's thread that may take several steps. */
+  @FunctionalInterface
+  interface Steps {
+    /** Takes the next step; returns whether the work is complete. */
+    boolean take(WatchdogProtocol protocol, long nowNs);
+  }
+
+  private record Request(Steps steps, CompletableFuture<View> answer) {}
 
   /** Any thread. */
   CompletableFuture<View> ask(ObjLongConsumer<WatchdogProtocol> action) {
+    return askUntilDone(
+        (protocol, nowNs) -> {
+          action.accept(protocol, nowNs);
+          return true;
+        });
+  }
+
+  /** Submits a decision that may be a forced promotion, which takes several steps. Any thread. */
+  CompletableFuture<View> askUntilDone(Steps steps) {
     CompletableFuture<View> answer = new CompletableFuture<>();
-    if (isClosed || !requests.offer(new Request(action, answer))) {
+    // isClosed is read after the offer: close() may have drained the queue just before it.
+    if (!requests.offer(new Request(steps, answer)) || isClosed) {
       answer.completeExceptionally(new IllegalStateException("the watchdog is closed or busy"));
     }
     return answer;
@@ -48,30 +73,58 @@ final class OperatorQueue {
 
   /** Carries out the next one; returns how much was done. */
   int serve(WatchdogProtocol protocol, long nowNs) {
-    if (done != null && nowNs - doneAtNs >= ANSWER_DELAY_NS) {
-      done.answer().complete(reached);
-      done = null;
-    }
-    Request request = done == null ? requests.poll() : null;
-    if (request == null) {
+    if (current != null && nowNs - servedAtNs < ANSWER_DELAY_NS) {
       return 0;
     }
-    try {
-      request.action().accept(protocol, nowNs);
-      done = request;
-      reached = protocol.view();
-      doneAtNs = nowNs;
-    } catch (SpentDecisionException | IllegalArgumentException | IllegalStateException e) {
-      request.answer().completeExceptionally(e);
+    if (reached != null) {
+      succeed();
     }
+    if (current == null) {
+      current = requests.poll();
+      startedAtNs = nowNs;
+    }
+    if (current == null) {
+      return 0;
+    }
+    step(protocol, nowNs);
     return 1;
   }
 
-  void close() {
-    isClosed = true;
-    if (done != null) {
-      done.answer().complete(reached);
+  private void step(WatchdogProtocol protocol, long nowNs) {
+    servedAtNs = nowNs;
+    try {
+      if (current.steps().take(protocol, nowNs)) {
+        reached = protocol.view();
+      } else if (nowNs - startedAtNs >= TIMEOUT_NS) {
+        fail(new IllegalStateException(INCOMPLETE));
+      }
+    } catch (SpentDecisionException | IllegalArgumentException | IllegalStateException e) {
+      fail(e);
+    } catch (RuntimeException | Error e) {
+      // For example a failed register write: the watchdog must stop, and the caller must know.
+      fail(e);
+      throw e;
     }
+  }
+
+  private void succeed() {
+    current.answer().complete(reached);
+    current = null;
+    reached = null;
+  }
+
+  private void fail(Throwable cause) {
+    current.answer().completeExceptionally(cause);
+    current = null;
+  }
+
+  void close() {
+    if (reached != null) {
+      succeed();
+    } else if (current != null) {
+      fail(new IllegalStateException("the watchdog was closed, and " + INCOMPLETE));
+    }
+    isClosed = true;
     for (Request request; (request = requests.poll()) != null; ) {
       request.answer().completeExceptionally(new IllegalStateException("the watchdog was closed"));
     }

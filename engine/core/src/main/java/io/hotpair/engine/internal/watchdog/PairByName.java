@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class PairByName {
   private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(300);
   private static final String NOTICE = "pair";
+  private static final int MAX_NAMED = 8;
 
   private final ClusterId cluster;
   private final Notices notices;
@@ -32,7 +33,7 @@ final class PairByName {
       return cluster.get() == clusterId;
     }
     firstHeardNs = heard.isEmpty() ? nowNs : firstHeardNs;
-    if (heard.add(ClusterId.text(clusterId)) && heard.size() > 1) {
+    if (heard.size() < MAX_NAMED && heard.add(ClusterId.text(clusterId)) && heard.size() > 1) {
       notices.raise(
           NOTICE,
           "two pairs named "

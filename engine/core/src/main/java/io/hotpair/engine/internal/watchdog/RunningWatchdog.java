@@ -188,7 +188,7 @@ public final class RunningWatchdog implements AutoCloseable {
 
   /** As {@link WatchdogProtocol#force}; completes with the new view, or with what that throws. */
   public CompletableFuture<View> force(int nodeId) {
-    return agent.operators().ask((protocol, nowNs) -> protocol.force(nodeId, nowNs));
+    return agent.operators().askUntilDone((protocol, nowNs) -> protocol.force(nodeId, nowNs));
   }
 
   /** The same for {@link WatchdogProtocol#move}. */
@@ -198,7 +198,7 @@ public final class RunningWatchdog implements AutoCloseable {
 
   /** The same for {@link WatchdogProtocol#carryOut}. */
   public CompletableFuture<View> carryOut(OperatorDecision decision) {
-    return agent.operators().ask((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
+    return agent.operators().askUntilDone((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
   }
 
   /** Whether it still runs: it stops by itself when the register or the driver fails. */

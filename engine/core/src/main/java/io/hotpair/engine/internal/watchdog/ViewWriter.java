@@ -81,7 +81,7 @@ final class ViewWriter implements ViewSender {
         || kept.former() != register.former()
         || ledger != register.ledger()) {
       ledger = register.ledger();
-      kept = register.kept(view);
+      kept = ViewFrame.fit(register.kept(view), control.maxBodyLength());
       edition =
           Objects.hash(kept.former(), kept.seats(), kept.forcedNodeId(), kept.wireVersion())
               & Integer.MAX_VALUE;

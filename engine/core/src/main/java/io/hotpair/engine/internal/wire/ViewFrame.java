@@ -58,7 +58,7 @@ public final class ViewFrame {
     List<Seat> seats = kept.seats();
     int others = 0;
     for (int i = 0; i < seats.size(); i++) {
-      others += isOther(seats.get(i).member(), kept) ? 1 : 0;
+      others += kept.needs(seats.get(i).member()) ? 0 : 1;
     }
     ViewEncoder.MembersEncoder group =
         encoder.membersCount(members.size() + former.size() + others);
@@ -69,15 +69,26 @@ public final class ViewFrame {
       put(group.next(), former.get(i), FORMER, kept.home(former.get(i)));
     }
     for (int i = 0; i < seats.size(); i++) {
-      if (isOther(seats.get(i).member(), kept)) {
+      if (!kept.needs(seats.get(i).member())) {
         put(group.next(), seats.get(i).member(), LET_IN, seats.get(i).home());
       }
     }
   }
 
-  private static boolean isOther(Member member, KeptView kept) {
-    return !kept.view().names(member.nodeId(), member.incarnation())
-        && !kept.former().contains(member);
+  /**
+   * The same view with no more registered processes than fit into one frame. Members and former
+   * members are always kept.
+   */
+  public static KeptView fit(KeptView kept, int maxBodyLength) {
+    int room = maxBodyLength - ViewEncoder.BLOCK_LENGTH - ViewEncoder.MembersEncoder.HEADER_SIZE;
+    // One entry stays free: a node of an earlier release adds a seat and relays the view unchecked.
+    int entries = room / ViewEncoder.MembersEncoder.sbeBlockLength() - 1;
+    int others = Math.max(0, entries - kept.view().members().size() - kept.former().size());
+    if (kept.seats().size() <= others) {
+      return kept; // the usual case, which must not slow a failover down
+    }
+    int needed = (int) kept.seats().stream().filter(seat -> kept.needs(seat.member())).count();
+    return kept.with(Seat.atMost(needed + others, kept.seats(), kept::needs));
   }
 
   private static void put(ViewEncoder.MembersEncoder entry, Member member, int as, Home home) {

@@ -33,6 +33,11 @@ public record KeptView(
     return new KeptView(registerId, view, former, List.copyOf(others), forcedNodeId, wireVersion);
   }
 
+  /** Whether a process is a member of the view, or a former member that a cold start waits for. */
+  public boolean needs(Member process) {
+    return view.names(process.nodeId(), process.incarnation()) || former.contains(process);
+  }
+
   /** Where a process is; null if it is not known. */
   public Home home(Member member) {
     return Seat.homeOf(member, seats);

@@ -21,6 +21,9 @@ public record Ledger(
     long followedId,
     int forcedNodeId,
     int wireVersion) {
+  /** Room for a member and its successor for each of the 16 nodes that a register can list. */
+  public static final int MAX_SEATS = 32;
+
   /** Of a new register. */
   public static final Ledger NEW = new Ledger(0, null, List.of(), 0, -1, 0);
 

@@ -20,10 +20,12 @@ import java.util.List;
 final class ColdStart {
   private final NodeTable nodes;
   private final RestartCheck restartCheck;
+  private final RestartEpoch epoch;
 
-  ColdStart(NodeTable nodes, RestartCheck restartCheck) {
+  ColdStart(NodeTable nodes, RestartCheck restartCheck, RestartEpoch epoch) {
     this.nodes = nodes;
     this.restartCheck = restartCheck;
+    this.epoch = epoch;
   }
 
   /**
@@ -97,7 +99,8 @@ final class ColdStart {
                 + view.version());
   }
 
-  private static Verdict start(View view, NodeWatch node) {
-    return NextView.coldStart(view, new Member(node.nodeId(), node.report().incarnation()));
+  private Verdict start(View view, NodeWatch node) {
+    Member primary = new Member(node.nodeId(), node.report().incarnation());
+    return NextView.coldStart(view, epoch.after(view), primary);
   }
 }

@@ -109,8 +109,7 @@ final class Fencing {
       return null; // another watchdog let it in: it asks anew once it follows this one
     }
     if (ledger.home(member) == null) {
-      List<Seat> seats = kept(ledger.seats(), claim.nodeId(), view);
-      seats.add(new Seat(member, claim.home()));
+      List<Seat> seats = seatsWith(new Seat(member, claim.home()), view);
       long last = Math.max(ledger.lastIncarnation(), claim.incarnation());
       register.keep(ledger.with(last, ledger.terms()).with(seats));
     }
@@ -138,8 +137,7 @@ final class Fencing {
       latest = Math.max(latest, node.report().incarnation());
     }
     Member member = new Member(nodeId, latest + 1);
-    List<Seat> seats = kept(ledger.seats(), nodeId, view);
-    seats.add(new Seat(member, claim.home()));
+    List<Seat> seats = seatsWith(new Seat(member, claim.home()), view);
     register.keep(
         ledger
             .with(member.incarnation(), claim.terms())
@@ -149,6 +147,15 @@ final class Fencing {
     refused.remove(nodeId);
     guests.put(nodeId, new Guest(claim, member.incarnation(), nowNs));
     return welcome(member.incarnation(), "");
+  }
+
+  private List<Seat> seatsWith(Seat added, View view) {
+    List<Seat> seats = kept(register.ledger().seats(), added.member().nodeId(), view);
+    seats.add(added);
+    return Seat.atMost(
+        Ledger.MAX_SEATS,
+        seats,
+        process -> isNeeded(process, view) || process.equals(added.member()));
   }
 
   /** The seats that still say something: one of a process that is yet to be heard does, too. */

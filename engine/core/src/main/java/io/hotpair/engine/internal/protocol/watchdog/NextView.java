@@ -19,12 +19,12 @@ import java.util.List;
  *   MOVED                          next       another member     the same
  *   ADMITTED                       the same   the same           and the newcomer
  *   ADMISSION_REFUSED, ROLL_CALL   the same   the same           the same
- *   COLD_START                     next       who has all        it alone
+ *   COLD_START                     later      who has all        it alone
  *   FORCED                         a ballot's the node           it alone
  * </pre>
  *
  * <p>The version is the next one each time. The first view counts from the register's {@link
- * Ballot}, and a forced one begins another.
+ * Ballot}, and a forced one begins another. {@link RestartEpoch} chooses the epoch of a cold start.
  */
 final class NextView {
   private NextView() {}
@@ -34,8 +34,8 @@ final class NextView {
     return Verdict.grant(next, GrantReason.FIRST_START, first.nodeId());
   }
 
-  static Verdict coldStart(View view, Member primary) {
-    View next = ofNextEpoch(view, primary.nodeId(), List.of(primary));
+  static Verdict coldStart(View view, long epoch, Member primary) {
+    View next = new View(view.version() + 1, epoch, primary.nodeId(), List.of(primary));
     return Verdict.grant(next, GrantReason.COLD_START, primary.nodeId());
   }
 
@@ -77,8 +77,11 @@ final class NextView {
   }
 
   private static View ofNextEpoch(View view, int primaryId, List<Member> members) {
+    return new View(view.version() + 1, nextEpoch(view), primaryId, members);
+  }
+
+  static long nextEpoch(View view) {
     // Above the epochs that another register may have begun meanwhile.
-    long epoch = Math.max(view.epoch(), Ballot.baseOf(view.version())) + 1;
-    return new View(view.version() + 1, epoch, primaryId, members);
+    return Math.max(view.epoch(), Ballot.baseOf(view.version())) + 1;
   }
 }

@@ -78,6 +78,9 @@ public interface Register {
   /** A random number, not negative: the rules have no chance of their own. */
   int draw();
 
+  /** The host's wall clock, in milliseconds since 1970. It may be wrong by any amount. */
+  long wallClockMs();
+
   /** What it keeps beside the view. */
   Ledger ledger();
 

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
@@ -43,7 +44,18 @@ final class RegisterCheck {
   }
 
   static boolean isAhead(NodeReport report, View view) {
-    return report.version() > view.version() || isOfLaterEpoch(report, view);
+    return report.version() > view.version()
+        || isOfLaterEpoch(report, view)
+        || hasStoredLaterView(report, view);
+  }
+
+  /**
+   * A restarted node has no view, and a cold start from an old register may have skipped past the
+   * epochs in its journal. The version in its directory still shows that the register is behind.
+   */
+  private static boolean hasStoredLaterView(NodeReport report, View view) {
+    return report.ownVersion() > view.version()
+        && Ballot.baseOf(report.ownVersion()) == Ballot.baseOf(view.version());
   }
 
   static boolean isOfLaterEpoch(NodeReport report, View view) {
@@ -70,7 +82,7 @@ final class RegisterCheck {
             view.version(),
             view.epoch(),
             report.nodeId(),
-            report.version(),
+            Math.max(report.version(), report.ownVersion()),
             report.epoch(),
             report.lastEpoch(),
             view.version()));

@@ -10,15 +10,14 @@ import io.hotpair.engine.internal.protocol.identity.Seat;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.internal.protocol.watchdog.Promises.Answer;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -50,13 +49,24 @@ final class Takeover {
       "; nodes that were never let in follow no copy: for those make a register here, with --create"
           + " and an empty hotpair.dir";
 
+  private static final String NO_NODE_ANSWERS =
+      "the register is missing, and no node has answered, so there is no failover. Check"
+          + " hotpair.dir. If the pair has run before or was restored, start the nodes first and then"
+          + " this watchdog with the same options: it rebuilds the register from the nodes. Use"
+          + " hotpair.register.create (--create) only for a new pair whose nodes have no data";
+  private static final String NO_STORED_VIEW =
+      "the register is missing, and the nodes that answered have stored no view to rebuild it from."
+          + " Check hotpair.dir, and start all nodes and the watchdog that has the register. If the"
+          + " register is gone for good, start this watchdog with --force NODE@0 for the node with"
+          + " the newest journal: operations that only other nodes have are LOST";
+
   private final Register register;
   private final Roster roster;
   private final ViewSender sender;
   private final long patienceNs;
   private final long intervalNs;
   private final long turnNs;
-  private final Map<Long, Answer> answers = new TreeMap<>();
+  private final Promises answers = new Promises();
   private final Set<Integer> accepted = new HashSet<>();
   private boolean isStandingBy;
   private boolean isUrged;
@@ -73,16 +83,6 @@ final class Takeover {
 
   /** Whether something has changed that is to be judged at once. */
   private boolean isNews;
-
-  private record Answer(Promise promise, long atNs) {
-    Claim claim() {
-      return promise.claim();
-    }
-
-    View view() {
-      return promise.kept().view();
-    }
-  }
 
   /** What a register is to hold from now on. */
   record Found(long registerId, long clusterId, View view, List<Member> former, Ledger ledger) {}
@@ -101,9 +101,7 @@ final class Takeover {
     long version = register.read().version();
     return Verdict.refuse(
         register.id() == 0
-            ? "the register is missing, and no node that is heard has kept it: give the right"
-                + " hotpair.dir, start the nodes, or make a register for a new pair with"
-                + " hotpair.register.create (--create)"
+            ? NO_NODE_ANSWERS
             : "the register was opened in another place than the one that it served in, so it may"
                 + " be a copy: this watchdog decides once no other one does and all members of the"
                 + " view follow it; if it is the one from now on, at once with --accept-register "
@@ -185,7 +183,8 @@ final class Takeover {
     boolean isElsewhere =
         isAnyone(
             nowNs,
-            answer -> answer.claim().incarnation() != 0 && answer.promise.silentNs() < patienceNs);
+            answer ->
+                answer.claim().incarnation() != 0 && answer.promise().silentNs() < patienceNs);
     if (!isStandingBy || !isElsewhere || decision.kind() == OperatorDecision.Kind.ACCEPT_REGISTER) {
       return;
     }
@@ -220,10 +219,12 @@ final class Takeover {
     highestNumber = Math.max(highestNumber, promise.claim().incarnation());
     highestNumber = Math.max(highestNumber, Math.max(kept.view().version(), kept.view().epoch()));
     keptWireVersion = Math.max(keptWireVersion, kept.wireVersion());
-    answers.put(promise.claim().processId(), new Answer(promise, nowNs));
+    answers.add(promise, nowNs);
     isNews = true;
     if (asked != 0 && promise.registerId() > asked) {
       startAnew(); // somebody else asks, too, and comes first
+    } else if (kept.registerId() < asked && kept.view().epoch() > Ballot.base(asked)) {
+      startAnew(); // a cold start has skipped past this ballot, whose epochs must be higher (W1)
     }
   }
 
@@ -240,11 +241,14 @@ final class Takeover {
     if (isToAsk) {
       ask(nowNs);
     }
-    isDecidedElsewhere = isAnyone(nowNs, answer -> answer.promise.silentNs() < patienceNs);
+    isDecidedElsewhere = isAnyone(nowNs, answer -> answer.promise().silentNs() < patienceNs);
     KeptView last = last();
     if (last.view().version() == 0 && !isOfNewPair()) {
       boolean isLost = nowNs - sinceNs > LOST * patienceNs && !isDecidedElsewhere;
-      verdict = isLost ? fallback : Verdict.NOT_YET;
+      // Nodes that answer belong to an existing pair, which a new register would lock out.
+      boolean isUnrecoverable = register.id() == 0 && !answers.all().isEmpty();
+      Verdict refusal = isUnrecoverable ? Verdict.refuse(NO_STORED_VIEW) : fallback;
+      verdict = isLost ? refusal : Verdict.NOT_YET;
       return null;
     }
     String objection = objectionToBuild();
@@ -258,9 +262,9 @@ final class Takeover {
       return null;
     }
     if (asked != 0) {
-      List<Integer> missing = missing(last, answer -> answer.promise.registerId() == asked);
+      List<Integer> missing = missing(last, answer -> answer.promise().registerId() == asked);
       verdict = waitingFor(missing);
-      return missing.isEmpty() ? found(asked, last) : null;
+      return missing.isEmpty() ? found(asked, last, nowNs) : null;
     }
     List<Integer> missing = missing(last, answer -> isAgreeing(answer, nowNs));
     if (!missing.isEmpty()) {
@@ -334,11 +338,11 @@ final class Takeover {
 
   /** Whether it would promise, as far as this watchdog knows. */
   private boolean isAgreeing(Answer answer, long nowNs) {
-    return isFresh(answer, nowNs) && (isUrged || answer.promise.silentNs() >= patienceNs);
+    return isFresh(answer, nowNs) && (isUrged || answer.promise().silentNs() >= patienceNs);
   }
 
   private boolean isFresh(Answer answer, long nowNs) {
-    return nowNs - answer.atNs <= FRESH * intervalNs;
+    return nowNs - answer.atNs() <= FRESH * intervalNs;
   }
 
   /** Whether some node heard a watchdog that decides, when this one looked last. */
@@ -347,7 +351,7 @@ final class Takeover {
   }
 
   private boolean isAnyone(long nowNs, Predicate<Answer> condition) {
-    return answers.values().stream().anyMatch(each -> isFresh(each, nowNs) && condition.test(each));
+    return answers.all().stream().anyMatch(each -> isFresh(each, nowNs) && condition.test(each));
   }
 
   /**
@@ -356,8 +360,8 @@ final class Takeover {
    */
   private KeptView last() {
     KeptView last = isUrged ? register.kept(register.read()) : KeptView.NONE;
-    for (Answer answer : answers.values()) {
-      last = answer.view().version() > last.view().version() ? answer.promise.kept() : last;
+    for (Answer answer : answers.all()) {
+      last = answer.view().version() > last.view().version() ? answer.promise().kept() : last;
     }
     return last;
   }
@@ -388,12 +392,12 @@ final class Takeover {
         missing.add(member.nodeId());
       }
     }
-    for (Answer answer : answers.values()) {
-      Member newcomer = answer.promise.newcomer();
+    for (Answer answer : answers.all()) {
+      Member newcomer = answer.promise().newcomer();
       if (newcomer != null
           && answer.view().version() == last.view().version()
           && !missing.contains(newcomer.nodeId())
-          && !hasAnswered(newcomer, answer.promise.kept().home(newcomer), isCounting)) {
+          && !hasAnswered(newcomer, answer.promise().kept().home(newcomer), isCounting)) {
         missing.add(newcomer.nodeId());
       }
     }
@@ -404,7 +408,7 @@ final class Takeover {
    * Whether a process has answered, or a later one that proves by its home that it is dead (I1).
    */
   private boolean hasAnswered(Member member, Home home, Predicate<Answer> isCounting) {
-    for (Answer answer : answers.values()) {
+    for (Answer answer : answers.all()) {
       Claim claim = answer.claim();
       boolean isItself = claim.incarnation() == member.incarnation() || member.incarnation() == 0;
       if (claim.nodeId() == member.nodeId()
@@ -422,10 +426,10 @@ final class Takeover {
             || (accepted.contains(claim.nodeId()) && home.volumeId() == claim.home().volumeId()));
   }
 
-  private Found found(long registerId, KeptView last) {
+  private Found found(long registerId, KeptView last, long nowNs) {
     View view = last.view();
     if (view.version() == 0) {
-      return new Found(registerId, clusterId(), view, List.of(), ledger(registerId, last));
+      return new Found(registerId, clusterId(), view, List.of(), ledger(registerId, last, nowNs));
     }
     View same =
         new View(
@@ -434,51 +438,53 @@ final class Takeover {
             view.primaryId(),
             view.members(),
             view.isForced());
-    return new Found(registerId, clusterId(), same, last.former(), ledger(registerId, last));
+    return new Found(registerId, clusterId(), same, last.former(), ledger(registerId, last, nowNs));
   }
 
   /**
    * What to go on with where an operator forces a node, whoever has promised anything. The primary
    * is null if its process is yet to be let in, as nobody else does that.
    */
-  Found forced(Member primary) {
+  Found forced(Member primary, long nowNs) {
     String objection = objectionToBuild();
     if (objection != null) {
       throw new IllegalArgumentException(objection);
     }
     long registerId = nextId();
     View view = primary == null ? View.NONE : NextView.forced(Ballot.base(registerId), primary);
-    return new Found(registerId, clusterId(), view, List.of(), ledger(registerId, last()));
+    return new Found(registerId, clusterId(), view, List.of(), ledger(registerId, last(), nowNs));
   }
 
   private long clusterId() {
     long clusterId = register.clusterId();
-    for (Answer answer : answers.values()) {
+    for (Answer answer : answers.all()) {
       clusterId = clusterId == 0 ? answer.claim().clusterId() : clusterId;
     }
     return clusterId;
   }
 
   /** What was kept beside the view, and what those say who have answered. */
-  private Ledger ledger(long registerId, KeptView last) {
+  private Ledger ledger(long registerId, KeptView last, long nowNs) {
     Ledger own = register.ledger();
     boolean isTold = last.view().version() > register.read().version();
     List<Seat> seats = new ArrayList<>(isTold ? last.seats() : own.seats());
     seats.replaceAll(this::nowAt);
-    Terms terms = isTold ? null : own.terms();
-    for (Answer answer : answers.values()) {
-      Claim claim = answer.claim();
-      Member member = new Member(claim.nodeId(), claim.incarnation());
-      if (claim.incarnation() != 0 && seats.stream().noneMatch(s -> s.member().equals(member))) {
-        seats.add(new Seat(member, claim.home()));
+    List<Answer> current = new ArrayList<>();
+    for (Answer answer : answers.all()) {
+      Member process = answer.process();
+      if (isFresh(answer, nowNs) || last.needs(process) || last.home(process) != null) {
+        current.add(answer);
+        if (process.incarnation() != 0
+            && seats.stream().noneMatch(s -> s.member().equals(process))) {
+          seats.add(new Seat(process, answer.claim().home()));
+        }
       }
-      boolean isOfPrimary = claim.nodeId() == last.view().primaryId();
-      terms = terms == null || (isTold && isOfPrimary) ? claim.terms() : terms;
     }
+    Terms terms = isTold || own.terms() == null ? TermsRule.inForce(last, current) : own.terms();
     return new Ledger(
         Math.max(own.lastIncarnation(), Ballot.base(registerId)),
         terms,
-        List.copyOf(seats),
+        Seat.atMost(Ledger.MAX_SEATS, seats, last::needs),
         registerId,
         forcedNodeId(),
         wireVersion());
@@ -486,7 +492,7 @@ final class Takeover {
 
   /** Where a process was, or where its directory is now, says an operator. */
   private Seat nowAt(Seat seat) {
-    for (Answer answer : answers.values()) {
+    for (Answer answer : answers.all()) {
       Claim claim = answer.claim();
       boolean isOfNode = claim.nodeId() == seat.member().nodeId();
       if (isOfNode && accepted.contains(claim.nodeId()) && isHomeOf(seat.home(), claim)) {

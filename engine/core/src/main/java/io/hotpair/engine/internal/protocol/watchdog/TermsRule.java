@@ -1,11 +1,16 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
+import io.hotpair.engine.internal.protocol.watchdog.Promises.Answer;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,6 +50,32 @@ final class TermsRule {
         isShorter
             ? "set that, as its journals may hold operations of that length"
             : "set that, or, to change it, stop all nodes and start all with the new value");
+  }
+
+  /**
+   * The cluster configuration that a watchdog adopts at a takeover. Nodes do not store it, so it is
+   * taken from the settings of the process that is most certain to have it.
+   *
+   * @param last the highest view that any node has stored.
+   * @param answers of processes that are running, or that are registered with that view.
+   * @return null if there are no answers: the first node to register then sets the configuration.
+   */
+  static Terms inForce(KeptView last, List<Answer> answers) {
+    View view = last.view();
+    // A registered process has passed the check above; the latest one passed it last.
+    Comparator<Answer> certainty =
+        Comparator.comparing((Answer each) -> each.claim().incarnation() != 0)
+            .thenComparing(each -> last.home(each.process()) != null)
+            .thenComparingLong(each -> each.claim().incarnation())
+            .thenComparing(each -> hasDirectoryOfMember(each.claim(), last))
+            .thenComparingInt(each -> each.claim().terms().operationMaxLength())
+            .thenComparing(each -> each.claim().nodeId() == view.primaryId());
+    return answers.stream().max(certainty).map(each -> each.claim().terms()).orElse(null);
+  }
+
+  private static boolean hasDirectoryOfMember(Claim claim, KeptView last) {
+    Home served = last.home(new Member(claim.nodeId(), last.view().incarnationOf(claim.nodeId())));
+    return served != null && served.volumeId() == claim.home().volumeId();
   }
 
   private boolean isChangedByAll(Claim claim, View view, Map<Integer, Claim> refused) {

@@ -31,6 +31,7 @@ public final class WatchdogProtocol {
   private final Suspicion suspicion;
   private final Progress progress;
   private final FirstStart firstStart;
+  private final RestartEpoch restartEpoch;
   private final Survivors survivors;
   private final ViewTeller teller;
   private final Precedence precedence;
@@ -49,6 +50,9 @@ public final class WatchdogProtocol {
   /** A node that an operator has forced, and that has to be let in first; -1 for none. */
   private int beingForcedId = -1;
 
+  /** A node whose directory a forced promotion has accepted, until the next view; -1 for none. */
+  private int acceptedByForceId = -1;
+
   /** Nobody is heard yet. The timings are concluded here. */
   public WatchdogProtocol(
       Register register,
@@ -65,7 +69,8 @@ public final class WatchdogProtocol {
     suspicion = new Suspicion(nodes, timings, events, nowNs);
     progress = new Progress(nodes, timings, events);
     firstStart = new FirstStart(nodes);
-    ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register));
+    restartEpoch = new RestartEpoch(register);
+    ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register), restartEpoch);
     survivors = new Survivors(nodes, coldStart, timings.endedPatienceNs());
     precedence = new Precedence(register);
     wire = new WireRule(register, roster, events, timings, nowNs);
@@ -78,7 +83,13 @@ public final class WatchdogProtocol {
     view = register.read();
     unchangedSince = view.version();
     progress.restart(suspicion.audibleNs(nowNs), nowNs);
-    if (register.isMoved()) {
+    if (register.id() == 0) {
+      // No advice yet: the nodes have not been asked, and they usually have all that is needed.
+      standBy(
+          Takeover.unknown(register),
+          "the register is empty: asking the nodes for their view",
+          nowNs);
+    } else if (register.isMoved()) {
       standBy(Takeover.unknown(register), nowNs);
     } else if (takeover.objectionToBuild() != null) {
       // The version may have risen under another watchdog: then the nodes say so.
@@ -269,11 +280,12 @@ public final class WatchdogProtocol {
   /**
    * Carries out what an operator decided, which counts once.
    *
+   * @return false if a forced promotion has begun and is not complete, as with {@link #force}.
    * @throws SpentDecisionException if it counts no longer, or nothing waits for it.
    * @throws IllegalArgumentException if the node is not configured.
    * @throws IllegalStateException if it cannot be carried out yet: say it again in a moment.
    */
-  public void carryOut(OperatorDecision decision, long nowNs) {
+  public boolean carryOut(OperatorDecision decision, long nowNs) {
     takeover.checkThatNobodyElseDecides(decision, nowNs);
     boolean isUnderWay =
         decision.kind() == OperatorDecision.Kind.FORCE && decision.nodeId() == beingForcedId;
@@ -298,12 +310,15 @@ public final class WatchdogProtocol {
       }
       case ACCEPT_REGISTER -> takeover.urge();
       case FORCE -> {
-        force(decision.nodeId(), nowNs);
+        if (!force(decision.nodeId(), nowNs)) {
+          return false;
+        }
         if (decision.version() == OperatorDecision.UNNAMED) {
           register.keep(register.ledger().forced(decision.nodeId()));
         }
       }
     }
+    return true;
   }
 
   private boolean isServed(long nowNs) {
@@ -316,26 +331,36 @@ public final class WatchdogProtocol {
    * longer counts then is told as an event. This register is the one that counts from then on, also
    * if another one did until now (I8).
    *
-   * @throws IllegalArgumentException if the node is not configured.
-   * @throws IllegalStateException if the node is not heard, or another watchdog moved the register.
+   * @return false if the node's process has to register first. The register was changed to allow
+   *     that; call again until the result is true.
+   * @throws IllegalArgumentException if the node is not configured. Nothing was changed.
+   * @throws IllegalStateException if the node sends no heartbeats. Nothing was changed.
    */
-  public void force(int nodeId, long nowNs) {
+  public boolean force(int nodeId, long nowNs) {
     NodeWatch node = nodes.get(nodeId);
     if (!node.isAlive(node.report().incarnation(), nowNs)) {
-      if (takeover.isStandingBy() && takeover.isThere(nodeId, nowNs)) {
-        // Nobody else lets it in any more.
-        goOn(takeover.forced(null), GrantReason.FORCED, nowNs);
-        beingForcedId = nodeId;
-      } else if (fencing.isWaiting(nodeId)) {
-        fencing.accept(nodeId);
-      }
-      throw new IllegalStateException(
-          "node " + nodeId + " is not heard: start it before it is forced");
+      registerForForce(nodeId, nowNs);
+      return false;
     }
     String loss = ForceRule.whatMayBeLost(nodes, node);
     Member primary = new Member(nodeId, node.report().incarnation());
-    goOn(takeover.forced(primary), GrantReason.FORCED, nowNs);
+    goOn(takeover.forced(primary, nowNs), GrantReason.FORCED, nowNs);
     events.forced(view, loss, nowNs);
+    return true;
+  }
+
+  /** Clears the way for a process that is running, but that no watchdog would register. */
+  private void registerForForce(int nodeId, long nowNs) {
+    if (takeover.isStandingBy() && takeover.isThere(nodeId, nowNs)) {
+      goOn(takeover.forced(null, nowNs), GrantReason.FORCED, nowNs);
+      beingForcedId = nodeId;
+    } else if (fencing.isWaiting(nodeId)) {
+      fencing.accept(nodeId);
+      acceptedByForceId = nodeId;
+    } else if (nodeId != beingForcedId && nodeId != acceptedByForceId) {
+      throw new IllegalStateException(
+          "node " + nodeId + " is not heard: start it before it is forced");
+    }
   }
 
   /**
@@ -398,6 +423,7 @@ public final class WatchdogProtocol {
     register.takeOver(
         found.registerId(), found.clusterId(), found.view(), found.former(), found.ledger());
     takeover.end();
+    restartEpoch.onIssued();
     fencing.startAnew();
     goBy(found.view(), nowNs);
     if (view.version() > 0) {
@@ -442,6 +468,9 @@ public final class WatchdogProtocol {
     List<Member> former = FormerMembers.after(view, register.former(), next.next());
     boolean isKept = register.compareAndSet(view.version(), next.next(), former);
     if (isKept) {
+      if (next.next().epoch() != view.epoch()) {
+        restartEpoch.onIssued();
+      }
       view = next.next();
       grantedAtNs = nowNs;
       unchangedSince = next.reason() == GrantReason.ROLL_CALL ? unchangedSince : view.version();
@@ -470,6 +499,7 @@ public final class WatchdogProtocol {
 
   private void onNewView(long nowNs) {
     beingForcedId = -1;
+    acceptedByForceId = -1;
     teller.tellAll(view, nowNs);
     sender.flush();
     progress.restart(suspicion.audibleNs(nowNs), nowNs);

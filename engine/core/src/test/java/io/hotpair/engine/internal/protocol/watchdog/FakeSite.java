@@ -190,6 +190,11 @@ final class FakeSite {
         nowNs);
   }
 
+  /** The ballot that the nodes are about to be asked to promise; 0 for none. */
+  long askedBallot() {
+    return questions.stream().mapToLong(Long::longValue).max().orElse(0);
+  }
+
   boolean hasEvent(String... parts) {
     return events.stream().anyMatch(event -> List.of(parts).stream().allMatch(event::contains));
   }

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.LastSeen;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ final class MemoryRegister implements Register {
   private SplittableRandom random = new SplittableRandom(1);
   private long id = ID;
   private boolean isMoved;
+  long wallClockMs = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
 
   MemoryRegister(Integer... nodeIds) {
     this.nodeIds = new TreeSet<>(List.of(nodeIds));
@@ -114,6 +116,11 @@ final class MemoryRegister implements Register {
   }
 
   @Override
+  public long wallClockMs() {
+    return wallClockMs;
+  }
+
+  @Override
   public Ledger ledger() {
     return ledger;
   }
@@ -142,6 +149,13 @@ final class MemoryRegister implements Register {
     copy.seen.putAll(seen);
     copy.id = id;
     copy.isMoved = true;
+    return copy;
+  }
+
+  /** A backup of the file, to be restored in place: nothing shows that it is a copy. */
+  MemoryRegister backup() {
+    MemoryRegister copy = copiedElsewhere();
+    copy.isMoved = false;
     return copy;
   }
 

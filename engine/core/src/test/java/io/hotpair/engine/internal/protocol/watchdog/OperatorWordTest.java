@@ -31,11 +31,13 @@ class OperatorWordTest {
   private static void carryOut(FakeSite site, OperatorDecision decision) {
     for (int i = 0; i < 1_000; i++) {
       try {
-        site.watchdog.carryOut(decision, site.nowNs);
-        return;
+        if (site.watchdog.carryOut(decision, site.nowNs)) {
+          return;
+        }
       } catch (IllegalStateException e) {
-        site.run(10 * MS);
+        // not yet possible
       }
+      site.run(10 * MS);
     }
     throw new AssertionError("not within 10 s: " + decision + ", " + site.events);
   }

@@ -114,8 +114,12 @@ class RandomScheduleTest {
         boolean isSamePrimary =
             next.primaryId() == before.primaryId()
                 && primary == before.incarnationOf(before.primaryId());
-        assertEquals(before.epoch() + (isSamePrimary ? 0 : 1), next.epoch(), next.toString());
         boolean isContinued = next.members().stream().anyMatch(before.members()::contains);
+        if (isContinued) {
+          assertEquals(before.epoch() + (isSamePrimary ? 0 : 1), next.epoch(), next.toString());
+        } else {
+          assertTrue(next.epoch() > before.epoch(), "a cold start may skip epochs: " + next);
+        }
         boolean isAnew = before.members().stream().allMatch(this::isDead);
         assertTrue(isContinued || isAnew, "nobody of " + before + " is in " + next);
         boolean isRollCall = isAnew && next.members().equals(before.members());

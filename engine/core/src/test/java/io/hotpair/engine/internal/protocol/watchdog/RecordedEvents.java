@@ -81,6 +81,11 @@ final class RecordedEvents implements WatchdogEvents {
   }
 
   @Override
+  public void standsBy(String why, long atNs) {
+    lines.add("standby " + why);
+  }
+
+  @Override
   public void resumed(long atNs) {
     lines.add("resumed");
   }

@@ -222,6 +222,41 @@ class TakeoverTest {
   }
 
   @Test
+  void shouldNotThrowFromAForceThatHasChangedTheRegister() {
+    FakeSite site = FakeSite.whole(2);
+    site.killAll();
+    loseRegister(site);
+    site.start(1);
+    site.run(SECOND);
+    assertThrows(IllegalStateException.class, () -> site.watchdog.force(0, site.nowNs));
+    assertEquals(0, site.register.id(), "node 0 is not running, so nothing was changed");
+
+    assertFalse(site.watchdog.force(1, site.nowNs));
+    assertFalse(site.watchdog.force(1, site.nowNs), "node 1 has yet to register");
+    for (int i = 0; i < 100 && !site.watchdog.force(1, site.nowNs); i++) {
+      site.run(20 * MS);
+    }
+    assertTrue(site.node(1).isPrimary(), site.events.toString());
+  }
+
+  @Test
+  void shouldNotThrowFromAForceThatHasAcceptedAnotherDirectory() {
+    FakeSite site = FakeSite.whole(2);
+    site.killAll();
+    site.startWatchdog();
+    site.run(SECOND);
+    FakeProcess moved = site.start(1, site.directories[1].copiedTo(new FakeHost("new"), "/moved"));
+    site.run(SECOND);
+
+    assertFalse(site.watchdog.force(1, site.nowNs));
+    site.watchdog.onClaim(moved.claim(), site.nowNs);
+    assertFalse(site.watchdog.force(1, site.nowNs), "registered, but no heartbeat yet");
+    site.run(MS);
+    assertTrue(site.watchdog.force(1, site.nowNs));
+    assertTrue(moved.isPrimary(), site.events.toString());
+  }
+
+  @Test
   void shouldNameANodeThatItNeedsAndDoesNotList() {
     FakeSite site = FakeSite.whole(3);
     site.register = site.register.lost();

@@ -1,0 +1,82 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The latest answer of each node process to a standby watchdog. A standby outlives any number of
+ * node restarts, so only a few processes per node are kept. A running process answers several times
+ * a second, and is back in the table with its next answer.
+ */
+final class Promises {
+  /** Room for the running process, duplicates started by mistake, and their predecessors. */
+  static final int MAX_PER_NODE = 4;
+
+  private final Map<Long, Answer> byProcess = new TreeMap<>();
+
+  /** A promise and the time when it was received. */
+  record Answer(Promise promise, long atNs) {
+    Claim claim() {
+      return promise.claim();
+    }
+
+    View view() {
+      return promise.kept().view();
+    }
+
+    /** The process that answered; its incarnation is 0 if it is not registered. */
+    Member process() {
+      return new Member(claim().nodeId(), claim().incarnation());
+    }
+  }
+
+  void add(Promise promise, long nowNs) {
+    int nodeId = promise.claim().nodeId();
+    Answer added = new Answer(promise, nowNs);
+    byProcess.put(promise.claim().processId(), added);
+    List<Answer> earlier =
+        all().stream()
+            .filter(answer -> answer.claim().nodeId() == nodeId && !answer.equals(added))
+            .sorted(Comparator.comparingLong(answer -> answer.atNs() - nowNs))
+            .toList();
+    if (earlier.size() >= MAX_PER_NODE) {
+      Answer evicted =
+          earlier.stream().filter(this::isRedundant).findFirst().orElse(earlier.get(0));
+      byProcess.remove(evicted.claim().processId());
+    }
+  }
+
+  /**
+   * Whether a takeover needs the same promises without this answer. It must not forget the highest
+   * view, nor a node that is being added to that view (W3).
+   */
+  private boolean isRedundant(Answer answer) {
+    long version = answer.view().version();
+    Member newcomer = answer.promise().newcomer();
+    for (Answer other : all()) {
+      boolean isEquivalent =
+          other.view().version() == version
+              && !other.equals(answer)
+              && (newcomer == null || newcomer.equals(other.promise().newcomer()));
+      if (isEquivalent || other.view().version() > version) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  Collection<Answer> all() {
+    return byProcess.values();
+  }
+
+  void clear() {
+    byProcess.clear();
+  }
+}

@@ -1,0 +1,106 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import static io.hotpair.engine.internal.protocol.watchdog.FakeSite.MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.protocol.Member;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A standby watchdog hears many node processes before it takes over. */
+class LongLivedStandbyTest {
+  private final FakeSite site = FakeSite.whole(2);
+  private final MemoryRegister standbyRegister = site.register.lost();
+  private final WatchdogProtocol standby = startStandby();
+
+  /** The site goes on driving the active watchdog; the standby gets what a test passes to it. */
+  private WatchdogProtocol startStandby() {
+    WatchdogProtocol active = site.watchdog;
+    MemoryRegister activeRegister = site.register;
+    site.register = standbyRegister;
+    site.startWatchdog();
+    WatchdogProtocol started = site.watchdog;
+    site.register = activeRegister;
+    site.watchdog = active;
+    return started;
+  }
+
+  private void answerStandby(FakeProcess process) {
+    standby.onPromise(process.onQuestion(0, site.nowNs), site.nowNs);
+  }
+
+  private void loseActiveWatchdog() {
+    site.register = standbyRegister;
+    site.watchdog = standby;
+    site.run(300 * MS);
+  }
+
+  @Test
+  void shouldTakeOverAndFailOverAfterManyRestartsOfANode() {
+    for (int restarts = 0; restarts < 60; restarts++) {
+      site.kill(1);
+      site.start(1);
+      site.run(20 * MS);
+      answerStandby(site.node(1));
+    }
+    loseActiveWatchdog();
+    List<Member> seated = site.register.ledger().seats().stream().map(Seat::member).toList();
+    assertTrue(seated.size() <= 3, "the members, and one predecessor at most: " + seated);
+    site.kill(0);
+    site.run(300 * MS);
+    assertTrue(site.node(1).isPrimary(), site.events.toString());
+  }
+
+  @Test
+  void shouldNotAdoptTheSettingsOfAProcessThatWasRefusedLongAgo() {
+    FakeProcess misconfigured = site.start(0, new FakeDirectory(site.hosts[0], "/typo"));
+    misconfigured.terms = new Terms(4_096, 8, 8);
+    answerStandby(misconfigured);
+    misconfigured.isRunning = false;
+    loseActiveWatchdog();
+    assertEquals(FakeProcess.TERMS, site.register.ledger().terms());
+  }
+
+  @Test
+  void shouldNotAdoptTheSettingsOfADuplicateThatIsStillRunning() {
+    site.start(0, new FakeDirectory(site.hosts[0], "/typo")).terms = new Terms(4_096, 8, 8);
+    loseActiveWatchdog();
+    assertEquals(FakeProcess.TERMS, site.register.ledger().terms());
+  }
+
+  @Test
+  void shouldKeepTheHighestViewAndItsNewcomerWhileItForgetsProcesses() {
+    Promises promises = new Promises();
+    KeptView kept = site.directories[0].kept;
+    Promise admitting = new Promise(site.node(0).claim(), 1, 0, kept, new Member(2, 9));
+    promises.add(admitting, 0);
+    for (int i = 1; i <= 100; i++) {
+      KeptView told = i % 2 == 0 ? kept : KeptView.NONE;
+      promises.add(new Promise(site.start(0).claim(), 1, 0, told, null), i);
+    }
+    assertEquals(Promises.MAX_PER_NODE, promises.all().size());
+    assertTrue(promises.all().stream().anyMatch(answer -> answer.promise().equals(admitting)));
+  }
+
+  @Test
+  void shouldBoundTheRegisterWhileEveryNodeOfALargeClusterKeepsRestarting() {
+    FakeSite large = new FakeSite(16);
+    for (int restarts = 0; restarts < 10; restarts++) {
+      for (int id = 0; id < 16; id++) {
+        FakeProcess process = large.start(id);
+        large.watchdog.onClaim(process.claim(), large.nowNs);
+        assertTrue(process.incarnation > 0, process.refusal);
+      }
+    }
+    assertEquals(Ledger.MAX_SEATS, large.register.ledger().seats().size());
+    for (int id = 0; id < 16; id++) {
+      assertEquals(large.node(id).incarnation, large.register.ledger().latestIncarnation(id));
+    }
+  }
+}
