@@ -106,7 +106,7 @@ public final class Replica implements AutoCloseable {
       start();
     } catch (OutOfMemoryError e) {
       CloseHelper.quietClose(this);
-      throw settings.refuseRing("has no room left (" + e.getMessage() + ")");
+      throw settings.outOfMemory(e);
     } catch (RuntimeException | Error e) {
       CloseHelper.quietClose(this);
       throw e;

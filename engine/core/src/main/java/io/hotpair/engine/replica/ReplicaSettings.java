@@ -6,6 +6,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.internal.host.OutOfMemory;
 import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.PipelineSettings;
@@ -66,7 +67,7 @@ final class ReplicaSettings {
     this.host = host;
     pipeline = readPipeline();
     if (ringBytes() > roomBesideHeap()) {
-      throw refuseRing("may use " + (roomBesideHeap() >> 20) + " MiB there");
+      throw refuseRing();
     }
     snapshots = SnapshotSettings.of(settings);
     nodeId = settings.getInt(Setting.NODE_ID, 0, Topology.MAX_NODE_ID);
@@ -138,7 +139,7 @@ final class ReplicaSettings {
   }
 
   /** The ring is the one part of a node's memory that two settings multiply. */
-  SettingsException refuseRing(String found) {
+  private SettingsException refuseRing() {
     long needed = (ringBytes() >> 20) + 1;
     return all.refuse(
         Setting.OPERATION_MAX_LENGTH,
@@ -147,11 +148,28 @@ final class ReplicaSettings {
             + pipeline.ringSize()
             + " slots of this length need "
             + needed
-            + " MiB beside the heap, and this JVM "
-            + found
-            + ": make one of the two smaller, or start Java with -XX:MaxDirectMemorySize="
+            + " MiB beside the heap, and this JVM may use "
+            + (roomBesideHeap() >> 20)
+            + " MiB there: make one of the two smaller, or start Java with -XX:MaxDirectMemorySize="
             + (needed + REST_MIB)
             + "m");
+  }
+
+  /** Explains why a launch ran out of memory. Only direct memory has to do with the ring. */
+  RuntimeException outOfMemory(OutOfMemoryError error) {
+    String message = "node " + nodeId + " cannot start: " + OutOfMemory.describe(error);
+    if (OutOfMemory.of(error) != OutOfMemory.DIRECT) {
+      return new IllegalStateException(message, error);
+    }
+    return new SettingsException(
+        message
+            + ", or shrink the ring, which takes "
+            + ((ringBytes() >> 20) + 1)
+            + " MiB ("
+            + Setting.RING_SIZE.key()
+            + " times "
+            + Setting.OPERATION_MAX_LENGTH.key()
+            + ")");
   }
 
   private long ringBytes() {

@@ -8,6 +8,7 @@ import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
 import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.io.IOException;
@@ -20,6 +21,8 @@ import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that its JVM cannot run exits with one line that names the real cause. */
 @Timeout(120)
@@ -49,12 +52,27 @@ class JvmLimitsIT {
     final byte[] state = new byte[1 << 28];
   }
 
-  /** Needs more direct memory than it gets. */
-  public static final class DirectHungry extends Hungry {
-    final ByteBuffer state = ByteBuffer.allocateDirect(1 << 30);
+  /** Runs out of heap while the replica is launched. */
+  public static final class HeapHungryAtStart extends Hungry {
+    byte[] state;
+
+    @Override
+    public void onStart(ServiceContext context) {
+      state = new byte[1 << 28];
+    }
   }
 
-  private String errorOf(String service, String... jvmOptions)
+  /** Runs out of direct memory while the replica is launched. */
+  public static final class DirectHungryAtStart extends Hungry {
+    ByteBuffer state;
+
+    @Override
+    public void onStart(ServiceContext context) {
+      state = ByteBuffer.allocateDirect(1 << 30);
+    }
+  }
+
+  private String errorOf(int exitCode, String service, String... jvmOptions)
       throws IOException, InterruptedException {
     List<String> command =
         JavaCommand.of(
@@ -68,31 +86,32 @@ class JvmLimitsIT {
     Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
     node.getOutputStream().close();
     String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(1, node.waitFor(), output);
+    assertEquals(exitCode, node.waitFor(), output);
     List<String> errors = output.lines().filter(line -> line.startsWith("hotpair: ")).toList();
     assertEquals(1, errors.size(), output);
     assertFalse(output.contains("Exception in thread"), output);
     return errors.get(0);
   }
 
-  @Test
-  void shouldNameTheHeap() throws Exception {
-    String error = errorOf(HeapHungry.class.getName(), "-Xmx128m", "-XX:MaxDirectMemorySize=512m");
+  @ParameterizedTest
+  @ValueSource(classes = {HeapHungry.class, HeapHungryAtStart.class})
+  void shouldNameTheHeap(Class<?> service) throws Exception {
+    String error = errorOf(1, service.getName(), "-Xmx128m", "-XX:MaxDirectMemorySize=512m");
     assertTrue(error.contains("out of heap") && error.contains("-Xmx"), error);
     assertFalse(error.contains("MaxDirectMemorySize"), error);
   }
 
   @Test
   void shouldNameDirectMemory() throws Exception {
-    String error = errorOf(DirectHungry.class.getName(), "-XX:MaxDirectMemorySize=512m");
+    String error = errorOf(2, DirectHungryAtStart.class.getName(), "-XX:MaxDirectMemorySize=512m");
     assertTrue(error.contains("out of direct memory"), error);
-    assertTrue(error.contains("-XX:MaxDirectMemorySize"), error);
+    assertTrue(error.contains("-XX:MaxDirectMemorySize") && error.contains("ring.size"), error);
   }
 
   @Test
   void shouldNameTheOptionThatMovesTheNativeLibrary() throws Exception {
     Path noDirectory = Files.createFile(directory.resolve("file")).resolve("jna");
-    String error = errorOf("orderbook", "-Djna.tmpdir=" + noDirectory);
+    String error = errorOf(1, "orderbook", "-Djna.tmpdir=" + noDirectory);
     assertTrue(error.contains("-Djna.tmpdir=DIR") && error.contains("noexec"), error);
   }
 }
