@@ -138,7 +138,7 @@ final class LoggedNodeEvents implements NodeEvents {
             UNREADABLE_NOTICE,
             "RECORD_UNREADABLE: this node keeps serving, but it could not read a record for a"
                 + " joining replica, which needs a snapshot instead. Do not restart this node"
-                + " before the other one is a hot standby. Run 'hotpair snapshot' on this host."
+                + " before that replica is a hot standby. Run 'hotpair snapshot' on this host."
                 + " Cause: "
                 + reason);
   }

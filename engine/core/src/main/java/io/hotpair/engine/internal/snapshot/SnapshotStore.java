@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.EpochTable;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -27,7 +29,15 @@ public final class SnapshotStore {
   private static final String ASIDE_PREFIX = ".tmp-";
   private static final Pattern NAME = Pattern.compile("s(\\d{1,18})-e(\\d{1,18})");
 
+  /** A node stops at the journal's minimum of free space, so a snapshot stays well above that. */
+  private static final long MIN_FREE_BYTES =
+      ChronicleJournal.Context.DEFAULT_MIN_FREE_BYTES + (64 << 20);
+
+  /** How much is written between two checks of the free space. */
+  private static final long CHECK_BYTES = 1 << 20;
+
   private final Path directory;
+  private final LongSupplier freeBytes;
   private volatile Newest newest = Newest.NONE;
 
   /** A snapshot by its name, which says its last record; nothing of its content is known. */
@@ -56,7 +66,12 @@ public final class SnapshotStore {
 
   /** Ties it to the directory that holds a node's journal; touches nothing. */
   public SnapshotStore(Path nodeDirectory) {
+    this(nodeDirectory, () -> nodeDirectory.toFile().getUsableSpace());
+  }
+
+  SnapshotStore(Path nodeDirectory, LongSupplier freeBytes) {
     directory = nodeDirectory.resolve(DIRECTORY_NAME);
+    this.freeBytes = freeBytes;
   }
 
   /** The directory of the snapshots; it need not exist. */
@@ -176,10 +191,28 @@ public final class SnapshotStore {
   }
 
   /**
+   * Checks that so many bytes can be written without bringing the node close to stopping.
+   *
+   * @throws SnapshotException if they cannot.
+   */
+  void requireSpace(long bytes) {
+    long free = freeBytes.getAsLong();
+    // 0 also means that the space is unknown. If the disk is really full, the write fails.
+    if (free > 0 && free - bytes < MIN_FREE_BYTES) {
+      throw new SnapshotException(
+          "the snapshot would leave less than "
+              + (MIN_FREE_BYTES >> 20)
+              + " MiB free on the disk of "
+              + directory
+              + "; free some space");
+    }
+  }
+
+  /**
    * Writes a state, which must not change meanwhile; returns the file's length. The snapshot is
    * there, whole and forced, or not at all.
    *
-   * @throws SnapshotException if the disk refuses.
+   * @throws SnapshotException if the disk refuses, or is nearly full.
    */
   public long write(SnapshotHeader header, ReplicatedState state, Pacer pacer) {
     Path target = path(header.sequence(), header.epoch());
@@ -207,7 +240,10 @@ public final class SnapshotStore {
     }
   }
 
-  private static void frame(FrameWriter writer, DirectBuffer buffer, int offset, int length) {
+  private void frame(FrameWriter writer, DirectBuffer buffer, int offset, int length) {
+    if (writer.size() % CHECK_BYTES + FrameKind.BODY_OFFSET + length >= CHECK_BYTES) {
+      requireSpace(length);
+    }
     try {
       writer.frame(FrameKind.STATE, buffer, offset, length);
     } catch (IOException e) {

@@ -83,11 +83,13 @@ public final class Snapshotter {
   }
 
   /**
-   * Checks that the second instance exists already or can be expected to fit in the heap.
+   * Checks that the snapshot can be expected to fit on the disk, and the second instance in the
+   * heap.
    *
-   * @throws SnapshotException if it cannot.
+   * @throws SnapshotException if one of them cannot.
    */
   void requireRoom() {
+    store.requireSpace(store.newest().length());
     if (retained == null || retained.refersTo(null)) {
       heap.requireRoom(store.newest().length());
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,10 @@ class SnapshotFailureTest implements SnapshotEvents {
   private final List<String> failures = new ArrayList<>();
   private final List<String> retention = new ArrayList<>();
   private SnapshotFixture node;
+  private SnapshotStore store;
   private SnapshotKeeper keeper;
+  private long freeBytes = Long.MAX_VALUE;
+  private int snapshotMib;
   private long nowNs;
   private long retainedBytes;
   private int instances;
@@ -58,11 +62,12 @@ class SnapshotFailureTest implements SnapshotEvents {
   @BeforeEach
   void open() {
     node = new SnapshotFixture(directory, FlowKind.KEY_VALUES);
+    store = new SnapshotStore(directory, () -> freeBytes);
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =
         new SnapshotKeeper(
             new Snapshotter(
-                node.store,
+                store,
                 node,
                 Flaky::new,
                 "test",
@@ -70,7 +75,7 @@ class SnapshotFailureTest implements SnapshotEvents {
                 Pacer.none(),
                 heap,
                 () -> nowNs),
-            new Retention(node.store, node.journal(), 1, this::heldFrom, Pacer.none(), this),
+            new Retention(store, node.journal(), 1, this::heldFrom, Pacer.none(), this),
             new SnapshotSchedule(INTERVAL_RECORDS, 0, 0, 0),
             1,
             () -> 1,
@@ -105,7 +110,7 @@ class SnapshotFailureTest implements SnapshotEvents {
   }
 
   private List<String> files() {
-    return Stream.of(node.store.directory().toFile().list()).sorted().toList();
+    return Stream.of(store.directory().toFile().list()).sorted().toList();
   }
 
   @Test
@@ -129,7 +134,7 @@ class SnapshotFailureTest implements SnapshotEvents {
     }
     failingStep = "";
     workAfter(3600);
-    assertEquals(node.committed(), node.store.newest().sequence());
+    assertEquals(node.committed(), store.newest().sequence());
     assertEquals(1001, node.firstSequence());
   }
 
@@ -153,18 +158,35 @@ class SnapshotFailureTest implements SnapshotEvents {
     workAfter(0);
     assertEquals(0, instances);
     assertTrue(failures.get(0).contains("not expected to fit in the heap"), failures.toString());
-    Files.createFile(node.store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
+    Files.createFile(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
     workAfter(0);
     assertEquals(List.of("s" + node.committed() + "-e1"), files());
   }
 
   @Test
+  void shouldNotFillTheDiskThatTheJournalNeeds() {
+    freeBytes = 322 << 20;
+    snapshotMib = 100;
+    workAfter(0);
+    assertTrue(freeBytes >= 319 << 20, freeBytes + " bytes were left");
+    assertEquals(List.of(), files());
+
+    freeBytes = 319 << 20;
+    workAfter(5);
+    assertEquals(1, instances, "the second attempt must not start");
+    assertEquals(2, failures.size());
+    assertTrue(
+        failures.stream().allMatch(why -> why.contains("less than 320 MiB free")),
+        failures.toString());
+  }
+
+  @Test
   void shouldGiveTheOperatorTheReasonOfAFailedRequest() throws IOException {
     failIn("writeSnapshot", new IllegalStateException("a field cannot be written"));
-    Files.createFile(node.store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
+    Files.createFile(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
     workAfter(0);
     assertEquals(List.of(SnapshotKeeper.FAILED_REQUEST_NAME), files());
-    Path reason = node.store.directory().resolve(SnapshotKeeper.FAILED_REQUEST_NAME);
+    Path reason = store.directory().resolve(SnapshotKeeper.FAILED_REQUEST_NAME);
     assertTrue(Files.readString(reason).contains("a field cannot be written"));
   }
 
@@ -200,6 +222,11 @@ class SnapshotFailureTest implements SnapshotEvents {
     @Override
     public void writeSnapshot(SnapshotOutput output) {
       step("writeSnapshot");
+      UnsafeBuffer frame = new UnsafeBuffer(new byte[64 << 10]);
+      for (int i = 0; i < 16 * snapshotMib; i++) {
+        output.frame(frame, 0, frame.capacity());
+        freeBytes -= frame.capacity();
+      }
     }
 
     @Override
