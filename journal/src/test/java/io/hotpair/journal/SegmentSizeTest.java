@@ -43,6 +43,27 @@ class SegmentSizeTest {
   }
 
   @Test
+  void shouldPrepareTheNextSegmentFromTheStartOnceTheRecordLengthIsKnown() {
+    try (ChronicleJournal journal = open()) {
+      appendMaintained(journal, 11);
+      fixture.append(journal, 1, PAYLOAD, 10);
+      assertEquals(List.of(10L, 20L, 21L), ends(journal));
+    }
+  }
+
+  @Test
+  void shouldReplaceThePlanIfRecordsBecomeMuchLonger() {
+    try (ChronicleJournal journal = open()) {
+      appendMaintained(journal, 10);
+      for (int i = 0; i < 3; i++) {
+        fixture.append(journal, 1, PAYLOAD + (4 << 10));
+        journal.maintain();
+      }
+      assertEquals(List.of(10L, 12L, 13L), ends(journal));
+    }
+  }
+
+  @Test
   void shouldPostponeTheRollUpToFourTimesTheTargetSize() {
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, PAYLOAD, 41);
