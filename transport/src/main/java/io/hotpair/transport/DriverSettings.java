@@ -170,6 +170,9 @@ public final class DriverSettings {
    */
   public static final long LOW_SPACE_BYTES = 8 << 20;
 
+  /** 250 ms between checks whether a silent destination has a new address (Aeron: 1 s). */
+  private static final long RE_RESOLUTION_INTERVAL_NS = 250_000_000;
+
   private DriverSettings() {}
 
   /** Bytes of counters' values for so many clients, if their buffers find room in a directory. */
@@ -236,6 +239,7 @@ public final class DriverSettings {
         .initialWindowLength(Math.min(RECEIVER_WINDOW_LENGTH, receiveBuffer))
         .imageLivenessTimeoutNs(IMAGE_LIVENESS_TIMEOUT_NS)
         .timerIntervalNs(TIMER_INTERVAL_NS)
+        .reResolutionCheckIntervalNs(RE_RESOLUTION_INTERVAL_NS)
         .statusMessageTimeoutNs(STATUS_MESSAGE_TIMEOUT_NS)
         .publicationConnectionTimeoutNs(PUBLICATION_CONNECTION_TIMEOUT_NS)
         .publicationLingerTimeoutNs(PUBLICATION_LINGER_NS)

@@ -7,7 +7,7 @@ import java.net.UnknownHostException;
 @FunctionalInterface
 interface HostLookup {
   /** Those of the system: its hosts file, name servers and so on. */
-  HostLookup SYSTEM = InetAddress::getAllByName;
+  HostLookup SYSTEM = UncachedHostLookup::addressesOf;
 
   /**
    * Finds them.

@@ -2,6 +2,7 @@ package io.hotpair.transport;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.NameResolverAgent;
+import io.aeron.exceptions.AeronEvent;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -14,21 +15,36 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * The hosts' addresses, for an embedded driver. Aeron asks for a destination's again every 5 s
- * while nothing is heard from there, on the thread that carries the traffic: that gets the last
- * answer at once, and a thread of this class's own asks the system, so that the next time brings
- * what is new.
+ * Resolves host names for an embedded driver. While a destination is silent, the threads that carry
+ * traffic resolve its name again and again. They get the last known address at once, and a
+ * background thread asks the system, so that a later call returns the new address.
  */
 final class HostNames implements NameResolverAgent {
   /** The local address of a socket that sends to both IPv6 and IPv4 hosts. */
   static final String ANY_V6 = "::";
 
+  /** Limits the load on the name server while a host is down. */
+  static final long LOOKUP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final String CACHE_WARNING =
+      "Hotpair cannot bypass this JVM's DNS cache, so a host that returns with a new address may be"
+          + " unreachable for 30 s. Start the JVM with --add-opens=java.base/java.net=ALL-UNNAMED,"
+          + " or set the security properties networkaddress.cache.ttl and"
+          + " networkaddress.cache.negative.ttl to 1.";
+
   private final HostLookup lookup;
+  private final long lookupIntervalNs;
   private final ErrorHandler told;
   private final Map<String, Host> hosts = new ConcurrentHashMap<>();
   private final ThreadPoolExecutor asking =
       new ThreadPoolExecutor(
-          1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), HostNames::newThread);
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          HostNames::newThread,
+          new ThreadPoolExecutor.DiscardPolicy());
 
   /** Whether the sockets that send to hosts can send to IPv6 addresses. */
   private volatile boolean isV6;
@@ -37,6 +53,7 @@ final class HostNames implements NameResolverAgent {
     private final String name;
     private volatile InetAddress address;
     private volatile boolean isAsked;
+    private volatile long askedNs = System.nanoTime();
     private boolean isUnknownTold;
 
     private Host(String name) {
@@ -48,9 +65,11 @@ final class HostNames implements NameResolverAgent {
    * Creates it.
    *
    * @param lookup asks the system.
+   * @param lookupIntervalNs the least time between two lookups of a name.
    * @param told of hosts that are not known, and of new addresses; each once.
    */
-  HostNames(HostLookup lookup, ErrorHandler told) {
+  HostNames(HostLookup lookup, long lookupIntervalNs, ErrorHandler told) {
+    this.lookupIntervalNs = lookupIntervalNs;
     this.lookup = lookup;
     this.told = told;
   }
@@ -70,12 +89,16 @@ final class HostNames implements NameResolverAgent {
     }
     Host host = hosts.get(name);
     if (host == null) {
+      if (hosts.isEmpty() && !UncachedHostLookup.isAvailable()) {
+        told.onError(new AeronEvent(CACHE_WARNING));
+      }
       host = new Host(name);
       hosts.put(name, host);
       asking.prestartCoreThread();
       ask(host);
-    } else if (!host.isAsked) {
+    } else if (!host.isAsked && System.nanoTime() - host.askedNs >= lookupIntervalNs) {
       host.isAsked = true;
+      host.askedNs = System.nanoTime();
       Host again = host;
       asking.execute(() -> askAgain(again));
     }

@@ -48,8 +48,15 @@ public final class MediaDriverContext {
   /** Last word on the client's settings; tests shorten its patience with it. */
   UnaryOperator<Aeron.Context> clientAdjustment = UnaryOperator.identity();
 
-  /** Creates one with the defaults. */
-  public MediaDriverContext() {}
+  /**
+   * Creates one with the defaults.
+   *
+   * @throws TransportException if the class path has an unsupported version of Aeron.
+   */
+  public MediaDriverContext() {
+    // Not in the launcher: with another Aeron, that class may fail to link before it can check.
+    SupportedAeron.require();
+  }
 
   /**
    * Sets the name of the process; it appears in the directory and thread names.

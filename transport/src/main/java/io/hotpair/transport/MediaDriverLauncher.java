@@ -374,13 +374,16 @@ public final class MediaDriverLauncher implements AutoCloseable {
             .counterValuesBufferLength(
                 DriverSettings.countersLength(context.clients, directory.getParent()))
             .errorHandler(error -> tell(context.errorHandler, error))
-            .nameResolver(new HostNames(context.hostLookup, context.errorHandler))
+            .nameResolver(
+                new HostNames(
+                    context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler))
             .threadingMode(context.threadingMode)
             .conductorIdleStrategy(context.idleStrategy.get())
             .senderIdleStrategy(context.idleStrategy.get())
             .receiverIdleStrategy(context.idleStrategy.get())
             .sharedIdleStrategy(context.idleStrategy.get())
             .sharedNetworkIdleStrategy(context.idleStrategy.get())
+            // Aeron's default is an extra thread even for a driver that the caller invokes.
             .asyncExecutorEnabled(context.threadingMode == ThreadingMode.DEDICATED);
     if (sockets == null) {
       driverContext

@@ -1,5 +1,6 @@
 package io.hotpair.transport;
 
+import io.aeron.ChannelUri;
 import io.aeron.CommonContext;
 import io.aeron.driver.DriverConductorProxy;
 import io.aeron.driver.MediaDriver;
@@ -39,6 +40,7 @@ class SendEndpoint extends SendChannelEndpoint {
   private final NanoClock clock;
   private final LifeFrame answer = new LifeFrame();
   private final IdleSignals signals;
+  private final NamedDestinations destinations;
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
 
@@ -59,6 +61,19 @@ class SendEndpoint extends SendChannelEndpoint {
     clock = context.senderCachedNanoClock();
     signals = new IdleSignals(clock);
     clientName = channel.channelUri().get(CommonContext.ALIAS_PARAM_NAME);
+    destinations = new NamedDestinations(context.nameResolver(), this::resolutionChange);
+  }
+
+  @Override
+  public void addDestination(ChannelUri uri, InetSocketAddress address, long registrationId) {
+    super.addDestination(uri, address, registrationId);
+    destinations.add(uri.get(CommonContext.ENDPOINT_PARAM_NAME), address, clock.nanoTime());
+  }
+
+  @Override
+  public void checkForReResolution(long nowNs, DriverConductorProxy conductorProxy) {
+    super.checkForReResolution(nowNs, conductorProxy);
+    destinations.resolveSilent(nowNs);
   }
 
   @Override
@@ -178,6 +193,7 @@ class SendEndpoint extends SendChannelEndpoint {
     if (streams.containsKey(Hashing.compoundKey(message.sessionId(), message.streamId()))) {
       signals.onHeard(message.sessionId(), message.streamId(), message.flags());
     }
+    destinations.onStatusMessage(source, clock.nanoTime());
     super.onStatusMessage(message, buffer, length, source, conductor);
   }
 

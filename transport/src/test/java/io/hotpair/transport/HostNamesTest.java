@@ -23,7 +23,7 @@ class HostNamesTest {
   private final List<String> told = new CopyOnWriteArrayList<>();
   private final AtomicInteger asked = new AtomicInteger();
   private volatile CountDownLatch nameServer = new CountDownLatch(0);
-  private final HostNames names = new HostNames(this::lookUp, e -> told.add(e.getMessage()));
+  private final HostNames names = new HostNames(this::lookUp, 0, e -> told.add(e.getMessage()));
 
   @AfterEach
   void close() {
@@ -112,6 +112,14 @@ class HostNamesTest {
                 + " its name",
             "host node-b.test has the address 127.0.0.2"),
         told);
+  }
+
+  @Test
+  void shouldIgnoreTheSocketsForAnswersWhenChoosingAnAddressFamily() {
+    names.resolve("0.0.0.0", "control", false);
+    names.resolve("::0", "control", false);
+    addresses.put(HOST, List.of("::1", "127.0.0.2"));
+    assertEquals("127.0.0.2", resolve(false));
   }
 
   @Test

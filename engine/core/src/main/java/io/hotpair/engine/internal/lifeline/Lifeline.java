@@ -1,7 +1,7 @@
 package io.hotpair.engine.internal.lifeline;
 
 import io.hotpair.transport.KeyRing;
-import java.net.InetAddress;
+import io.hotpair.transport.UncachedHostLookup;
 import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -104,7 +104,7 @@ public final class Lifeline implements Agent {
     try {
       connection =
           new HeldConnection(
-              InetAddress.getByName(host),
+              UncachedHostLookup.addressesOf(host)[0],
               port,
               clusterId.getAsLong(),
               nodeId,
