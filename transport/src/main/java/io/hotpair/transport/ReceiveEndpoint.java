@@ -122,7 +122,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     int sessionId = isAnswer ? LifeFrame.sessionId(received) : LifeFrame.setupSessionId(received);
     int streamId = isAnswer ? LifeFrame.streamId(received) : LifeFrame.setupStreamId(received);
     if (!isAuthorized(sessionId, streamId)) {
-      // Every client announces the preparing stream, so that one is no cause for a warning.
+      // Every client announces the preparing stream, so rejecting it needs no warning.
       return streamId != Opener.PREPARING_STREAM && gate.reject(Reason.SPEAKER, source);
     }
     if (isAnswer && newcomers != null) {
