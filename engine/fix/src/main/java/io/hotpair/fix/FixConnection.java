@@ -22,8 +22,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An authenticated connection: offers what it says to the pair, and sends it what the pair says to
- * its session. Whatever ends it, the next connection goes on from what the pair knows.
+ * An authenticated connection: offers the counterparty's messages to the pair, and sends the
+ * session's outputs to the counterparty. Whatever ends it, the next connection goes on from what
+ * the pair knows.
  */
 final class FixConnection implements AutoCloseable {
   private static final long ANSWER_TIMEOUT_S = 60;

@@ -11,6 +11,7 @@ import io.hotpair.fix.FixOperation.Kind;
 import io.hotpair.fix.PendingConnection.Authenticated;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -107,6 +108,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     }
     refusalLog.poll(nowNs);
     acceptor.accepting(isOpen());
+    // Sessions share the window of unanswered operations, so a busy one must not always be first.
+    Collections.rotate(connections, 1);
     for (int i = connections.size() - 1; i >= 0; i--) {
       work += poll(connections.get(i), nowNs);
     }
@@ -237,7 +240,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     // A replaced connection whose peer has stopped reading would never notice by itself.
     for (FixConnection other : List.copyOf(connections)) {
       if (other != connection && other.compId().equals(connection.compId())) {
-        end(other, "it has logged on again on another connection");
+        log(other + " is disconnected: it has logged on again on another connection");
+        connections.remove(other);
+        other.close();
       }
     }
   }

@@ -82,13 +82,40 @@ class FixGatewayIT {
     }
   }
 
-  /** Logs on beside a counterparty, as a second process of it would, and gives what is answered. */
-  private static String logOn(String rest) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port)) {
-      socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(TIMEOUT_S));
-      socket.getOutputStream().write(FixText.framed("35=A|49=BOB|56=HOTPAIR|52=x|98=0|" + rest));
+  private static Socket connect(String compId, String fields) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), pair.port);
+    socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(TIMEOUT_S));
+    String logon = "35=A|49=" + compId + "|56=HOTPAIR|52=x|98=0|" + fields;
+    socket.getOutputStream().write(FixText.framed(logon));
+    return socket;
+  }
+
+  private static String nextMessage(Socket socket) throws IOException {
+    StringBuilder message = new StringBuilder();
+    while (!message.toString().matches(".*\\|10=\\d{3}\\|")) {
+      int next = socket.getInputStream().read();
+      assertTrue(next >= 0, "closed after: " + message);
+      message.append(next == 1 ? '|' : (char) next);
+    }
+    return message.toString();
+  }
+
+  /** Logs on as a second process of BOB would, and returns all that it receives. */
+  private static String logOn(String fields) throws IOException {
+    try (Socket socket = connect("BOB", fields)) {
       byte[] answer = socket.getInputStream().readAllBytes();
       return new String(answer, StandardCharsets.US_ASCII).replace('\1', '|');
+    }
+  }
+
+  @Test
+  void shouldCloseAConnectionThatALaterLogonReplaces() throws IOException {
+    try (Socket first = connect("CAROL", "34=1|108=0|")) {
+      assertTrue(nextMessage(first).contains("|35=A|49=HOTPAIR|56=CAROL|34=1|"));
+      try (Socket second = connect("CAROL", "34=2|108=0|")) {
+        assertTrue(nextMessage(second).contains("|35=A|49=HOTPAIR|56=CAROL|34=2|"));
+        assertEquals(-1, first.getInputStream().read());
+      }
     }
   }
 

@@ -97,7 +97,7 @@ final class ProcessesOfPair implements AutoCloseable {
   private void startGateway() throws IOException {
     List<String> properties = new ArrayList<>(gatewayProperties);
     properties.add("-Dfix.port=" + port);
-    properties.add("-Dfix.sessions=ALICE,BOB");
+    properties.add("-Dfix.sessions=ALICE,BOB,CAROL");
     properties.add("-Dfix.drop.copies=AUDIT");
     gatewayName = "gateway-" + System.nanoTime();
     gateway = start(gatewayName, FixGateway.class, properties.toArray(String[]::new));

@@ -1,0 +1,50 @@
+package io.hotpair.fix;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+class FixPasswordIT {
+  private static final String PASSWORD = "correct horse battery";
+
+  @TempDir private Path directory;
+
+  /** Java cannot open a terminal, so an stty that succeeds and records its calls stands in. */
+  @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void shouldPromptWithoutEchoWhileItsOutputIsRedirected() throws Exception {
+    Path stty = Files.writeString(directory.resolve("stty"), "#!/bin/sh\necho \"$1\" >>calls\n");
+    assertTrue(stty.toFile().setExecutable(true));
+    Path passwords = directory.resolve("passwords");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FixPassword.class.getName(),
+                "ALICE",
+                "alice")
+            .directory(directory.toFile())
+            .redirectOutput(passwords.toFile());
+    builder.environment().clear();
+    builder.environment().put("PATH", directory.toString());
+    Process process = builder.start();
+    try (OutputStream keyboard = process.getOutputStream()) {
+      assertEquals("Password: ", new String(process.getErrorStream().readNBytes(10), US_ASCII));
+      assertEquals(List.of("-echo"), Files.readAllLines(directory.resolve("calls")));
+      keyboard.write((PASSWORD + "\n").getBytes(US_ASCII));
+    }
+    assertEquals(0, process.waitFor());
+    assertEquals(List.of("-echo", "echo"), Files.readAllLines(directory.resolve("calls")));
+    assertTrue(new Passwords(passwords).areRight("ALICE", "alice", PASSWORD.toCharArray()));
+  }
+}
