@@ -2,11 +2,12 @@ package io.hotpair.engine.watchdog;
 
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.watchdog.SharedWatch;
 import io.hotpair.engine.protocol.PlacementPolicy;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
 
 /**
@@ -15,11 +16,12 @@ import org.agrona.CloseHelper;
  */
 public final class SystemWatchdog implements AutoCloseable {
   private final SharedWatch watch;
-  private final Map<String, Watchdog> watchdogs = new LinkedHashMap<>();
+  private final Map<String, Watchdog> watchdogs = new ConcurrentHashMap<>();
+  private final CloseOnce closer = new CloseOnce(this::release);
   private boolean isTroubleTold;
 
   private SystemWatchdog(SystemSettings system, PlacementPolicy policy) {
-    GuardedPolicy guarded = new GuardedPolicy(policy, this::onSchedulerError);
+    GuardedPolicy guarded = new GuardedPolicy(policy, this::onPolicyError);
     watch = new SharedWatch(system, guarded, this::onSchedulerError);
     try {
       for (String component : system.components()) {
@@ -33,8 +35,21 @@ public final class SystemWatchdog implements AutoCloseable {
     }
   }
 
-  /** Tells the first trouble; what follows is as a rule the same again. The watching thread. */
+  /** The scheduler serves all components, so each of them shows its notices. */
+  private void onPolicyError(Throwable error) {
+    for (Watchdog watchdog : watchdogs.values()) {
+      watchdog.faults().onCallbackFailed("PlacementPolicy", "The default policy decided.", error);
+    }
+    printFirst(error);
+  }
+
   private void onSchedulerError(Throwable error) {
+    watchdogs.values().forEach(each -> each.faults().onTaskFailed("hotpair-scheduler", error));
+    printFirst(error);
+  }
+
+  /** Later errors are usually repetitions of the first. */
+  private synchronized void printFirst(Throwable error) {
     if (!isTroubleTold) {
       isTroubleTold = true;
       System.err.println("hotpair: " + error.getMessage() + "; the components are watched as ever");
@@ -106,8 +121,13 @@ public final class SystemWatchdog implements AutoCloseable {
     return watch.ask(scheduler -> scheduler.primariesOn(host));
   }
 
+  /** Stops watching all components. It is as safe to call as {@link Watchdog#close}. */
   @Override
   public void close() {
+    closer.close();
+  }
+
+  private void release() {
     CloseHelper.quietCloseAll(watchdogs.values());
     CloseHelper.quietClose(watch);
   }

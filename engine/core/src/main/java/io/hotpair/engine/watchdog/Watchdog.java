@@ -2,7 +2,10 @@ package io.hotpair.engine.watchdog;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.host.FailureHandlerThread;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
+import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
@@ -16,11 +19,13 @@ import org.agrona.CloseHelper;
  */
 public final class Watchdog implements AutoCloseable {
   private final RunningWatchdog running;
-  private final EventLog ownEventLog;
+  private final IsolatedFaults faults;
+  private final CloseOnce closer;
 
-  private Watchdog(RunningWatchdog running, EventLog ownEventLog) {
+  private Watchdog(RunningWatchdog running, IsolatedFaults faults, EventLog ownEventLog) {
     this.running = running;
-    this.ownEventLog = ownEventLog;
+    this.faults = faults;
+    closer = new CloseOnce(() -> CloseHelper.closeAll(running, ownEventLog));
   }
 
   /**
@@ -57,8 +62,10 @@ public final class Watchdog implements AutoCloseable {
       log.notices().raise("settings", String.join("; ", context.settings().warnings()));
     }
     try {
-      WatchdogErrors errors = new WatchdogErrors(log, context.failureHandler());
-      return new Watchdog(launcher.launch(settings, log, errors), ownLog);
+      IsolatedFaults faults = new IsolatedFaults(log);
+      WatchdogErrors errors =
+          new WatchdogErrors(log, new FailureHandlerThread(context.failureHandler(), faults));
+      return new Watchdog(launcher.launch(settings, log, errors), faults, ownLog);
     } catch (RuntimeException e) {
       CloseHelper.quietClose(ownLog);
       throw e;
@@ -133,8 +140,16 @@ public final class Watchdog implements AutoCloseable {
         new OperatorDecision(OperatorDecision.Kind.ACCEPT_REGISTER, -1, version));
   }
 
+  IsolatedFaults faults() {
+    return faults;
+  }
+
+  /**
+   * Stops the watchdog. Any thread may call this method, more than once and concurrently. It waits
+   * until the watchdog is closed, unless a listener or a stage of a returned future calls it.
+   */
   @Override
   public void close() {
-    CloseHelper.closeAll(running, ownEventLog);
+    closer.close();
   }
 }

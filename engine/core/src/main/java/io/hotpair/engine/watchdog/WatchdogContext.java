@@ -68,8 +68,8 @@ public final class WatchdogContext {
    * Sets what is told when the watchdog can no longer go on, as when its register cannot be
    * written. It does nothing more by then and is to be closed.
    *
-   * @param value called once, by the thread that found it; by default the message goes to standard
-   *     error.
+   * @param value called once, on a thread of its own. It may block, close the watchdog, or call
+   *     {@code System.exit}. By default the message goes to standard error.
    * @return this.
    */
   public WatchdogContext failureHandler(Consumer<Throwable> value) {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.watchdog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,6 +49,32 @@ class EmbeddedWatchdogTest {
     }
     try (Watchdog watchdog = Watchdog.launch(settings())) {
       assertEquals(version, watchdog.view().version());
+    }
+  }
+
+  @Test
+  void shouldCloseFromItsListenerAndFromTwoOtherThreadsAtOnce() throws Exception {
+    CompletableFuture<Watchdog> launched = new CompletableFuture<>();
+    CompletableFuture<Void> closedByListener = new CompletableFuture<>();
+    Settings creating = settings().with(Setting.REGISTER_CREATE, true);
+    WatchdogContext context =
+        new WatchdogContext()
+            .settings(creating)
+            .noticeListener(
+                (notice, isOver) -> {
+                  launched.join().close();
+                  closedByListener.complete(null);
+                });
+    Watchdog watchdog = Watchdog.launch(context);
+    launched.complete(watchdog);
+    watchdog.faults().onTaskFailed("test", new IllegalStateException("raises a notice"));
+    closedByListener.get(60, TimeUnit.SECONDS);
+    CompletableFuture<Void> concurrent = CompletableFuture.runAsync(watchdog::close);
+    watchdog.close();
+    concurrent.get(60, TimeUnit.SECONDS);
+    assertFalse(watchdog.isRunning());
+    try (Watchdog next = Watchdog.launch(settings())) {
+      assertTrue(next.isRunning(), "the register and the ports were released");
     }
   }
 

@@ -3,12 +3,15 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.host.HostProcess;
+import io.hotpair.engine.internal.host.IsolatedAgent;
+import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.status.DiskProbe;
 import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.engine.internal.threads.AgentThread;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.Topology;
@@ -20,8 +23,6 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentRunner;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
@@ -92,7 +93,7 @@ public final class RunningWatchdog implements AutoCloseable {
       tellStart(log, register);
       AutoCloseable turns =
           process == null
-              ? run(agent, settings.idle().newStrategy(driver), errors)
+              ? new AgentThread(agent, settings.idle().newStrategy(driver), errors)
               : process.start(agent, errors);
       Path directory = settings.directory();
       return new RunningWatchdog(
@@ -100,13 +101,11 @@ public final class RunningWatchdog implements AutoCloseable {
           driver,
           ProcessFile.write(settings.all(), "watchdog", driver.directory(), group, log),
           turns,
-          run(
-              background(directory, agent, register, log),
-              new SleepingIdleStrategy(BACKGROUND_NS),
-              errors),
-          run(
+          runIsolated(background(directory, agent, register, log), BACKGROUND_NS, log, errors),
+          runIsolated(
               new DiskProbe(directory, agent.diskWaitsSinceNs(), log.notices()),
-              new SleepingIdleStrategy(DiskProbe.IDLE_NS),
+              DiskProbe.IDLE_NS,
+              log,
               errors),
           warnings,
           ownDriver);
@@ -116,10 +115,11 @@ public final class RunningWatchdog implements AutoCloseable {
     }
   }
 
-  private static AgentRunner run(Agent agent, IdleStrategy idle, ErrorHandler errorHandler) {
-    AgentRunner runner = new AgentRunner(idle, errorHandler, null, agent);
-    AgentRunner.startOnThread(runner);
-    return runner;
+  /** Failover does not depend on these tasks, so their exceptions only raise a notice. */
+  private static AgentThread runIsolated(
+      Agent task, long idleNs, EventLog log, ErrorHandler errors) {
+    Agent isolated = new IsolatedAgent(task, new IsolatedFaults(log));
+    return new AgentThread(isolated, new SleepingIdleStrategy(idleNs), errors);
   }
 
   private static Agent background(
