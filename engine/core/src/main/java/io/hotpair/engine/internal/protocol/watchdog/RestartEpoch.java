@@ -2,7 +2,6 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.protocol.View;
-import java.time.Instant;
 
 /**
  * Chooses the epoch of a cold start so that no epoch is issued twice, even after a restore.
@@ -18,7 +17,8 @@ import java.time.Instant;
  * apart.
  */
 final class RestartEpoch {
-  private static final long ORIGIN_MS = Instant.parse("2020-01-01T00:00:00Z").toEpochMilli();
+  /** 2020-01-01T00:00:00Z. A late origin keeps epochs close to the start of their ballot. */
+  private static final long ORIGIN_MS = 1_577_836_800_000L;
 
   /** About 300 years. A clock beyond it would use up the numbers of later ballots. */
   private static final long MAX_ELAPSED_MS = 9_000_000_000_000L;
