@@ -132,7 +132,15 @@ class ReadmeTest {
             .filter(Files::exists)
             .flatMap(ReadmeTest::classes)
             .collect(Collectors.toUnmodifiableSet());
-    assertEquals(List.of(), missing(CLASS, name -> classes.contains(name) || isOfJava(name)));
+    String alerts = Files.readString(HOME.resolve("engine/dist/src/main/monitoring/alerts.yml"));
+    assertEquals(
+        List.of(),
+        missing(
+            CLASS,
+            name ->
+                classes.contains(name)
+                    || isOfJava(name)
+                    || alerts.contains("alert: " + name + "\n")));
   }
 
   private static boolean isOfJava(String name) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.watchdog.FileRegister;
+import io.hotpair.engine.process.FreePorts;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +55,7 @@ class RegisterErrorsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRefuseAMissingRegister() throws IOException {
     Files.delete(register);
     CommandRun run = watchdog();
@@ -92,11 +95,12 @@ class RegisterErrorsTest {
   }
 
   private CommandRun watchdog(String... options) {
-    String[] arguments = new String[options.length + 3];
+    String[] arguments = new String[options.length + 4];
     arguments[0] = "watchdog";
     arguments[1] = "--set";
     arguments[2] = "hotpair.dir=" + directory;
-    System.arraycopy(options, 0, arguments, 3, options.length);
+    arguments[3] = "--set=hotpair.port.base=" + FreePorts.findBase();
+    System.arraycopy(options, 0, arguments, 4, options.length);
     return CommandRun.of(arguments);
   }
 

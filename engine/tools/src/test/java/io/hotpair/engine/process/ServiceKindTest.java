@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class ServiceKindTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFindAClassInAJarOrInADirectoryOfJars() throws IOException {
     Path jar = ServiceJar.tally(directory);
     for (String classPath : new String[] {jar.toString(), directory + "/*"}) {
