@@ -31,6 +31,11 @@ public final class ControlAdapter implements FragmentHandler {
   private static final int JOIN_TEXTS = 5;
   private static final int MAX_SPEAKER_ID = 63;
 
+  /** The low bits of an entry's {@code place} tell members from the other entries of a view. */
+  private static final int ENTRY_KIND_MASK = 3;
+
+  private static final int MEMBER = 0;
+
   private final FrameRejections rejections;
   private final ClusterId cluster;
   private final FrameCheck check;
@@ -168,7 +173,8 @@ public final class ControlAdapter implements FragmentHandler {
     int primaryId = view.primaryId();
     if (check.node(view.targetId())
         && check.field(primaryId >= -1 && primaryId <= Topology.MAX_NODE_ID)
-        && membersAreNodes()) {
+        && check.field(view.version() >= 0 && view.epoch() >= 0)
+        && hasValidMembers()) {
       handler.onView(view);
     }
   }
@@ -184,15 +190,26 @@ public final class ControlAdapter implements FragmentHandler {
     return true;
   }
 
-  private boolean membersAreNodes() {
+  /** The engine cannot represent a view that has a member twice, or whose primary is no member. */
+  private boolean hasValidMembers() {
+    long seen = 0;
+    boolean hasPrimary = false;
     ViewDecoder.MembersDecoder members = view.members();
     while (members.hasNext()) {
-      if (!check.node(members.next().memberId())) {
+      int id = members.next().memberId();
+      if (!check.node(id)) {
         return false;
+      }
+      if ((members.place() & ENTRY_KIND_MASK) == MEMBER) {
+        if (!check.field((seen & (1L << id)) == 0)) {
+          return false;
+        }
+        seen |= 1L << id;
+        hasPrimary |= id == view.primaryId() && members.incarnation() != 0;
       }
     }
     view.sbeRewind();
-    return true;
+    return check.field(hasPrimary || view.version() == 0);
   }
 
   private void onJoin(DirectBuffer buffer, int offset, int length) {

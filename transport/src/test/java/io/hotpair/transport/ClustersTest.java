@@ -212,7 +212,8 @@ class ClustersTest {
 
     boolean tell(long version) {
       ViewEncoder view = transport.control().beginView();
-      view.targetId(0).primaryId(0).targetIncarnation(1).version(version).membersCount(0);
+      view.targetId(0).primaryId(0).targetIncarnation(1).version(version).epoch(1);
+      view.membersCount(1).next().memberId(0).incarnation(1).place((short) 0);
       return transport.control().send();
     }
 
