@@ -62,7 +62,7 @@ final class Recovery {
       part.positionOf(sequence);
     } catch (JournalException e) {
       throw e;
-    } catch (RuntimeException | AssertionError | InternalError e) {
+    } catch (Exception | AssertionError | InternalError e) {
       throw JournalException.ofDamage(sequence, path, e.toString(), e);
     }
   }
@@ -101,7 +101,7 @@ final class Recovery {
       try (ForcedPart part = new ForcedPart(path, first)) {
         part.addTo(epochs, sure - 1);
         return new SegmentScanner(data, sure, part.positionOf(sure));
-      } catch (RuntimeException | AssertionError | InternalError e) {
+      } catch (Exception | AssertionError | InternalError e) {
         // To look at all from the first on says which is damaged, and how.
       }
     }

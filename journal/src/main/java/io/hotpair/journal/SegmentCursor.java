@@ -114,7 +114,8 @@ final class SegmentCursor implements JournalCursor {
         }
       }
       return tailer.read(frame);
-    } catch (RuntimeException | AssertionError | InternalError e) {
+    } catch (Exception | AssertionError | InternalError e) {
+      // Chronicle throws checked exceptions without declaring them.
       if (view.segments() != map) {
         closeTailer();
         return -1; // the segment was removed while it was being opened

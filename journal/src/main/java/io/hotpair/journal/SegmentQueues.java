@@ -46,10 +46,12 @@ final class SegmentQueues {
   }
 
   static ChronicleQueue writable(Path segment, int blockBytes) {
+    QueueMetadata.check(segment, true);
     return builder(segment.toFile(), blockBytes).build();
   }
 
   static ChronicleQueue readOnly(Path segment, int blockBytes) {
+    QueueMetadata.check(segment, false);
     return builder(new ExistingDirectory(segment), blockBytes).readOnly(true).build();
   }
 

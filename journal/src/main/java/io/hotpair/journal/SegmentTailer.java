@@ -16,6 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SegmentTailer implements AutoCloseable {
   private final Path segment;
+  private final int maxRecordLength;
   private final ChronicleQueue queue;
   private final ExcerptTailer tailer;
   private final DonePages donePages = new DonePages();
@@ -24,8 +25,15 @@ final class SegmentTailer implements AutoCloseable {
 
   SegmentTailer(Path segment) {
     this.segment = segment;
-    queue = SegmentQueues.readOnly(segment, SegmentHeader.read(segment).blockBytes());
-    tailer = queue.createTailer();
+    int blockBytes = SegmentHeader.read(segment).blockBytes();
+    maxRecordLength = SegmentQueues.maxRecordLength(blockBytes);
+    queue = SegmentQueues.readOnly(segment, blockBytes);
+    try {
+      tailer = queue.createTailer();
+    } catch (Throwable e) {
+      CloseHelper.quietClose(queue);
+      throw e;
+    }
     tailer.singleThreadedCheckDisabled(true);
   }
 
@@ -62,6 +70,11 @@ final class SegmentTailer implements AutoCloseable {
       Bytes<?> bytes = entry.wire().bytes();
       position = bytes.readPosition() - Integer.BYTES;
       int length = (int) bytes.readRemaining();
+      // No checksum covers the length, and the copy below reads raw memory.
+      if (length > maxRecordLength) {
+        throw new IllegalStateException(
+            "the entry at byte " + position + " states a length of " + length + " bytes");
+      }
       if (length > frame.capacity()) {
         frame.wrap(new byte[BitUtil.findNextPositivePowerOfTwo(length)]);
       }
