@@ -14,7 +14,6 @@ import io.hotpair.engine.clearing.sbe.StatementEncoder;
 import io.hotpair.engine.orderbook.ExecutionReader;
 import io.hotpair.engine.orderbook.MessageForm;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
-import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.engine.service.ServiceContext;
@@ -86,7 +85,11 @@ public final class ClearingService implements ReplicatedService {
 
   private void book(ExecutionDecoder execution) {
     int symbolId = execution.symbolId();
-    boolean isBuy = execution.side() == Side.BUY;
+    if (symbolId < 0) {
+      // Only a rejection has no symbol. A position in such a symbol could not be restored.
+      return;
+    }
+    boolean isBuy = ExecutionReader.isBuy(execution);
     long taker = execution.owner();
     for (ExecutionDecoder.FillsDecoder fill : execution.fills()) {
       long maker = fill.makerOwner();

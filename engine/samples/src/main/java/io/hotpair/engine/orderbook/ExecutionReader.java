@@ -5,6 +5,7 @@ import io.hotpair.engine.orderbook.sbe.CancelReason;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
+import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.DirectBuffer;
 
 /**
@@ -36,6 +37,17 @@ public final class ExecutionReader {
     }
     execution.wrapAndApplyHeader(buffer, offset, header);
     return hasKnownValues() ? execution : null;
+  }
+
+  /**
+   * Tells whether the order of an execution buys. Use it instead of {@code side()}, which throws
+   * for an unknown value: {@link #read} accepts any side in a rejection.
+   *
+   * @param execution as returned by {@link #read}.
+   * @return false for a sell order, and for a rejection without a side.
+   */
+  public static boolean isBuy(ExecutionDecoder execution) {
+    return execution.sideRaw() == Side.BUY.value();
   }
 
   private boolean hasKnownValues() {

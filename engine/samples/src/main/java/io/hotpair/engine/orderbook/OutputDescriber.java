@@ -7,7 +7,6 @@ import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.OwnerEvent;
 import io.hotpair.engine.orderbook.sbe.OwnerReportDecoder;
 import io.hotpair.engine.orderbook.sbe.PriceLevelDecoder;
-import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.orderbook.sbe.TradeDecoder;
 import org.agrona.DirectBuffer;
 
@@ -103,7 +102,7 @@ final class OutputDescriber {
         .number("id", execution.orderId())
         .numberUnless(0, "originalId", execution.originalOrderId())
         .numberUnless(Orders.NO_OWNER, "owner", execution.owner());
-    if (execution.side() != Side.NULL_VAL) {
+    if (OperationForm.sideOrNull(execution.sideRaw()) != null) {
       object.text("side", execution.side().name());
     }
     object

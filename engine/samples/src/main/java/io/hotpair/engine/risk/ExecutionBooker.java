@@ -1,8 +1,8 @@
 package io.hotpair.engine.risk;
 
+import io.hotpair.engine.orderbook.ExecutionReader;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
-import io.hotpair.engine.orderbook.sbe.Side;
 
 /**
  * Applies what matching says of orders. An order that was not checked here changes positions, but
@@ -28,7 +28,7 @@ final class ExecutionBooker {
       remaining(orderId, execution.remaining());
     }
     int symbolId = execution.symbolId();
-    boolean isBuy = execution.side() == Side.BUY;
+    boolean isBuy = ExecutionReader.isBuy(execution);
     long owner = execution.owner();
     for (ExecutionDecoder.FillsDecoder fill : execution.fills()) {
       trade(owner, symbolId, isBuy, fill.quantity());
