@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +35,8 @@ final class PositionFile implements AutoCloseable {
     this.path = path;
     this.what = what;
     try {
-      String text = Files.exists(path) ? Files.readString(path, StandardCharsets.UTF_8) : "";
+      byte[] content = Files.exists(path) ? Files.readAllBytes(path) : new byte[0];
+      String text = new String(content, StandardCharsets.UTF_8);
       if (!text.isBlank()) {
         read(text);
       }
@@ -46,7 +48,7 @@ final class PositionFile implements AutoCloseable {
 
   private void read(String text) {
     Matcher line = LINE.matcher(text);
-    if (!line.matches()) {
+    if (!line.matches() || !isLong(line.group(1)) || !isLong(line.group(2))) {
       throw new IllegalArgumentException(
           path + " holds no position of a follower: give another file, or delete it to begin anew");
     }
@@ -56,6 +58,10 @@ final class PositionFile implements AutoCloseable {
     }
     number = Long.parseLong(line.group(1));
     epoch = Long.parseLong(line.group(2));
+  }
+
+  private static boolean isLong(String digits) {
+    return new BigInteger(digits).bitLength() < Long.SIZE;
   }
 
   long number() {

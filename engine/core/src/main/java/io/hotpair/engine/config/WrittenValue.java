@@ -16,8 +16,11 @@ final class WrittenValue {
   private static final String BLANK = "[\\p{Z}\\s\\p{Cf}]";
 
   private static final Pattern BLANK_ENDS = Pattern.compile("^" + BLANK + "+|" + BLANK + "+$");
+
+  /** The quantifiers are possessive, because a greedy group takes stack for each character. */
   private static final Pattern QUOTED =
-      Pattern.compile("\"((?:[^\"]|\"\")*)\"|'((?:[^']|'')*)'", Pattern.DOTALL);
+      Pattern.compile("\"((?:[^\"]|\"\")*+)\"|'((?:[^']|'')*+)'", Pattern.DOTALL);
+
   private static final Pattern HALF_QUOTED =
       Pattern.compile("^[\"'`\u2018-\u201F\u00AB\u00BB]|[\"'`\u2018-\u201F\u00AB\u00BB]$");
   private static final Pattern COMMENT =

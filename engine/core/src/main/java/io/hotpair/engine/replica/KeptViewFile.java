@@ -83,7 +83,22 @@ final class KeptViewFile implements KeptRegister.Store {
       written = bytes.getLong(8);
       int newcomerId = bytes.getInt(16);
       foundNewcomer = newcomerId == NOBODY ? null : new Member(newcomerId, bytes.getLong(20));
-      found = PromiseFrame.decode(Arrays.copyOfRange(bytes.array(), HEADER_LENGTH, end));
+      found = decode(Arrays.copyOfRange(bytes.array(), HEADER_LENGTH, end));
+    }
+  }
+
+  /**
+   * A slot with a correct checksum was written completely, and the node may have acted on it. So
+   * the older slot is no substitute for it.
+   */
+  private KeptView decode(byte[] view) throws IOException {
+    try {
+      return PromiseFrame.decode(view);
+    } catch (IndexOutOfBoundsException | IllegalArgumentException | IllegalStateException e) {
+      throw new IOException(
+          "it has a correct checksum, but no valid view. Run the build that wrote it, or start this"
+              + " node with an empty hotpair.dir while the other node serves.",
+          e);
     }
   }
 

@@ -48,6 +48,12 @@ class SettingsFileTest {
   }
 
   @Test
+  void shouldReadALongQuotedValue() throws IOException {
+    String path = "lib/a.jar:".repeat(5_000);
+    assertEquals(path, load("hotpair.service.jar = '" + path + "'").get(Setting.SERVICE_JAR));
+  }
+
+  @Test
   void shouldFindTheHomeDirectory() throws IOException {
     assertEquals(HOME + "/hotpair", load("hotpair.dir = ~/hotpair").get(Setting.DIR));
     assertEquals(HOME, load("hotpair.aeron.dir = ~").get(Setting.AERON_DIR));

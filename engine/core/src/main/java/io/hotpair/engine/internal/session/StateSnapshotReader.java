@@ -72,7 +72,7 @@ final class StateSnapshotReader {
     }
     int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
     switch (template) {
-      case SessionStateDecoder.TEMPLATE_ID -> onSession(buffer, body);
+      case SessionStateDecoder.TEMPLATE_ID -> onSession(buffer, body, length);
       case ReplyStateDecoder.TEMPLATE_ID -> onReply(buffer, body);
       case TimerStateDecoder.TEMPLATE_ID -> onTimer(buffer, body);
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
@@ -82,12 +82,17 @@ final class StateSnapshotReader {
     }
   }
 
-  private void onSession(DirectBuffer buffer, int body) {
+  private void onSession(DirectBuffer buffer, int body, int frameLength) {
     sessionState.wrap(buffer, body, header.blockLength(), header.version());
     long id = sessionState.sessionId();
     long last = sessionState.lastClientSequence();
     repliesLeft = sessionState.replies();
     int streamId = sessionState.responseStreamId();
+    // SBE allocates a text of the stated length before it checks any bound.
+    int channelLength = sessionState.responseChannelLength();
+    if (channelLength < 0 || channelLength > frameLength) {
+      throw new IllegalArgumentException("the channel of a session is longer than its frame");
+    }
     String channel = sessionState.responseChannel();
     if (LinkSession.isLink(id)) {
       int end = channel.lastIndexOf(StateSnapshotWriter.LINK_EPOCH);

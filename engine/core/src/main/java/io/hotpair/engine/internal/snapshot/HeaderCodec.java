@@ -57,7 +57,9 @@ final class HeaderCodec {
       epochs.restore(row.firstEpoch(), row.firstSequence());
     }
     epochs.restoreEnd(sequence);
+    requireText(reader, decoder.clusterLength());
     String cluster = decoder.cluster();
+    requireText(reader, decoder.serviceLength());
     String service = decoder.service();
     return new SnapshotHeader(cluster, service, sequence, epoch, timestampNs, digest, epochs);
   }
@@ -71,6 +73,13 @@ final class HeaderCodec {
     if (decoder.frames() != reader.framesBefore()
         || decoder.checksum() != reader.headsChecksumBefore()) {
       throw reader.damaged("frames are missing, or not in their order");
+    }
+  }
+
+  /** SBE allocates a text of the stated length before it checks any bound. */
+  private static void requireText(FrameReader reader, int length) {
+    if (length < 0 || length > reader.length()) {
+      throw reader.damaged("a name in its header is longer than the header");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.text;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +11,12 @@ import java.util.Map;
  * lists, whole numbers as {@link Long}, others as {@link Double}. One thread.
  */
 public final class JsonReader {
+  /** Bounds the recursion, so that no text overflows the stack. */
+  private static final int MAX_DEPTH = 64;
+
   private final String text;
   private int position;
+  private int depth;
 
   private JsonReader(String text) {
     this.text = text;
@@ -35,15 +40,21 @@ public final class JsonReader {
 
   private Object value() {
     skipSpace();
-    return switch (peek()) {
-      case '{' -> object();
-      case '[' -> array();
-      case '"' -> string();
-      case 't' -> word("true", true);
-      case 'f' -> word("false", false);
-      case 'n' -> word("null", null);
-      default -> number();
-    };
+    if (++depth > MAX_DEPTH) {
+      throw notJson("values are nested more than " + MAX_DEPTH + " deep");
+    }
+    Object value =
+        switch (peek()) {
+          case '{' -> object();
+          case '[' -> array();
+          case '"' -> string();
+          case 't' -> word("true", true);
+          case 'f' -> word("false", false);
+          case 'n' -> word("null", null);
+          default -> number();
+        };
+    depth--;
+    return value;
   }
 
   private Map<String, Object> object() {
@@ -102,6 +113,9 @@ public final class JsonReader {
       case 'u' -> {
         StringBuilder hex = new StringBuilder();
         for (int i = 0; i < 4; i++) {
+          if (!HexFormat.isHexDigit(peek())) {
+            throw unexpected();
+          }
           hex.append(next());
         }
         yield (char) Integer.parseInt(hex.toString(), 16);
@@ -165,6 +179,10 @@ public final class JsonReader {
         position < text.length()
             ? "unexpected '" + text.charAt(position) + "'"
             : "the end is missing";
+    return notJson(what);
+  }
+
+  private IllegalArgumentException notJson(String what) {
     return new IllegalArgumentException("not JSON, at character " + position + ": " + what);
   }
 }

@@ -3,12 +3,15 @@ package io.hotpair.engine.internal.watchdog;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.operator.OperatorRequests;
 import io.hotpair.engine.internal.protocol.placement.PrimaryScheduler;
+import io.hotpair.journal.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
-import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -50,6 +53,18 @@ public final class Drains implements Agent {
   }
 
   private static Map<String, Map<String, Long>> read(Path file) throws IOException {
+    try {
+      return parse(file);
+    } catch (CharacterCodingException | IllegalArgumentException e) {
+      throw new IOException(
+          file
+              + " is corrupt, so the drained hosts are unknown. Delete the file, start the watchdog,"
+              + " and run 'hotpair drain' again for each host that must stay drained.",
+          e);
+    }
+  }
+
+  private static Map<String, Map<String, Long>> parse(Path file) throws IOException {
     Properties properties = new Properties();
     if (Files.exists(file)) {
       try (Reader reader = Files.newBufferedReader(file)) {
@@ -59,6 +74,9 @@ public final class Drains implements Agent {
     Map<String, Map<String, Long>> drained = new TreeMap<>();
     for (String key : properties.stringPropertyNames()) {
       int end = key.indexOf(SEPARATOR);
+      if (end < 0) {
+        throw new IllegalArgumentException("a key is not of the form host/component");
+      }
       drained
           .computeIfAbsent(key.substring(0, end), any -> new TreeMap<>())
           .put(key.substring(end + 1), Long.valueOf(properties.getProperty(key)));
@@ -98,10 +116,12 @@ public final class Drains implements Agent {
                 (component, incarnation) ->
                     properties.setProperty(host + SEPARATOR + component, incarnation.toString())));
     Path whole = file.resolveSibling(file.getFileName() + ".tmp");
-    try (Writer writer = Files.newBufferedWriter(whole)) {
-      properties.store(writer, null);
+    // Without the fsync, a power failure can leave a file of zeros, which stops the next start.
+    try (FileChannel channel = DurableFiles.create(whole)) {
+      properties.store(Channels.newWriter(channel, StandardCharsets.UTF_8), null);
+      channel.force(true);
     }
-    Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    DurableFiles.rename(whole, file);
     kept = drained;
   }
 

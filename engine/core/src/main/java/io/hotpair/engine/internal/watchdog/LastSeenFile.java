@@ -87,7 +87,11 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     Position committed = new Position(note.getLong(), note.getLong());
     Position forced = new Position(note.getLong(), note.getLong());
     long ownVersion = note.getLong();
-    byte[] bootId = new byte[note.getInt()];
+    int length = note.getInt();
+    if (length < 0 || length > MAX_BOOT_ID_LENGTH) {
+      return LastSeen.NOTHING;
+    }
+    byte[] bootId = new byte[length];
     note.get(bootId);
     return new LastSeen(new String(bootId, StandardCharsets.UTF_8), committed, forced, ownVersion);
   }

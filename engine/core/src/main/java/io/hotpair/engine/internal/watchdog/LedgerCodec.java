@@ -139,7 +139,16 @@ final class LedgerCodec {
   private static String text(ByteBuffer bytes) {
     int length = bytes.getShort();
     if (length < 0) {
-      return text(bytes.duplicate().order(bytes.order()).position(~length));
+      // A reference leads to the text itself, never to another reference, so it cannot loop.
+      ByteBuffer first = bytes.duplicate().order(bytes.order()).position(~length);
+      return text(first, first.getShort());
+    }
+    return text(bytes, length);
+  }
+
+  private static String text(ByteBuffer bytes, int length) {
+    if (length < 0) {
+      throw new IllegalArgumentException("a text has the length " + length);
     }
     byte[] encoded = new byte[length];
     bytes.get(encoded);

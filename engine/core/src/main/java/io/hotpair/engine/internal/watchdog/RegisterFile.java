@@ -10,6 +10,7 @@ import io.hotpair.engine.internal.watchdog.RegisterLayout.Header;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.DurableFiles;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -53,8 +54,7 @@ final class RegisterFile implements AutoCloseable {
             path, FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE));
     try {
       file.lock();
-      file.readHeader();
-      file.readSlots();
+      file.read();
       return file;
     } catch (IOException | RuntimeException e) {
       file.close();
@@ -82,6 +82,19 @@ final class RegisterFile implements AutoCloseable {
             + " is in use: another watchdog runs with it, process "
             + pid
             + "; stop that one first");
+  }
+
+  /**
+   * A page with a correct checksum was written completely, and the nodes may have acted on it. If
+   * it cannot be decoded, the other slot is therefore no substitute for it.
+   */
+  private void read() throws IOException {
+    try {
+      readHeader();
+      readSlots();
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
+      throw unusable("has a page with a correct checksum but invalid content (" + e + ")");
+    }
   }
 
   private void readHeader() throws IOException {

@@ -138,7 +138,11 @@ final class RegisterLayout {
               + FORMAT
               + ": run the version that wrote it");
     }
-    byte[] name = new byte[page.getInt()];
+    int nameLength = page.getInt();
+    if (nameLength < 0 || nameLength > MAX_CLUSTER_BYTES) {
+      return null;
+    }
+    byte[] name = new byte[nameLength];
     page.get(name);
     SortedSet<Integer> nodeIds = new TreeSet<>();
     for (int i = page.getInt(); i > 0; i--) {

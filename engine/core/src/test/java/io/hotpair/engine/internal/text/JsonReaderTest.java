@@ -41,4 +41,20 @@ class JsonReaderTest {
   void shouldRefuseWhatIsNoObject(String text) {
     assertThrows(IllegalArgumentException.class, () -> JsonReader.object(text));
   }
+
+  @Test
+  void shouldNameThePositionOfABadEscape() {
+    assertEquals("not JSON, at character 8: unexpected '-'", refusal("{\"a\":\"\\u-123\"}"));
+  }
+
+  @Test
+  void shouldRefuseDeepNestingInsteadOfOverflowingTheStack() {
+    assertEquals(
+        "not JSON, at character 69: values are nested more than 64 deep",
+        refusal("{\"a\":" + "[".repeat(100_000)));
+  }
+
+  private static String refusal(String text) {
+    return assertThrows(IllegalArgumentException.class, () -> JsonReader.object(text)).getMessage();
+  }
 }

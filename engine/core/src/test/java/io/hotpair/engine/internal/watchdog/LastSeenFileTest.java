@@ -2,12 +2,14 @@ package io.hotpair.engine.internal.watchdog;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.protocol.identity.LastSeen;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -59,6 +61,16 @@ class LastSeenFileTest {
     }
     assertEquals(ONE, readAgain(1));
     assertEquals(TWO, readAgain(30));
+  }
+
+  @Test
+  void shouldIgnoreANoteWithACorrectChecksumAndAnImpossibleLength() throws IOException {
+    for (int length : new int[] {-1, 200, Integer.MAX_VALUE}) {
+      ByteBuffer note = RegisterLayout.body(RegisterLayout.PAGE_LENGTH).putLong(42).putInt(1);
+      note.put(new byte[5 * Long.BYTES]).putInt(length);
+      Files.write(file(), RegisterLayout.seal(note).array());
+      assertSame(LastSeen.NOTHING, readAgain(1));
+    }
   }
 
   @Test

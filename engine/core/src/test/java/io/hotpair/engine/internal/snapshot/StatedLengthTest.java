@@ -1,0 +1,86 @@
+package io.hotpair.engine.internal.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.state.sbe.MessageHeaderEncoder;
+import io.hotpair.engine.internal.state.sbe.SessionStateEncoder;
+import io.hotpair.engine.internal.state.sbe.SnapshotHeaderEncoder;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A text in a snapshot states a length that its frame cannot hold, though the checksum is right.
+ */
+class StatedLengthTest {
+  private final UnsafeBuffer frame = new UnsafeBuffer(new byte[256]);
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, Integer.MAX_VALUE})
+  void shouldRefuseTheHeader(int length) throws IOException {
+    SnapshotHeaderEncoder header =
+        new SnapshotHeaderEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
+    header.epochsCount(0);
+    frame.putInt(header.limit(), length, ByteOrder.LITTLE_ENDIAN);
+    Path path = directory.resolve("snapshot");
+    try (FileChannel file = DurableFiles.create(path)) {
+      FrameWriter writer = new FrameWriter(file, Pacer.none());
+      writer.frame(FrameKind.HEADER, frame, 0, frame.capacity());
+      writer.flush();
+    }
+
+    String message =
+        assertThrows(SnapshotException.class, () -> SnapshotFile.verify(path, Pacer.none()))
+            .getMessage();
+
+    assertTrue(message.contains("longer than the header"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-1, Integer.MAX_VALUE})
+  void shouldRefuseTheSession(int length) {
+    SessionStateEncoder session =
+        new SessionStateEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
+    frame.putInt(session.limit(), length, ByteOrder.LITTLE_ENDIAN);
+    ReplicatedState state = new ReplicatedState(new Stateless(), AnswerOutput.NONE, 8);
+    SnapshotInput input =
+        handler -> {
+          handler.frame(frame, 0, frame.capacity());
+          return true;
+        };
+
+    assertEquals(
+        "the channel of a session is longer than its frame",
+        assertThrows(IllegalArgumentException.class, () -> state.readSnapshot(input)).getMessage());
+  }
+
+  private static final class Stateless implements ReplicatedService {
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      return 0;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {}
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {}
+  }
+}
