@@ -54,6 +54,8 @@
     <!-- The quick tier: classes named *Test unless tagged "slow", and *IT only if tagged "quick". -->
     <test.tags>!slow</test.tags>
     <it.tags>quick</it.tags>
+    <!-- Quick tests end before the optimizing compiler pays off. -->
+    <test.compiler.level>1</test.compiler.level>
     <!-- Two test JVMs run side by side, with the ports 12000-19999 and 22000-29999. -->
     <forkCount>2</forkCount>
     <test.ports>${surefire.forkNumber}2000-${surefire.forkNumber}9999</test.ports>
@@ -327,7 +329,7 @@
         <version>3.5.4</version>
         <configuration>
           <jvm>${test.jvm}</jvm>
-          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC</argLine>
+          <argLine>"@${java.options}" -Xmx1g -XX:+UseParallelGC -XX:TieredStopAtLevel=${test.compiler.level}</argLine>
           <groups>${test.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
@@ -456,6 +458,7 @@
       <properties>
         <test.tags/>
         <it.tags/>
+        <test.compiler.level>4</test.compiler.level>
         <maven.javadoc.skip>false</maven.javadoc.skip>
       </properties>
     </profile>
@@ -469,6 +472,7 @@
       </activation>
       <properties>
         <test.tags/>
+        <test.compiler.level>4</test.compiler.level>
         <skipITs>true</skipITs>
       </properties>
     </profile>

@@ -28,6 +28,7 @@ class TroubleTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
+  @Tag("slow")
   void shouldKeepSendingWhenAReceiverDies(Topology.Mode mode) {
     try (Group group = new Group(mode, 3)) {
       TestNode sender = new TestNode(group, 0);
@@ -97,6 +98,7 @@ class TroubleTest {
 
   @ParameterizedTest
   @EnumSource(Topology.Mode.class)
+  @Tag("slow")
   void shouldMissNothingOfAClientThatStaysWithinItsReach(Topology.Mode mode) {
     try (Group group = new Group(mode, 2)) {
       TestNode fast = new TestNode(group, 0);

@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hot node that was dropped, and catches up, while the primary goes on alone. */
+@Tag("slow")
 final class CatchUpTest {
   private static final int OPERATIONS = 20_000;
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);

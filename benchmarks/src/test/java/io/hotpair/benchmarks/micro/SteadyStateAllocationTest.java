@@ -13,9 +13,11 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The JVM's own per-thread counter says how much a node's thread allocates. */
+@Tag("slow")
 final class SteadyStateAllocationTest {
   private static final int WINDOW = 200_000;
   private static final int SLOT = 128;

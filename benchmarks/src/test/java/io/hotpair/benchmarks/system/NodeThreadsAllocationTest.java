@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real pair on loopback in one process: what the threads of its nodes allocate, by the JVM's own
  * counter for each thread. The media drivers have threads of their own, which are not counted.
  */
+@Tag("slow")
 final class NodeThreadsAllocationTest {
   private static final int SIZE = 100;
   private static final int WINDOW = 30_000;

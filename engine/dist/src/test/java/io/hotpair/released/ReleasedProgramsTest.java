@@ -30,10 +30,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs written for the first release compile as they are, and do what they did. */
+@Tag("slow")
 class ReleasedProgramsTest {
   private static final int OPERATIONS = 5_000;
   private static final long TIMEOUT_NS = 30_000_000_000L;

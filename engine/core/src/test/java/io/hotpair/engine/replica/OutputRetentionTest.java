@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +88,7 @@ class OutputRetentionTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldStayWithinTheLimitWithTheLongestOutputsAndReleaseDeletedFiles() throws IOException {
     for (int i = 0; i < 80; i++) {
       append(64 << 10, NO_HOLD);

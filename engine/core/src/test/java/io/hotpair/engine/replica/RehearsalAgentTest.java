@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.concurrent.AgentTerminationException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class RehearsalAgentTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldWaitUntilTheNodeHasItsPlace() throws IOException {
     try (EventLog log = EventLog.open(events, "node-0")) {
       RehearsalAgent agent = agent(stage, log);

@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Orders go through risk check, matching and clearing, in all the ways in which they can mix. */
+@Tag("slow")
 class TradingSystemTest {
   private static final int OPERATIONS = 30_000;
   private static final int SYMBOLS = 3;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GeneratedKeyValuesTest {
@@ -40,6 +41,7 @@ class GeneratedKeyValuesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldMixOperationsOnFewKeysSoThatSomeMatchAndSomeDoNot() {
     final Map<String, Integer> kinds = new HashMap<>();
     final Map<String, Integer> keys = new HashMap<>();

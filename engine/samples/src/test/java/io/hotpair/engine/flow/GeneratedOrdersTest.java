@@ -19,6 +19,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GeneratedOrdersTest {
@@ -34,6 +35,7 @@ class GeneratedOrdersTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLookLikeRealFlow() {
     final long seed = Long.getLong("hotpair.test.seed", 1);
     final OperationSource source = new GeneratedOrders(seed, SYMBOLS);
@@ -76,6 +78,7 @@ class GeneratedOrdersTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepBooksBoundedAndAlive() {
     final long seed = Long.getLong("hotpair.test.seed", 1);
     final OperationSource source = new GeneratedOrders(seed, SYMBOLS);

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MalformedOperationTest {
@@ -69,6 +70,7 @@ class MalformedOperationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNeverThrowAndNeverChangeAnythingByWhatItRejects() {
     long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);

@@ -21,6 +21,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -147,6 +148,7 @@ class JournalReplayTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldTellRepeatedAndIgnoredOperationsApart() {
     Path directory = temp.resolve("journal");
     try (JournalMaker maker = JournalMaker.open(directory, 0)) {

@@ -178,6 +178,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldDoTheSameWhateverTheNumberOfThreads() {
     SimulationOptions one = new SimulationOptions(1, 40, 2, Fault.all(), 1, false, Guest.NONE);
     SimulationOptions two = new SimulationOptions(1, 40, 2, Fault.all(), 2, false, Guest.NONE);

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -123,6 +124,7 @@ class LifelinesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldHearNodesWhateverStrangersSay() throws IOException {
     listen();
     List<Socket> strangers = new ArrayList<>();

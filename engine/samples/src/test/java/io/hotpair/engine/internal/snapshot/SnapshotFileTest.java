@@ -68,6 +68,7 @@ class SnapshotFileTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNameEveryDamageAndUseThePreviousSnapshot() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       node.append(40);

@@ -10,12 +10,14 @@ import io.hotpair.engine.protocol.View;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Kills, restarts, cut links, stalls, admissions and restarts of the watchdog at random. One seed
  * again: {@code -Dhotpair.test.seed=N}.
  */
+@Tag("slow")
 class RandomScheduleTest {
   private static final int SCHEDULES = 150;
   private static final int STEPS = 120;
