@@ -153,4 +153,39 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Only the fuzz targets need these, so a build without tests neither builds nor downloads them. -->
+    <profile>
+      <id>fuzzing</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <jazzer.version>0.30.0</jazzer.version>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.hotpair</groupId>
+          <artifactId>hotpair-fix-gateway</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer-api</artifactId>
+          <version>${jazzer.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -1,0 +1,449 @@
+package io.hotpair.fuzz;
+
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.watchdog.WatchdogTargets;
+import io.hotpair.engine.internal.wire.ClaimFrame;
+import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.internal.wire.WelcomeFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.RecordCheck;
+import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.RecordLayout;
+import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.transport.AnswerAdapter;
+import io.hotpair.transport.AnswerHandler;
+import io.hotpair.transport.CatchUpAdapter;
+import io.hotpair.transport.CatchUpHandler;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.ControlAdapter;
+import io.hotpair.transport.ControlHandler;
+import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.IngressAdapter;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.sbe.AckEncoder;
+import io.hotpair.transport.sbe.AnswerEncoder;
+import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.AnsweredEncoder;
+import io.hotpair.transport.sbe.CatchUpEncoder;
+import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.FollowEncoder;
+import io.hotpair.transport.sbe.HeartbeatDecoder;
+import io.hotpair.transport.sbe.HeartbeatEncoder;
+import io.hotpair.transport.sbe.JoinDecoder;
+import io.hotpair.transport.sbe.JoinEncoder;
+import io.hotpair.transport.sbe.KeepAliveEncoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.OfferEncoder;
+import io.hotpair.transport.sbe.PrepareDecoder;
+import io.hotpair.transport.sbe.PrepareEncoder;
+import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.PromiseEncoder;
+import io.hotpair.transport.sbe.QueryEncoder;
+import io.hotpair.transport.sbe.SessionCloseEncoder;
+import io.hotpair.transport.sbe.SessionOpenEncoder;
+import io.hotpair.transport.sbe.SnapshotChunkEncoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
+import io.hotpair.transport.sbe.SpeaksEncoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.ViewEncoder;
+import io.hotpair.transport.sbe.WelcomeDecoder;
+import io.hotpair.transport.sbe.WelcomeEncoder;
+import io.hotpair.transport.sbe.WireRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** The messages of the wire protocol, from the adapters to the objects that the engine decodes. */
+public final class MessageTargets {
+  public static final Home HOME = new Home("machine", "boot", "127.0.0.1", 1, 2, 3, false, "label");
+  public static final KeptView KEPT =
+      new KeptView(
+          5,
+          new View(4, 2, 0, List.of(new Member(0, 7), new Member(1, 8))),
+          List.of(new Member(2, 6)),
+          List.of(new Seat(new Member(0, 7), HOME), new Seat(new Member(3, 9), HOME)),
+          -1,
+          4);
+
+  private static final int ROOM = 1_024;
+  private static final String CHANNEL = "aeron:udp?endpoint=127.0.0.1:20000";
+  private static final byte[] PAYLOAD = {1, 2, 3};
+  private static final ClusterId CLUSTER = new ClusterId((clusterId, source) -> {});
+
+  private MessageTargets() {}
+
+  /** Passes one message to an adapter. */
+  public interface Delivery {
+    void deliver(DirectBuffer message, Receiver receiver, FrameRejections rejections);
+  }
+
+  static List<Target> all() {
+    return List.of(
+        ofAdapter(
+            "control",
+            (message, receiver, rejections) ->
+                new ControlAdapter(receiver, rejections, CLUSTER)
+                    .onFrame(message, 0, message.capacity()),
+            controlSeeds()),
+        ofAdapter(
+            "ingress",
+            (message, receiver, rejections) ->
+                new IngressAdapter(receiver, rejections, CLUSTER)
+                    .onFrame(message, 0, message.capacity()),
+            ingressSeeds()),
+        ofAdapter(
+            "answer",
+            (message, receiver, rejections) ->
+                new AnswerAdapter(receiver, rejections, CLUSTER)
+                    .onFrame(message, 0, message.capacity()),
+            List.of(
+                encode(
+                    new AnswerEncoder()::wrapAndApplyHeader,
+                    AnswerEncoder::limit,
+                    e -> e.status(AnswerStatus.OK).putPayload(PAYLOAD, 0, 3)))),
+        ofAdapter(
+            "catch-up",
+            (message, receiver, rejections) ->
+                new CatchUpAdapter(receiver, rejections, CLUSTER)
+                    .onFrame(message, 0, message.capacity()),
+            List.of(
+                encode(
+                    new CatchUpEncoder()::wrapAndApplyHeader,
+                    CatchUpEncoder::limit,
+                    e -> e.putRecord(PAYLOAD, 0, 3)),
+                encode(
+                    new SnapshotChunkEncoder()::wrapAndApplyHeader,
+                    SnapshotChunkEncoder::limit,
+                    e -> e.totalLength(9).putPiece(PAYLOAD, 0, 3)))),
+        new Target("record", MessageTargets::readRecord, List.of(outputRecord())));
+  }
+
+  /** Each message must either reach the handler or be counted as rejected, exactly once. */
+  public static Target ofAdapter(String name, Delivery delivery, List<byte[]> seeds) {
+    Target.Decoder decoder =
+        input -> {
+          Receiver receiver = new Receiver();
+          FrameRejections rejections = new FrameRejections();
+          delivery.deliver(new UnsafeBuffer(input), receiver, rejections);
+          if (receiver.received + rejections.total() != 1) {
+            throw new AssertionError(receiver.received + " messages received, " + rejections);
+          }
+          return receiver.received == 1;
+        };
+    return new Target(name, decoder, seeds);
+  }
+
+  /** Reads the input as it is, and again with a correct checksum. */
+  private static boolean readRecord(byte[] input) {
+    UnsafeBuffer buffer = new UnsafeBuffer(input);
+    RecordFlyweight record = new RecordFlyweight();
+    if (record.wrap(buffer, 0, input.length).verify() == RecordCheck.BAD_CHECKSUM) {
+      new RecordWriter().wrap(buffer, 0, input.length).seal();
+    }
+    OutputRecord output = new OutputRecord().wrap(buffer, 0, input.length);
+    if (output.isWhole()) {
+      buffer.boundsCheck(output.offset(), output.length());
+    }
+    if (record.verify() != RecordCheck.OK) {
+      return false;
+    }
+    buffer.boundsCheck(record.payloadOffset(), record.payloadLength());
+    return record.kind() != RecordKind.NULL_VAL;
+  }
+
+  private static byte[] outputRecord() {
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[RecordLayout.recordLength(48)]);
+    RecordWriter writer = new RecordWriter();
+    writer.encode(buffer, 0, RecordKind.OUTPUT, 1, 1, 48);
+    writer.stamp(1, 1, 1).seal();
+    return buffer.byteArray();
+  }
+
+  private static List<byte[]> controlSeeds() {
+    Terms terms = new Terms(512, 8, 100);
+    Claim claim =
+        new Claim(0, 1, 2, 7, 4, 5, 6, 4, Position.START, terms, SpeaksFrame.OWN, HOME, false);
+    Promise promise = new Promise(claim, 5, 1, KEPT, new Member(3, 9));
+    Welcome welcome = new Welcome(7, 4, 5, terms, "reason");
+    Member from = new Member(1, 8);
+    List<byte[]> seeds = new ArrayList<>();
+    seeds.add(
+        encode(new AckEncoder()::wrapAndApplyHeader, AckEncoder::limit, e -> e.nodeId(1).held(9)));
+    seeds.add(
+        encode(
+            new SpeaksEncoder()::wrapAndApplyHeader,
+            SpeaksEncoder::limit,
+            e -> e.oldestWire(4).newestWire(4)));
+    seeds.add(
+        encode(
+            new PrepareEncoder()::wrapAndApplyHeader,
+            PrepareEncoder::limit,
+            e -> e.clusterName("pair")));
+    seeds.add(
+        encode(
+            new HeartbeatEncoder()::wrapAndApplyHeader,
+            HeartbeatEncoder::limit,
+            e -> e.role(WireRole.HOT).peersCount(1).next().peerId(1)));
+    seeds.add(
+        encode(
+            new ViewEncoder()::wrapAndApplyHeader,
+            ViewEncoder::limit,
+            e -> ViewFrame.encode(e, KEPT, from, 1, 2, 3)));
+    seeds.add(
+        encode(
+            new JoinEncoder()::wrapAndApplyHeader,
+            JoinEncoder::limit,
+            e -> new ClaimFrame("pair", claim).encode(e, ROOM)));
+    seeds.add(
+        encode(
+            new WelcomeEncoder()::wrapAndApplyHeader,
+            WelcomeEncoder::limit,
+            e -> WelcomeFrame.encode(e, ROOM, claim, welcome)));
+    seeds.add(
+        encode(
+            new PromiseEncoder()::wrapAndApplyHeader,
+            PromiseEncoder::limit,
+            e -> PromiseFrame.encode(e, ROOM, promise)));
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
+    for (PeerMessage message :
+        List.of(
+            new PeerMessage.AlignRequest(from, 0, 2, 1, 9),
+            new PeerMessage.AlignReply(0, from, 2, 1, 9, 1, 8, 1),
+            new PeerMessage.CatchUpRequest(from, 0, 2, 1, 9),
+            new PeerMessage.OutputsRequest(from, 0, 2, 1, 9),
+            new PeerMessage.OutputsReply(0, from, 2, 1),
+            new PeerMessage.Ready(1, 0, 2),
+            new PeerMessage.Stopped(1, 0, 2, 9),
+            new PeerMessage.SnapshotRequest(from, 0, 2, 9, 0, 100),
+            new PeerMessage.AdmitRequest(from, 4, new Member(3, 9)))) {
+      seeds.add(Target.copy(buffer, 0, PeerFrame.encode(message, buffer)));
+    }
+    return seeds;
+  }
+
+  /** Returns one valid message of each type that a client sends. */
+  public static List<byte[]> ingressSeeds() {
+    return List.of(
+        encode(
+            new SessionOpenEncoder()::wrapAndApplyHeader,
+            SessionOpenEncoder::limit,
+            e -> e.sessionId(1).responseChannel(CHANNEL).clusterName("pair")),
+        encode(
+            new OfferEncoder()::wrapAndApplyHeader,
+            OfferEncoder::limit,
+            e -> e.sessionId(1).clientSequence(1).putOperation(PAYLOAD, 0, 3)),
+        encode(
+            new QueryEncoder()::wrapAndApplyHeader,
+            QueryEncoder::limit,
+            e -> e.sessionId(1).number(1).putQuery(PAYLOAD, 0, 3)),
+        encode(
+            new KeepAliveEncoder()::wrapAndApplyHeader,
+            KeepAliveEncoder::limit,
+            e -> e.sessionId(1)),
+        encode(
+            new AnsweredEncoder()::wrapAndApplyHeader,
+            AnsweredEncoder::limit,
+            e -> e.sessionId(1).clientSequence(1).nodeId(1)),
+        encode(
+            new FollowEncoder()::wrapAndApplyHeader,
+            FollowEncoder::limit,
+            e ->
+                e.followerId(2)
+                    .streamId(5)
+                    .responseChannel(CHANNEL)
+                    .streamName("")
+                    .clusterName("pair")),
+        encode(
+            new SessionCloseEncoder()::wrapAndApplyHeader,
+            SessionCloseEncoder::limit,
+            e -> e.sessionId(1)));
+  }
+
+  /** The generated encoders have this method, but no common interface. */
+  private interface Wrap<E> {
+    E wrapAndApplyHeader(MutableDirectBuffer buffer, int offset, MessageHeaderEncoder header);
+  }
+
+  private static <E> byte[] encode(Wrap<E> wrap, ToIntFunction<E> length, Consumer<E> fields) {
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[2 * ROOM]);
+    E encoder = wrap.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+    fields.accept(encoder);
+    return Target.copy(buffer, 0, length.applyAsInt(encoder));
+  }
+
+  /** Decodes each message to its end, as the engine's handlers do, and counts it. */
+  public static final class Receiver
+      implements ControlHandler, IngressHandler, AnswerHandler, CatchUpHandler {
+    private int received;
+    private OptionalLong followedOwner = OptionalLong.empty();
+
+    /** The owner whose private outputs were subscribed to, if any. */
+    public OptionalLong followedOwner() {
+      return followedOwner;
+    }
+
+    /** The arguments are what was decoded; evaluating them is the test. */
+    private boolean take(Object... unused) {
+      received++;
+      return true;
+    }
+
+    @Override
+    public void onHeartbeat(HeartbeatDecoder heartbeat) {
+      WatchdogTargets.read(heartbeat);
+      take(heartbeat.role());
+    }
+
+    @Override
+    public void onAck(int nodeId, long incarnation, long epoch, long held, long committed) {
+      take();
+    }
+
+    @Override
+    public void onView(ViewDecoder view) {
+      take(ViewFrame.decodeKept(view));
+    }
+
+    @Override
+    public void onJoin(JoinDecoder join) {
+      take(ClaimFrame.decode(join).isFor("pair"));
+    }
+
+    @Override
+    public void onWelcome(WelcomeDecoder welcome) {
+      take(WelcomeFrame.decode(welcome));
+    }
+
+    @Override
+    public void onPrepare(PrepareDecoder prepare) {
+      take(prepare.clusterName());
+    }
+
+    @Override
+    public void onPromise(PromiseDecoder promise) {
+      take(PromiseFrame.decode(promise));
+    }
+
+    @Override
+    public void onSpeaks(SpeaksDecoder speaks) {
+      take(speaks.newestWire());
+    }
+
+    @Override
+    public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
+      take(PeerFrame.decode(templateId, buffer, offset));
+    }
+
+    @Override
+    public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+      return take();
+    }
+
+    @Override
+    public boolean onOffer(
+        long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+      return take(Target.copy(buffer, offset, length));
+    }
+
+    @Override
+    public boolean onQuery(
+        long sessionId,
+        long number,
+        long atLeast,
+        boolean isAgain,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      return take(Target.copy(buffer, offset, length));
+    }
+
+    @Override
+    public boolean onKeepAlive(long sessionId) {
+      return take();
+    }
+
+    @Override
+    public boolean onAnswered(long sessionId, long clientSequence, int nodeId) {
+      return take();
+    }
+
+    @Override
+    public boolean onSessionClose(long sessionId) {
+      return take();
+    }
+
+    @Override
+    public boolean onFollow(FollowDecoder follow) {
+      String channel = follow.responseChannel();
+      if (follow.streamName().isEmpty()) {
+        followedOwner = OptionalLong.of(follow.streamId());
+      }
+      return take(channel, follow.clusterName());
+    }
+
+    @Override
+    public boolean onForbidden(FollowDecoder follow, String why) {
+      return take(follow.responseChannel());
+    }
+
+    @Override
+    public void onAnswer(
+        int nodeId,
+        AnswerStatus status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer payload,
+        int offset,
+        int length) {
+      take(Target.copy(payload, offset, length));
+    }
+
+    @Override
+    public boolean onCatchUp(
+        int nodeId,
+        int targetId,
+        long targetIncarnation,
+        long epoch,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      return take(Target.copy(buffer, offset, length));
+    }
+
+    @Override
+    public void onSnapshotChunk(
+        int nodeId,
+        int targetId,
+        long targetIncarnation,
+        long epoch,
+        long snapshotSequence,
+        long snapshotEpoch,
+        long totalLength,
+        long pieceOffset,
+        DirectBuffer buffer,
+        int offset,
+        int length) {
+      take(Target.copy(buffer, offset, length));
+    }
+  }
+}
