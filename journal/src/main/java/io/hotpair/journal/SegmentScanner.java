@@ -20,6 +20,7 @@ final class SegmentScanner implements AutoCloseable {
   private static final int HEADER_BYTES = Integer.BYTES;
   private static final byte[] ZEROS = new byte[4096];
 
+  private final Path segment;
   private final FileChannel file;
   private final RecordFlyweight record = new RecordFlyweight();
   private UnsafeBuffer window = new UnsafeBuffer(new byte[WINDOW_BYTES]);
@@ -36,6 +37,7 @@ final class SegmentScanner implements AutoCloseable {
 
   /** Begins with the entry at a position, which is that of the record. */
   SegmentScanner(Path dataFile, long sequence, long position) throws IOException {
+    segment = dataFile.getParent();
     file = FileChannel.open(dataFile, StandardOpenOption.READ);
     nextSequence = sequence;
     this.position = position;
@@ -78,7 +80,13 @@ final class SegmentScanner implements AutoCloseable {
       if (check != RecordCheck.OK) {
         return false;
       }
-      epochs.onRecord(record.epoch(), nextSequence++);
+      try {
+        epochs.onRecord(record.epoch(), nextSequence);
+      } catch (IllegalArgumentException e) {
+        throw JournalException.ofDamage(
+            nextSequence, segment, "it does not continue the segment's epoch table", e);
+      }
+      nextSequence++;
       position = BitUtil.align(position + HEADER_BYTES + length, HEADER_BYTES);
       return true;
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The parts of a segment that only Chronicle Queue reads. */
+/** Damage to the parts of a segment that no checksum covers. */
 class QueueHeaderDamageTest {
   @TempDir Path directory;
 
@@ -63,6 +63,16 @@ class QueueHeaderDamageTest {
     String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
 
     assertTrue(message.contains("record 2 in") && message.contains("states a length"), message);
+  }
+
+  @Test
+  void shouldReportAnEpochTableThatEndsAtTheWrongRecordAsDamage() throws IOException {
+    Path file = writeTwoSegments("SEGMENT").get(1);
+    Files.writeString(file, Files.readString(file).replace("last=2", "last=1"));
+
+    String message = assertThrows(JournalException.class, this::readEpochs).getMessage();
+
+    assertTrue(message.contains("record 3 in") && message.contains("epoch table"), message);
   }
 
   /** Returns the file with the given suffix of each segment. */
