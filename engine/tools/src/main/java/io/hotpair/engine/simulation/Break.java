@@ -137,7 +137,7 @@ public enum Break {
   TAKE_OVER_WITHOUT_ALL_MEMBERS(
       "W3", atWatchdogs(Message.Promised.class, WatchdogBreaks::asIfAlone)),
   /** W3: nobody knows any more whom a primary that has died wanted to be admitted. */
-  FORGET_WHO_IS_BEING_ADMITTED("W3"),
+  FORGET_WHO_IS_BEING_ADMITTED("W3", IsolatedPrimary.ForgettingTheNewcomer::new, Fault.LOSS),
   /** W4: a node answers alone under a view that a loss of power takes from its disk. */
   FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS("W4"),
   /** P12: an observer says what it holds, as a newcomer does. */

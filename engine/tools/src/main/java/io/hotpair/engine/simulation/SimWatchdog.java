@@ -463,6 +463,10 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     return register().read();
   }
 
+  World world() {
+    return world;
+  }
+
   /** What it held, if that is lost, until it decides again. */
   SimRegister register() {
     newest = register.read().version() >= newest.read().version() ? register : newest;

@@ -25,22 +25,21 @@ class BreaksTest {
    */
   private static final Map<Break, Long> RARE =
       Map.ofEntries(
-          Map.entry(Break.ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND, 6609L),
-          Map.entry(Break.ADMIT_BY_AN_EARLIER_VIEWS_REQUEST, 5762L),
-          Map.entry(Break.FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE, 4700L),
-          Map.entry(Break.FORGET_TO_FORCE_A_CUT, 3108L),
-          Map.entry(Break.ASK_FOR_THE_PREFIX_ONCE, 2733L),
-          Map.entry(Break.FORGET_THAT_A_HOST_LOST_ITS_POWER, 1423L),
+          Map.entry(Break.ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND, 8161L),
+          Map.entry(Break.ADMIT_BY_AN_EARLIER_VIEWS_REQUEST, 9095L),
+          Map.entry(Break.FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE, 4750L),
+          Map.entry(Break.FORGET_TO_FORCE_A_CUT, 4592L),
+          Map.entry(Break.ASK_FOR_THE_PREFIX_ONCE, 2890L),
+          Map.entry(Break.FORGET_THAT_A_HOST_LOST_ITS_POWER, 1613L),
           Map.entry(Break.COLD_START_WITHOUT_A_ROLL_CALL, 1286L),
           Map.entry(Break.FORGET_THE_FORMER_MEMBERS, 1087L),
-          Map.entry(Break.FORGET_A_PROMISE, 903L),
-          Map.entry(Break.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT, 814L),
-          Map.entry(Break.COUNT_AN_EARLIER_INCARNATIONS_ACKS, 743L),
-          Map.entry(Break.DRAW_THE_SAME_NUMBER_TWICE, 679L),
-          Map.entry(Break.FORGET_WHO_IS_BEING_ADMITTED, 661L),
-          Map.entry(Break.ADMIT_BY_TELLING_ONLY_THE_PRIMARY, 562L),
+          Map.entry(Break.FORGET_A_PROMISE, 7943L),
+          Map.entry(Break.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT, 1008L),
+          Map.entry(Break.COUNT_AN_EARLIER_INCARNATIONS_ACKS, 167L),
+          Map.entry(Break.DRAW_THE_SAME_NUMBER_TWICE, 1545L),
+          Map.entry(Break.ADMIT_BY_TELLING_ONLY_THE_PRIMARY, 2253L),
           Map.entry(Break.FORGET_TO_FORCE_WHAT_WAS_FOUND, 356L),
-          Map.entry(Break.SEND_BEFORE_FORCING_WHEN_ALONE, 232L),
+          Map.entry(Break.SEND_BEFORE_FORCING_WHEN_ALONE, 276L),
           Map.entry(Break.APPLY_BEFORE_FORCING_WHEN_ALONE, 155L),
           Map.entry(Break.FORGET_TO_FORCE_WHEN_ALONE, 143L),
           Map.entry(Break.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS, 138L));
@@ -54,6 +53,15 @@ class BreaksTest {
     BreakResult result = BreakResult.search(what, NODES, RARE.getOrDefault(what, 1L), MOST_SEEDS);
     System.out.println(result);
     assertTrue(result.isCaught(), result::toString);
+  }
+
+  @Test
+  void shouldSurviveAnIsolatedPrimaryThatRemembersTheNodeItIsAdding() {
+    for (long seed = 1; seed <= 20; seed++) {
+      WorldResult result =
+          Simulator.run(seed, NODES, 2, Set.of(Fault.LOSS), new IsolatedPrimary(), 0);
+      assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
+    }
   }
 
   /** Some breaks come with it, to be caught sooner. */
