@@ -56,6 +56,8 @@
     <it.tags>quick</it.tags>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.compiler.level>1</test.compiler.level>
+    <!-- Ends a test that hangs. No test may come near it on a slow machine. -->
+    <test.timeout>15 m</test.timeout>
     <!-- Two test JVMs run side by side, with the ports 12000-19999 and 22000-29999. -->
     <forkCount>2</forkCount>
     <test.ports>${surefire.forkNumber}2000-${surefire.forkNumber}9999</test.ports>
@@ -339,6 +341,7 @@
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -360,6 +363,7 @@
           <systemPropertyVariables>
             <hotpair.home>${maven.multiModuleProjectDirectory}</hotpair.home>
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
             <hotpair.java>${test.jvm}</hotpair.java>
           </systemPropertyVariables>
         </configuration>

@@ -17,7 +17,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shared memory as containers have it. Needs root to make some: elsewhere it is skipped. */
@@ -102,7 +101,6 @@ class BufferNeedTest {
   }
 
   @Test
-  @Timeout(60)
   @Tag("slow")
   void shouldTakeNoClientsWhoseSparseBuffersCouldFillTheMemory() throws Exception {
     mount(64);

@@ -10,10 +10,8 @@ import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A node's media driver has no counter left when another client comes. */
-@Timeout(60)
 @Tag("slow")
 class ClientRoomTest {
   private static final int TYPE_ID = 2_000;

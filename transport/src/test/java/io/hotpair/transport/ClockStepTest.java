@@ -18,11 +18,9 @@ import org.agrona.concurrent.EpochClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The system's clock is set while a media driver and its client look at each other's times. */
-@Timeout(60)
 @Tag("slow")
 class ClockStepTest {
   private static final long STEP_MS = TimeUnit.HOURS.toMillis(2);

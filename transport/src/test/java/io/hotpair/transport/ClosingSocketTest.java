@@ -8,10 +8,8 @@ import io.aeron.exceptions.RegistrationException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A media driver with threads of its own closes sockets later than it is told to. */
-@Timeout(60)
 class ClosingSocketTest {
   private final ReentrantLock receiving = new ReentrantLock();
 

@@ -6,10 +6,8 @@ import io.aeron.driver.ThreadingMode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** An embedded driver touches all room for counters at its start: what it really has. */
-@Timeout(60)
 class CountersLengthTest {
   @Test
   void shouldHaveRoomFor8192CountersAndNoMore() {

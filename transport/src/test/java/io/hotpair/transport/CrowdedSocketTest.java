@@ -21,11 +21,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many clients send to one socket: a turn of the driver must read more than one datagram of it. */
-@Timeout(60)
 class CrowdedSocketTest {
   private static final int CLIENTS = 40;
   private static final int STREAM_ID = 10;

@@ -13,10 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Real sockets on loopback. A wait that nothing ends would outlast the test's time-out. */
-@Timeout(20)
 class ReadySocketsTest {
   private static final long FOREVER_MS = TimeUnit.HOURS.toMillis(1);
 

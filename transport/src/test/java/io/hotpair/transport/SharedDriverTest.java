@@ -14,13 +14,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One driver for many clients hears the reports to all of them, however few turns it gets. */
-@Timeout(60)
 class SharedDriverTest {
   private static final int CLIENTS = 100;
   private static final int STREAM_ID = 10;

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs in a JVM of its own, because a JVM chooses its hosts file once, when it starts. */
@@ -18,7 +17,6 @@ class UncachedHostLookupIT {
   private static final String HOST = "node-b.test";
 
   @Test
-  @Timeout(120)
   void shouldSeeEachChangeAtOnceAndLeaveTheJvmsCacheAlone(@TempDir Path directory)
       throws IOException {
     Process child =

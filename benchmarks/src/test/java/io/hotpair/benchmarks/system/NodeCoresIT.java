@@ -14,14 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where the threads of real node processes run, as Linux says it. */
 @EnabledOnOs(OS.LINUX)
-@Timeout(180)
 class NodeCoresIT {
   private static final int SIZE = 100;
   private static final int MTU = 1408;

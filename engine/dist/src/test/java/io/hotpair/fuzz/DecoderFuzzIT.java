@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class DecoderFuzzIT {
   private static final int DEADLINE_SECONDS = 900;
 
   @Test
+  @Timeout(value = 365, unit = TimeUnit.DAYS) // its deadline depends on the requested duration
   void everyInputShouldBeAcceptedOrRejected(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path temp)
       throws Exception {
     Path results = DIRECTORY == null ? temp : Path.of(DIRECTORY).toAbsolutePath();

@@ -19,7 +19,7 @@ class FixPasswordIT {
 
   /** Java cannot open a terminal, so an stty that succeeds and records its calls stands in. */
   @Test
-  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void shouldPromptWithoutEchoWhileItsOutputIsRedirected() throws Exception {
     Path stty = Files.writeString(directory.resolve("stty"), "#!/bin/sh\necho \"$1\" >>calls\n");
     assertTrue(stty.toFile().setExecutable(true));

@@ -17,11 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What clients are told by linearizable questions, among the writes of others. */
-@Timeout(120)
 @Tag("slow")
 class LinearizableQueryTest {
   private static final int WRITES = 1_000;

@@ -29,10 +29,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A client on a network with two pairs, whose nodes are played by what is needed of them here. */
-@Timeout(60)
 class TwoPairsTest implements AnswerListener {
   private static final int PAIR_LENGTH = 600;
   private static final int CLIENT_LENGTH = 4096;

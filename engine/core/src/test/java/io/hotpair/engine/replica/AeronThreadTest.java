@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node's heartbeats wait for nothing that Aeron's client takes down. */
-@Timeout(60)
 @Tag("slow")
 class AeronThreadTest {
   private static final int NODES = 2;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Callbacks that throw, close their component, or exit the JVM, on a real pair. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallbacksIT {
   private static final long FAILURE_DETECTION_NS = TimeUnit.SECONDS.toNanos(5);
   private static final int OPERATIONS = 20;

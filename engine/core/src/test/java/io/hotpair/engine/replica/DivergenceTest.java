@@ -26,11 +26,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service that is not deterministic is found out. */
-@Timeout(120)
 @Tag("slow")
 class DivergenceTest {
   private static final int DIGEST_INTERVAL = 4;

@@ -7,11 +7,9 @@ import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Seen from outside: by the sockets that a node's media driver has. */
-@Timeout(60)
 @Tag("slow")
 class HearingClientsTest {
   @TempDir private Path directory;

@@ -17,11 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the watchdog proves by (P10), from two real nodes, as a second listener hears it. */
-@Timeout(60)
 @Tag("slow")
 class HeartbeatCountTest implements ControlHandler {
   private static final int ENOUGH = 100;

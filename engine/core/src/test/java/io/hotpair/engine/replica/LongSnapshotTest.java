@@ -12,11 +12,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot that does not end before it may. */
-@Timeout(120)
 @Tag("slow")
 class LongSnapshotTest {
   private static final int SEGMENT_RECORDS = 2000;

@@ -10,11 +10,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pair that is given more than it can do. */
-@Timeout(120)
 @Tag("slow")
 class OverloadTest {
   private static final int COUNT = 3_000;

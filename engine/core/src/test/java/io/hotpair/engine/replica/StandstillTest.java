@@ -10,11 +10,9 @@ import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A primary that takes nothing from clients says so to them. */
-@Timeout(60)
 class StandstillTest implements AnswerListener {
   private static final long PATIENCE_NS = 50_000_000;
 

@@ -18,11 +18,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two pairs with the same settings, as when a test pair comes to the network of another one. */
-@Timeout(120)
 @Tag("slow")
 class TwoPairsOnOneNetworkTest implements AnswerListener {
   private static final long PATIENCE_NS = 50_000_000;

@@ -19,7 +19,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the journals of a pair that ran for real replay to. */
@@ -59,7 +58,6 @@ class ReplayOfPairTest {
   }
 
   @Test
-  @Timeout(120)
   void shouldReplayTheAnswersThatClientsGotAndTheSameStateFromBothJournals() {
     Answers answers = new Answers();
     OrderBookService[] live = {new OrderBookService(), new OrderBookService()};

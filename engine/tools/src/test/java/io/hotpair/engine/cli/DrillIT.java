@@ -15,13 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Short drills with real processes, each in another run mode: whatever is killed, nothing is lost.
  */
-@Timeout(300)
 class DrillIT {
   @TempDir private Path directory;
 

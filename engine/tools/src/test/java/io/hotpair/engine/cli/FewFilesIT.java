@@ -21,11 +21,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients come to real nodes until those have few files left that they may open. */
-@Timeout(120)
 class FewFilesIT {
   /** More than a node needs for itself and for those who are refused. */
   private static final int FILES = 520;

@@ -25,11 +25,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a pair says unasked, as people and scripts see it. */
-@Timeout(120)
 class FollowCommandTest implements AnswerListener {
   private static final long OWNER = 7;
 

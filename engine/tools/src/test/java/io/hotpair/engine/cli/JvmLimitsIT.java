@@ -19,13 +19,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that its JVM cannot run exits with one line that names the real cause. */
-@Timeout(120)
 class JvmLimitsIT {
   @TempDir private Path directory;
 

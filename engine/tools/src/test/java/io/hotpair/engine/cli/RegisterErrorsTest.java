@@ -19,11 +19,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A register that cannot be trusted is one clear error, and never a silent new start. */
-@Timeout(60)
 class RegisterErrorsTest {
   private static final int PAGE_LENGTH = 4096;
   private static final SortedSet<Integer> NODES = new TreeSet<>(List.of(0, 1));

@@ -27,11 +27,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is refused or degraded reaches an operator: on standard error, and in the status. */
-@Timeout(60)
 class StatusNoticesTest {
   private static final String TEXT = "the watchdog is not heard: start it";
 

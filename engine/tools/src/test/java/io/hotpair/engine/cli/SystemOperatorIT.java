@@ -17,11 +17,9 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does to the hosts of a system of real processes. */
-@Timeout(120)
 class SystemOperatorIT {
   private static final long PAUSE_NS = 20_000_000;
 

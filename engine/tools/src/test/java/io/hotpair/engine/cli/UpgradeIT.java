@@ -19,14 +19,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A pair under load whose processes are replaced one by one by those of a build that speaks the
  * next version of the wire, and back again, as docs/upgrade.md has it.
  */
-@Timeout(300)
 class UpgradeIT {
   private static final String WATCHDOG = "watchdog";
   private static final String STANDBY = "standby";

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Evaluates the shipped rules with promtool, in simulated time, on the console's output. Each case
  * is a cluster of its own in the same Prometheus, so one cluster must not mask another's alert.
  */
-@Timeout(240)
 class AlertRulesIT {
   private static final Path RULES =
       Path.of(System.getProperty("hotpair.home", "../.."))

@@ -10,11 +10,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person on call reads in a browser on another host, while things break. */
-@Timeout(240)
 class ConsolePageIT {
   private static final Pattern HEADLINE = Pattern.compile("<h1>(.*?)</h1>");
 

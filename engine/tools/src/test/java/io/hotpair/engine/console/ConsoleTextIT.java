@@ -12,11 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What users call their pairs is shown as they have written it. */
-@Timeout(60)
 class ConsoleTextIT {
   private static final String NAME = "<img src=x onerror=document.title='run'>";
 

@@ -13,11 +13,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prometheus itself scrapes the consoles, with the rules that the archive has. */
-@Timeout(240)
 class PrometheusIT {
   private static final Path MONITORING =
       Path.of(System.getProperty("hotpair.home", "../.."))

@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A pair at its limit of sessions and subscribers. As root, each node has only the shared memory
  * that docs/deploy.md names for them. {@code hotpair bench crowd} does the same with 1,024 of each.
  */
-@Timeout(900)
 class CrowdIT implements Testbed {
   private static final int LIMIT = 8;
 

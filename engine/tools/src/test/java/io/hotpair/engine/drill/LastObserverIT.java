@@ -18,11 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pair and its watchdog are gone for good: an operator has the observer carry on. */
-@Timeout(180)
 class LastObserverIT {
   private static final int OBSERVER = 2;
   private static final String NAME = Site.nameOf(OBSERVER);

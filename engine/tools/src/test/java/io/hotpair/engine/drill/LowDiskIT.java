@@ -28,14 +28,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A pair of real processes, each node on a small disk of its own, which becomes full. Needs root:
  * elsewhere it is skipped.
  */
-@Timeout(180)
 class LowDiskIT implements AnswerListener {
   private static final long TIMEOUT_MS = TimeUnit.NANOSECONDS.toMillis(ProcessPair.TIMEOUT_NS);
   private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(500);

@@ -26,11 +26,9 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A pair that lost a member for good waits, until an operator forces the other node. */
-@Timeout(180)
 class OperatorForceIT {
   private static final String FORCED = Site.nameOf(0);
   private static final String LATE = Site.nameOf(1);

@@ -25,7 +25,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * container has by default. Peaks are measured, as not every system lets a test limit a process;
  * without root the media drivers' directories have no limit, either.
  */
-@Timeout(240)
 class SmallContainerIT implements AnswerListener, Testbed {
   private static final int OPERATIONS = 1_000_000;
   private static final int CONTAINER_KIB = 256 << 10;

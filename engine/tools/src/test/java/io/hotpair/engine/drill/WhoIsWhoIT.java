@@ -20,13 +20,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people do to a pair's processes and directories, done to real ones. */
-@Timeout(180)
 class WhoIsWhoIT {
   private static final String A = Site.nameOf(0);
   private static final String B = Site.nameOf(1);

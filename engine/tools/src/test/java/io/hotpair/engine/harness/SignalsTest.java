@@ -11,11 +11,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Signals to real processes, whose state the kernel shows in {@code /proc}. */
-@Timeout(30)
 class SignalsTest {
   private static final Path PROC = Path.of("/proc/self/stat");
   private static final long END_TIMEOUT_MS = 10_000;

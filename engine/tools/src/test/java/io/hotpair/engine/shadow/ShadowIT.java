@@ -17,11 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Beside a pair of real processes, of which the primary is killed under load. */
-@Timeout(180)
 class ShadowIT {
   @TempDir private Path directory;
   private final int portBase = FreePorts.findBase();

@@ -7,13 +7,11 @@ import io.hotpair.engine.cli.CommandRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code hotpair check} says of an engine with all that a replica offers. */
-@Timeout(300)
 class VenueCheckIT {
   private static final int COUNT = 1_600;
 

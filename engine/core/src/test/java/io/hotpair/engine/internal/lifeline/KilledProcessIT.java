@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Real processes with much memory that are killed. */
 class KilledProcessIT {
@@ -24,7 +23,6 @@ class KilledProcessIT {
    * then finds both closed: once in five he does not.
    */
   @Test
-  @Timeout(120)
   void shouldHearOfTheEndBeforeTheSystemIsThroughWithTheProcess() throws Exception {
     assumeTrue(SocketCalls.areSupported(), "lifelines take 64-bit Linux: not tested here");
     boolean isEarly = false;

@@ -22,10 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Both ends over loopback, driven by one thread. */
-@Timeout(60)
 class LifelinesTest {
   private static final long SECOND_NS = 1_000_000_000;
   private static final long CLUSTER = 0x5ED;

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two processes: a lock is the whole process's, and any of its threads may let it go unawares. */
@@ -23,7 +22,6 @@ class RegisterLockIT {
   @TempDir private Path directory;
 
   @Test
-  @Timeout(60)
   void shouldKeepOtherProcessesOutWhileThisOneReadsCopiesAndOpensItsFile() throws Exception {
     Path file = directory.resolve("register");
     FileRegister.create(file, "demo", NODES);

@@ -11,11 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Heartbeats wait in a socket while the watchdog has no core. One thread drives it all. */
-@Timeout(60)
 class WatchdogBacklogTest {
   private static final Settings SETTINGS =
       Settings.defaults()

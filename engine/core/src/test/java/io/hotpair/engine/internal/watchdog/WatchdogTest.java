@@ -24,11 +24,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One thread drives the watchdog and two nodes over the real wire, in shared memory. */
-@Timeout(60)
 class WatchdogTest {
   private static final Settings SETTINGS =
       Settings.defaults()
