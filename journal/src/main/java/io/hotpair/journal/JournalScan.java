@@ -104,6 +104,9 @@ public final class JournalScan implements JournalCursor {
         throw wentAway("record " + walk.nextSequence());
       }
       if (next.ordinal() == walk.segment().ordinal()) {
+        if (walk.next()) {
+          return true; // the node appended it, and then began a new segment
+        }
         throw walk.damaged("the segment ends before it", null);
       }
       goOn(next);

@@ -31,6 +31,9 @@ final class SegmentScanner implements AutoCloseable {
   private RecordCheck check = RecordCheck.OK;
   private boolean isRecordBehind;
 
+  /** A running node has appended a record since this scanner was opened. */
+  private boolean isGrowing;
+
   SegmentScanner(Path dataFile, long firstSequence) throws IOException {
     this(dataFile, firstSequence, 0);
   }
@@ -96,7 +99,8 @@ final class SegmentScanner implements AutoCloseable {
   /**
    * Moves to the next record as {@link #next}, and where there is none looks behind that place too.
    * Between those two looks a running node may have appended both, so it then looks for the first
-   * once more.
+   * once more. It does so only until it has seen the file grow: searching the rest of the file can
+   * take longer than the time between two records, so the scan would never end.
    *
    * @return false if no whole record follows; see {@link #check()} and {@link #isRecordBehind()}.
    */
@@ -105,9 +109,14 @@ final class SegmentScanner implements AutoCloseable {
     if (next(epochs)) {
       return true;
     }
-    isRecordBehind = hasRecordBehind();
-    windowLength = 0;
-    return next(epochs);
+    if (!isGrowing) {
+      isRecordBehind = hasRecordBehind();
+      windowLength = 0;
+      isGrowing = next(epochs);
+      return isGrowing;
+    }
+    windowLength = 0; // a later call sees what was appended meanwhile
+    return false;
   }
 
   /** Whether {@link #nextOfLive} found a whole record behind a place that has none. */

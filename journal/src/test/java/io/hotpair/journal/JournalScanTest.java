@@ -127,6 +127,39 @@ class JournalScanTest {
   }
 
   @Test
+  void shouldEndAlthoughANodeAppendsARecordForEachOneThatIsRead() {
+    Path directory = temp.resolve("live");
+    try (ChronicleJournal journal = JournalFixture.open(directory)) {
+      fixture.append(journal, 1, 100);
+      try (JournalScan scan = JournalScan.open(directory)) {
+        int count = 0;
+        while (count < 10 && scan.next()) {
+          count++;
+          fixture.append(journal, 1, 100);
+        }
+        assertEquals(2, count);
+        assertTrue(scan.next(), "a later call continues");
+      }
+    }
+  }
+
+  @Test
+  void shouldReadTheRestOfAGrowingSegmentAfterTheNodeHasRolled() {
+    Path directory = temp.resolve("live");
+    try (ChronicleJournal journal =
+        ChronicleJournal.open(JournalFixture.context(directory).segmentMaxRecords(5))) {
+      fixture.append(journal, 1, 100);
+      try (JournalScan scan = JournalScan.open(directory)) {
+        assertTrue(scan.next());
+        fixture.append(journal, 1, 100);
+        assertTrue(scan.next());
+        fixture.append(journal, 1, 100, 6);
+        assertEquals(6, JournalFixture.readEpochs(scan).size());
+      }
+    }
+  }
+
+  @Test
   void shouldTellOfEachSegmentWhatItHoldsAndWhatWasCut() {
     Path directory = temp.resolve("journal");
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
