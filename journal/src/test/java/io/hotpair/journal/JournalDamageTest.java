@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class JournalDamageTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldLeaveOutATornLastRecordWhereverItIsTorn() throws IOException {
     Path image = crashed();
     long last = JournalFiles.positionOf(segment(image), RECORDS);

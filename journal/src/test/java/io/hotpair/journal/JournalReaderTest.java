@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class JournalReaderTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldFollowACutAfterRefresh() {
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
       fixture.append(journal, 1, 100, 100);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +99,7 @@ class JournalScanTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldReadOnIntoWhatARunningNodeAppends() throws Exception {
     Path directory = temp.resolve("live");
     int records = 200_000;

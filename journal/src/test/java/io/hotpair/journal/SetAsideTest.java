@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class SetAsideTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepTheLastOnesOnly() throws IOException {
     for (int i = 0; i < 5; i++) {
       open().close();

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,7 @@ class ClientKeysTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
+  @Tag("slow")
   void shouldServeClientsInSessionsOfTheirOwn(Topology.Mode mode) {
     try (Group group = new Group(mode, 1)) {
       group.useKeys(() -> List.of(PAIR));
@@ -77,6 +79,7 @@ class ClientKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldNotHearAClientAsANode() {
     try (Group group = new Group(Topology.Mode.MULTICAST, 3)) {
       group.useKeys(() -> List.of(PAIR));
@@ -114,6 +117,7 @@ class ClientKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKeepAPeersStreamWhoseSessionIdAClientUses() {
     try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
       TestNode node = launchNode(group);
@@ -132,6 +136,7 @@ class ClientKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldRejectAClientsIngressStreamOnAPeersPort() {
     try (Group group = new Group(Topology.Mode.UNICAST, 2)) {
       TestNode node = launchNode(group);
@@ -144,6 +149,7 @@ class ClientKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSignAnswersWithTheKeyOfAnEndpointsCurrentClient() {
     try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
       TestNode node = launchNode(group);
@@ -162,6 +168,7 @@ class ClientKeysTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldValidateAndAuthorizeFollowMessagesOfBothVersions() {
     try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
       TestNode node = launchNode(group);

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Processes with keys, without, and with others: over a real network. */
+@Tag("slow")
 class KeysTest {
   private static final WireKey OLD = DatagramSealTest.key(1);
   private static final WireKey NEW = DatagramSealTest.key(2);

@@ -13,6 +13,7 @@ import io.hotpair.fix.FixOperation.Kind;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FixServiceTest {
@@ -235,6 +236,7 @@ class FixServiceTest {
 
   /** A service that throws stops its node. */
   @Test
+  @Tag("slow")
   void shouldNeverThrowWhateverComes() {
     long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class PasswordsTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldKnowTheNewPasswordAndTheOldOneWhileItsLineIsThere() throws IOException {
     String old = Passwords.line("ALICE", "alice", OLD);
     Passwords passwords = new Passwords(file("# traders", "", old));

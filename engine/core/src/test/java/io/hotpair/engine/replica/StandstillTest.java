@@ -9,10 +9,12 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.samples.TallyService;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A primary that takes nothing from clients says so to them. */
+@Tag("slow")
 class StandstillTest implements AnswerListener {
   private static final long PATIENCE_NS = 50_000_000;
 

@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ class StatusNoticesTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldEndWithThreeWhileThePairIsNotWhole() throws Exception {
     List<Member> both = List.of(new Member(0, 1), new Member(1, 2));
     AtomicReference<View> view = new AtomicReference<>(new View(1, 1, 0, both.subList(0, 1)));

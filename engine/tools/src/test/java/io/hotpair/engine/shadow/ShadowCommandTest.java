@@ -182,6 +182,7 @@ class ShadowCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void shouldSayWhereTheNewBuildWouldStopTheReplicas() throws IOException {
     recordTally();
     String present = "--against=" + ServiceJar.tally(directory);
