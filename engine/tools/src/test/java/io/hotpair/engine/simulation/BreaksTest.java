@@ -25,24 +25,30 @@ class BreaksTest {
    */
   private static final Map<Break, Long> RARE =
       Map.ofEntries(
-          Map.entry(Break.ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND, 8161L),
           Map.entry(Break.ADMIT_BY_AN_EARLIER_VIEWS_REQUEST, 9095L),
+          Map.entry(Break.ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND, 8161L),
+          Map.entry(Break.FORGET_A_PROMISE, 7943L),
           Map.entry(Break.FORGET_TO_FORCE_WHAT_IT_HOLDS_WHEN_LEFT_ALONE, 4750L),
           Map.entry(Break.FORGET_TO_FORCE_A_CUT, 4592L),
           Map.entry(Break.ASK_FOR_THE_PREFIX_ONCE, 2890L),
+          Map.entry(Break.ADMIT_BY_TELLING_ONLY_THE_PRIMARY, 2253L),
           Map.entry(Break.FORGET_THAT_A_HOST_LOST_ITS_POWER, 1613L),
+          Map.entry(Break.DRAW_THE_SAME_NUMBER_TWICE, 1545L),
           Map.entry(Break.COLD_START_WITHOUT_A_ROLL_CALL, 1286L),
           Map.entry(Break.FORGET_THE_FORMER_MEMBERS, 1087L),
-          Map.entry(Break.FORGET_A_PROMISE, 7943L),
           Map.entry(Break.FORGET_TO_FORCE_BEFORE_A_SNAPSHOT, 1008L),
-          Map.entry(Break.COUNT_AN_EARLIER_INCARNATIONS_ACKS, 167L),
-          Map.entry(Break.DRAW_THE_SAME_NUMBER_TWICE, 1545L),
-          Map.entry(Break.ADMIT_BY_TELLING_ONLY_THE_PRIMARY, 2253L),
+          Map.entry(Break.COUNT_A_HOLD_BEFORE_IT_IS_ALIGNED, 955L),
+          Map.entry(Break.GIVE_UP_A_NEWCOMER_AFTER_ASKING_FOR_IT, 955L),
           Map.entry(Break.FORGET_TO_FORCE_WHAT_WAS_FOUND, 356L),
+          Map.entry(Break.BELIEVE_A_VIEW_ADDRESSED_TO_AN_EARLIER_INCARNATION, 296L),
           Map.entry(Break.SEND_BEFORE_FORCING_WHEN_ALONE, 276L),
+          Map.entry(Break.COUNT_AN_EARLIER_INCARNATIONS_ACKS, 167L),
+          Map.entry(Break.TAKE_OVER_WITHOUT_ALL_MEMBERS, 165L),
+          Map.entry(Break.FORGET_WHAT_A_DIRECTORY_HAD, 157L),
           Map.entry(Break.APPLY_BEFORE_FORCING_WHEN_ALONE, 155L),
           Map.entry(Break.FORGET_TO_FORCE_WHEN_ALONE, 143L),
-          Map.entry(Break.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS, 138L));
+          Map.entry(Break.FORGET_TO_FORCE_WHAT_THE_REGISTER_HAS, 138L),
+          Map.entry(Break.FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT, 118L));
 
   private static final int NODES = 3;
 
