@@ -10,8 +10,8 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
                    id="102"
-                   version="4"
-                   semanticVersion="4.0"
+                   version="5"
+                   semanticVersion="5.0"
                    byteOrder="littleEndian">
   <types>
     <composite name="messageHeader">

@@ -13,17 +13,14 @@ import org.agrona.MutableDirectBuffer;
  * <p>Builds whose versions of the wire are neighbours understand each other, so that processes are
  * upgraded one by one: what a newer version has behind the fields that are known here is passed
  * over, and decoders are told the version of the frame, for which they know what it lacks. A frame
- * of this version has to fit exactly.
+ * of this version has to fit exactly, and so does one of version 4 ({@link Version4Layout}).
  */
 final class FrameCheck {
   static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
   static final int NO_TEMPLATE = -1;
   static final int VERSION = MessageHeaderDecoder.SCHEMA_VERSION;
 
-  /** The first of which this holds; those before it knew only themselves. */
-  private static final int FIRST_VERSION = 4;
-
-  static final int OLDEST_VERSION = Math.max(FIRST_VERSION, VERSION - 1);
+  static final int OLDEST_VERSION = VERSION - 1;
   static final int NEWEST_VERSION = VERSION + 1;
 
   private static final int GROUP_HEADER_LENGTH = 4;
@@ -32,6 +29,9 @@ final class FrameCheck {
   private final FrameRejections rejections;
   private int version;
   private int blockLength;
+
+  /** The sizes that the frame must have if it is of version 4; null for other versions. */
+  private Version4Layout released;
 
   FrameCheck(FrameRejections rejections) {
     this.rejections = rejections;
@@ -61,7 +61,13 @@ final class FrameCheck {
       return NO_TEMPLATE;
     }
     blockLength = uint16(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset());
-    return uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
+    int templateId = uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
+    released = version == Version4Layout.VERSION ? Version4Layout.of(templateId) : null;
+    if (version == Version4Layout.VERSION && released == null) {
+      rejections.reject(Reason.TEMPLATE);
+      return NO_TEMPLATE;
+    }
+    return templateId;
   }
 
   /** Of the frame: what a decoder is told. */
@@ -76,19 +82,19 @@ final class FrameCheck {
 
   /** A message that is only a block. */
   boolean block(int length, int knownLength) {
-    return isBlock(blockLength, knownLength) && ends(HEADER_LENGTH + blockLength, length);
+    return hasBlock(knownLength) && ends(HEADER_LENGTH + blockLength, length);
   }
 
   /** A block and one group. */
   boolean blockAndGroup(
       DirectBuffer buffer, int offset, int length, int knownLength, int knownEntryLength) {
     int groupOffset = HEADER_LENGTH + blockLength;
-    if (!isBlock(blockLength, knownLength) || !atLeast(groupOffset + GROUP_HEADER_LENGTH, length)) {
+    if (!hasBlock(knownLength) || !atLeast(groupOffset + GROUP_HEADER_LENGTH, length)) {
       return false;
     }
     int entryLength = uint16(buffer, offset + groupOffset);
     int entries = uint16(buffer, offset + groupOffset + Short.BYTES);
-    return isBlock(entryLength, knownEntryLength)
+    return fits(entryLength, released == null ? knownEntryLength : released.entryLength)
         && ends(groupOffset + GROUP_HEADER_LENGTH + (long) entries * entryLength, length);
   }
 
@@ -99,11 +105,12 @@ final class FrameCheck {
 
   /** A block and some variable-length fields, of which an older version may have fewer. */
   boolean blockAndData(DirectBuffer buffer, int offset, int length, int knownLength, int fields) {
-    if (!isBlock(blockLength, knownLength)) {
+    if (!hasBlock(knownLength)) {
       return false;
     }
-    long end = HEADER_LENGTH + blockLength;
-    for (int i = 0; i < fields && !(version < VERSION && end == length); i++) {
+    long end = (long) HEADER_LENGTH + blockLength;
+    int expected = released == null ? fields : released.dataFields;
+    for (int i = 0; i < expected && !(mayBeShorter() && end == length); i++) {
       if (!atLeast(end + DATA_HEADER_LENGTH, length)) {
         return false;
       }
@@ -148,12 +155,19 @@ final class FrameCheck {
     }
   }
 
-  private boolean isBlock(int actual, int known) {
-    boolean isFitting =
-        version == VERSION
-            ? actual == known
-            : version < VERSION ? actual <= known : actual >= known;
-    return isFitting || rejections.reject(Reason.BLOCK_LENGTH);
+  private boolean hasBlock(int knownLength) {
+    return fits(blockLength, released == null ? knownLength : released.blockLength);
+  }
+
+  private boolean fits(int actual, int expected) {
+    return actual == expected
+        || (actual > expected ? version > VERSION : mayBeShorter())
+        || rejections.reject(Reason.BLOCK_LENGTH);
+  }
+
+  /** True for an older version whose exact sizes this build does not know. */
+  private boolean mayBeShorter() {
+    return version < VERSION && released == null;
   }
 
   private boolean atLeast(long needed, int length) {

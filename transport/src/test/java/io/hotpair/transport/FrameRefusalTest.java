@@ -43,6 +43,10 @@ class FrameRefusalTest {
     return FrameSamples.all().entrySet().stream();
   }
 
+  static Stream<Map.Entry<String, byte[]>> version4Frames() {
+    return FrameSamples.ofVersion4().entrySet().stream();
+  }
+
   @ParameterizedTest
   @MethodSource("frames")
   void shouldTakeEveryWellFormedFrame(Map.Entry<String, byte[]> sample) {
@@ -77,8 +81,8 @@ class FrameRefusalTest {
       for (int change = 1; change < 256; change++) {
         byte[] frame = sample.getValue().clone();
         frame[i] ^= (byte) change;
-        if (i == VERSION_OFFSET && frame[i] == sample.getValue()[i] + 1) {
-          continue; // the next version may well have changed nothing here
+        if (i == VERSION_OFFSET && Math.abs(frame[i] - sample.getValue()[i]) == 1) {
+          continue; // an adjacent version may have the same layout
         }
         deliver(sample.getKey(), frame);
         changes++;
@@ -101,6 +105,24 @@ class FrameRefusalTest {
       }
     }
     assertEquals(0, listener.heard);
+  }
+
+  @ParameterizedTest
+  @MethodSource("version4Frames")
+  void shouldAcceptAVersion4FrameOnlyWithItsExactLayout(Map.Entry<String, byte[]> sample) {
+    byte[] frame = sample.getValue();
+    deliver(sample.getKey(), frame);
+    assertEquals(1, listener.heard);
+    assertEquals(0, rejections.total());
+
+    for (int length = HEADER_LENGTH; length < frame.length; length++) {
+      byte[] truncated = Arrays.copyOf(frame, length);
+      // A header that admits to the shorter block must not make the frame acceptable.
+      truncated[0] = (byte) Math.min(frame[0] & 0xFF, length - HEADER_LENGTH);
+      deliver(sample.getKey(), truncated);
+    }
+    assertEquals(1, listener.heard);
+    assertEquals(frame.length - HEADER_LENGTH, rejections.total());
   }
 
   @Test

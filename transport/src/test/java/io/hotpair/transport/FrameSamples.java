@@ -46,6 +46,36 @@ final class FrameSamples {
     return samples.frames;
   }
 
+  /** The messages that version 4 has, without the fields that were added since. */
+  static Map<String, byte[]> ofVersion4() {
+    Map<String, byte[]> older = new LinkedHashMap<>();
+    all()
+        .forEach(
+            (name, frame) -> {
+              Version4Layout layout = Version4Layout.of(new UnsafeBuffer(frame).getShort(2));
+              if (layout != null) {
+                older.put(name, downgrade(frame, layout));
+              }
+            });
+    return older;
+  }
+
+  private static byte[] downgrade(byte[] frame, Version4Layout layout) {
+    UnsafeBuffer from = new UnsafeBuffer(frame);
+    int tailStart = MessageHeaderEncoder.ENCODED_LENGTH + from.getShort(0);
+    int tailEnd = layout.entryLength > 0 ? frame.length : tailStart;
+    for (int i = 0; i < layout.dataFields; i++) {
+      tailEnd += Integer.BYTES + from.getInt(tailEnd);
+    }
+    int blockEnd = MessageHeaderEncoder.ENCODED_LENGTH + layout.blockLength;
+    UnsafeBuffer to = new UnsafeBuffer(new byte[blockEnd + tailEnd - tailStart]);
+    to.putBytes(0, frame, 0, blockEnd);
+    to.putBytes(blockEnd, frame, tailStart, tailEnd - tailStart);
+    to.putShort(0, (short) layout.blockLength);
+    to.putShort(VERSION_OFFSET, (short) Version4Layout.VERSION);
+    return to.byteArray();
+  }
+
   /** The same message with more in its block, in the entries of its group, and behind all. */
   static byte[] ofNextVersion(String name, byte[] frame) {
     UnsafeBuffer from = new UnsafeBuffer(frame);

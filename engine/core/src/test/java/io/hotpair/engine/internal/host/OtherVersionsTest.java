@@ -45,7 +45,7 @@ class OtherVersionsTest implements CatchUpHandler {
     assertEquals(2, notices.current().size());
     String text = notices.current().get(0).text();
     assertTrue(
-        text.contains("speaks version 3 of the wire, and this one understands 4 to 5"), text);
+        text.contains("speaks version 3 of the wire, and this one understands 4 to 6"), text);
   }
 
   @Override
