@@ -11,6 +11,10 @@
   <artifactId>hotpair-benchmarks</artifactId>
   <name>Hotpair benchmarks</name>
 
+  <properties>
+    <module.name>io.hotpair.benchmarks</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

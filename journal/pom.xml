@@ -11,6 +11,10 @@
   <artifactId>hotpair-journal</artifactId>
   <name>Hotpair journal</name>
 
+  <properties>
+    <module.name>io.hotpair.journal</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>net.openhft</groupId>

@@ -12,6 +12,7 @@
   <name>Hotpair transport</name>
 
   <properties>
+    <module.name>io.hotpair.transport</module.name>
     <!-- Held by the hotpair script while it has something built. -->
     <hotpair.lock>${maven.multiModuleProjectDirectory}/pom.xml</hotpair.lock>
   </properties>

@@ -13,6 +13,10 @@
   <name>Hotpair core</name>
   <description>What a trading engine embeds: replica, watchdog, client.</description>
 
+  <properties>
+    <module.name>io.hotpair.core</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

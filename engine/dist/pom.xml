@@ -13,6 +13,10 @@
   <name>Hotpair engine</name>
   <description>Everything in one dependency, and what the hotpair script runs.</description>
 
+  <properties>
+    <module.name>io.hotpair.launcher</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

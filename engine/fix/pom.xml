@@ -13,6 +13,10 @@
   <name>Hotpair FIX gateway</name>
   <description>FIX 4.4 for the order book, with sessions that survive: a program to copy from.</description>
 
+  <properties>
+    <module.name>io.hotpair.fix</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

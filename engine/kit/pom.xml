@@ -13,6 +13,10 @@
   <name>Hotpair test kit</name>
   <description>A real pair inside a JUnit test, whose nodes can be killed, paused and cut off.</description>
 
+  <properties>
+    <module.name>io.hotpair.kit</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

@@ -13,6 +13,10 @@
   <name>Hotpair samples</name>
   <description>Engines to try it with: an order book, a risk check, clearing and a key-value service, and order flow for them.</description>
 
+  <properties>
+    <module.name>io.hotpair.samples</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

@@ -13,6 +13,10 @@
   <name>Hotpair tools</name>
   <description>The commands: nodes, drills, the simulator, journal tools.</description>
 
+  <properties>
+    <module.name>io.hotpair.tools</module.name>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.hotpair</groupId>

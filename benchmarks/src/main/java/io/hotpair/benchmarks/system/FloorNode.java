@@ -30,7 +30,7 @@ public final class FloorNode {
     Thread thread =
         new Thread(
             () -> {
-              PinnedAgent.pin(settings.getInt(Setting.CPU_SEQUENCER, PinnedAgent.ANY_CORE, 1023));
+              PinnedAgent.pin(settings.getInt(Setting.CPU_SEQUENCER));
               relay(hops, settings, lifetime, isEnding);
             },
             "floor");

@@ -178,7 +178,7 @@ public record HotpairSystem(
           !own.get(Setting.CPU_SEQUENCER).equals(Setting.CPU_SEQUENCER.defaultValue());
       return isPinned || process.equals(CLIENT)
           ? own
-          : own.with(Setting.CPU_SEQUENCER, cores.coreOf(own.getInt(Setting.NODE_ID, 0, 99)));
+          : own.with(Setting.CPU_SEQUENCER, cores.coreOf(own.getInt(Setting.NODE_ID)));
     }
 
     @Override

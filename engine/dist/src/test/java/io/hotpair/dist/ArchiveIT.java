@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,6 +50,23 @@ class ArchiveIT {
       Files.writeString(caller, "#!/bin/sh\nexec '" + found(tool) + "' \"$@\"\n");
       assertTrue(caller.toFile().setExecutable(true));
     }
+  }
+
+  @Test
+  void shouldGiveEachJarAModuleNameAndPackagesOfItsOwn() throws IOException {
+    Set<String> names = new TreeSet<>();
+    Set<String> packages = new HashSet<>();
+    try (DirectoryStream<Path> jars =
+        Files.newDirectoryStream(archive.resolve("lib"), "hotpair*")) {
+      for (Path jar : jars) {
+        ModuleDescriptor module = ModuleFinder.of(jar).findAll().iterator().next().descriptor();
+        names.add(module.name());
+        module.packages().forEach(name -> assertTrue(packages.add(name), name + " is split"));
+      }
+    }
+
+    assertTrue(names.contains("io.hotpair.core"), names::toString);
+    assertTrue(names.stream().allMatch(name -> name.startsWith("io.hotpair.")), names::toString);
   }
 
   private static Path only(Path parent, String pattern) throws IOException {

@@ -123,11 +123,9 @@ public final class HotpairClient implements AutoCloseable {
     this.context = context;
     listener = new RedeliveredAnswers(context.listener, deliveries);
     sendAgainAfterNs = context.sendAgainAfterNs;
-    timeoutNs =
-        TimeUnit.MILLISECONDS.toNanos(
-            context.settings.getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE));
+    timeoutNs = TimeUnit.MILLISECONDS.toNanos(context.settings.getLong(Setting.SESSION_TIMEOUT_MS));
     clusterName = ClientContext.clusterName(context.settings);
-    isOneAnswerEnough = context.settings.getLong(Setting.SECOND_ANSWER_US, 0, 100_000) > 0;
+    isOneAnswerEnough = context.settings.getLong(Setting.SECOND_ANSWER_US) > 0;
     queries = new Queries(sendAgainAfterNs, this::ask);
     Host host = Host.of(context.settings);
     idle = host.threads().idle().newStrategy();

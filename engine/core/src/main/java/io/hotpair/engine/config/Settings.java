@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 
@@ -57,6 +57,38 @@ public final class Settings {
     return new Settings(values, file.toString()).withSystemProperties();
   }
 
+  /**
+   * Returns settings with the given values, which override system properties and defaults.
+   *
+   * @param values by key, such as {@code hotpair.node.id}. A value is a string, taken literally, or
+   *     a {@link Duration}, {@link Path}, number, boolean or enum constant that fits the setting.
+   * @return the settings.
+   * @throws SettingsException if a key is unknown, or a value is null or not allowed.
+   */
+  public static Settings of(Map<String, ?> values) {
+    SettingsBuilder builder = builder();
+    values.forEach((key, value) -> builder.set(named(key, ""), value));
+    return builder.build();
+  }
+
+  /**
+   * Returns a builder that starts from {@link #defaults}.
+   *
+   * @return a new builder.
+   */
+  public static SettingsBuilder builder() {
+    return new SettingsBuilder(new Settings(Map.of(), "set in code").withSystemProperties());
+  }
+
+  /**
+   * Returns a builder that starts from these settings.
+   *
+   * @return a new builder.
+   */
+  public SettingsBuilder toBuilder() {
+    return new SettingsBuilder(this);
+  }
+
   /** Settings that were read already, overridden by this process's system properties. */
   static Settings of(Map<Setting, String> values, String origin) {
     return new Settings(values, origin).withSystemProperties();
@@ -89,6 +121,9 @@ public final class Settings {
   }
 
   private static String nearest(String key) {
+    if (Setting.of(PREFIX + key) != null) {
+      return "; did you mean '" + PREFIX + key + "'?";
+    }
     String part = key.substring(key.lastIndexOf('.') + 1);
     for (Setting setting : Setting.values()) {
       if (setting.key().endsWith(part)) {
@@ -107,8 +142,18 @@ public final class Settings {
    */
   public Settings with(Setting setting, Object value) {
     Map<Setting, String> merged = copy();
-    merged.put(setting, value.toString());
+    merged.put(setting, textOf(setting, value));
     return new Settings(merged, origin);
+  }
+
+  private static String textOf(Setting setting, Object value) {
+    if (value instanceof Duration duration && setting.type() instanceof SettingType.Time time) {
+      return time.text(duration);
+    }
+    if (value instanceof Enum<?> constant && setting.type() instanceof SettingType.Choice) {
+      return SettingType.nameOf(constant);
+    }
+    return value.toString();
   }
 
   /**
@@ -204,6 +249,63 @@ public final class Settings {
     return values.getOrDefault(setting, setting.defaultValue());
   }
 
+  /** Returns the value after checking it against the setting's declared type and range. */
+  String checked(Setting setting) {
+    String value = get(setting);
+    if (!setting.type().allows(value)) {
+      throw refuse(setting, "must be " + setting.allowedValues());
+    }
+    return value;
+  }
+
+  /**
+   * Returns the value of a whole-number setting.
+   *
+   * @param setting the setting to read.
+   * @return its value or default.
+   * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
+   */
+  public long getLong(Setting setting) {
+    return Long.parseLong(checked(setting));
+  }
+
+  /**
+   * Returns the value of a whole-number setting whose range fits an {@code int}.
+   *
+   * @param setting the setting to read.
+   * @return its value or default.
+   * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
+   */
+  public int getInt(Setting setting) {
+    return Math.toIntExact(getLong(setting));
+  }
+
+  /**
+   * Returns the value of a decimal setting.
+   *
+   * @param setting the setting to read.
+   * @return its value or default.
+   * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
+   */
+  public double getDouble(Setting setting) {
+    return Double.parseDouble(checked(setting));
+  }
+
+  /**
+   * Returns the value of a setting whose key ends in a time unit.
+   *
+   * @param setting the setting to read.
+   * @return its value or default.
+   * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
+   * @throws IllegalArgumentException if the setting is not a duration.
+   */
+  public Duration getDuration(Setting setting) {
+    if (setting.type() instanceof SettingType.Time time) {
+      return Duration.of(getLong(setting), time.unit().toChronoUnit());
+    }
+    throw new IllegalArgumentException(setting.key() + " is not a duration");
+  }
+
   /**
    * Value of a setting that is a whole number.
    *
@@ -287,7 +389,7 @@ public final class Settings {
   public <E extends Enum<E>> E getEnum(Setting setting, Class<E> type) {
     StringBuilder names = new StringBuilder();
     for (E constant : type.getEnumConstants()) {
-      String name = constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+      String name = SettingType.nameOf(constant);
       if (name.equals(get(setting))) {
         return constant;
       }

@@ -211,7 +211,7 @@ public final class SystemSettings {
         nodes.append(file.hosts.get(host));
       }
     }
-    int portBase = common.getInt(Setting.PORT_BASE, 1024, 65_000) + PORTS * place;
+    int portBase = common.getInt(Setting.PORT_BASE) + PORTS * place;
     Settings settings =
         common
             .with(Setting.CLUSTER, file.name + "." + component)

@@ -127,7 +127,7 @@ final class WrittenValue {
   }
 
   private boolean isPath() {
-    return isDirectory() || setting.key().endsWith(".file") || setting == Setting.CLIENT_KEYS;
+    return setting.type().equals(SettingType.PATH);
   }
 
   private boolean isDirectory() {

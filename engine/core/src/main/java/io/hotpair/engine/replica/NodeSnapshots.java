@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.identity.Terms;
@@ -113,7 +114,7 @@ final class NodeSnapshots implements AutoCloseable {
   }
 
   private long heldFrom(Node node) {
-    if (settings.policy() == SnapshotSettings.RetentionPolicy.KEEP) {
+    if (settings.policy() == RetentionPolicy.KEEP) {
       return Retention.KEEP_ALL;
     }
     return Math.max(node.heldFrom(), journal.lastSequence() - settings.holdRecords());

@@ -41,9 +41,8 @@ final class OutputRetention {
   private long datedMs;
 
   OutputRetention(Settings settings) {
-    maxBytes = settings.getLong(Setting.OUTPUT_LOG_BYTES, 1 << 20, Long.MAX_VALUE >> 1);
-    maxAgeMs =
-        TimeUnit.HOURS.toMillis(settings.getLong(Setting.OUTPUT_LOG_HOURS, 1, Short.MAX_VALUE));
+    maxBytes = settings.getLong(Setting.OUTPUT_LOG_BYTES);
+    maxAgeMs = TimeUnit.HOURS.toMillis(settings.getLong(Setting.OUTPUT_LOG_HOURS));
     segmentBytes = Math.min(maxBytes / SEGMENTS_PER_LIMIT, MAX_SEGMENT_BYTES);
   }
 

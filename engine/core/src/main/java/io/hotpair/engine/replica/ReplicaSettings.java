@@ -7,12 +7,10 @@ import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.internal.host.HeartbeatInterval;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.OutOfMemory;
-import io.hotpair.engine.internal.host.PinnedAgent;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.PipelineSettings;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.transport.Topology;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +19,6 @@ import org.agrona.BitUtil;
 /** What the settings say about a replica: read and checked once, before anything is started. */
 final class ReplicaSettings {
   private static final int PENDING_CAPACITY = 1 << 21;
-  private static final int MAX_CLIENTS = 1024;
   private static final long SEND_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** A duty cycle has some stages, and a heartbeat is due behind it. */
@@ -70,47 +67,43 @@ final class ReplicaSettings {
       throw refuseRing();
     }
     snapshots = SnapshotSettings.of(settings);
-    nodeId = settings.getInt(Setting.NODE_ID, 0, Topology.MAX_NODE_ID);
+    nodeId = settings.getInt(Setting.NODE_ID);
     isObserver = host.topology().observerIds().contains(nodeId);
     if (!host.topology().nodeIds().contains(nodeId) && !isObserver) {
       throw settings.refuse(
           Setting.NODE_ID, "must be one of " + host.topology().nodeIds() + " (hotpair.nodes)");
     }
-    sequencingCore = PinnedAgent.coreOf(settings, Setting.CPU_SEQUENCER);
-    applyCore = PinnedAgent.coreOf(settings, Setting.CPU_APPLY);
+    sequencingCore = settings.getInt(Setting.CPU_SEQUENCER);
+    applyCore = settings.getInt(Setting.CPU_APPLY);
     long intervalNs = host.threads().heartbeatNs(HeartbeatInterval.ofNs(settings));
     heartbeatIntervalNs = isObserver ? Math.max(intervalNs, OBSERVER_HEARTBEAT_NS) : intervalNs;
-    forceRecords = readForce(Setting.FORCE_RECORDS, Long.MAX_VALUE >> 1);
-    forceIntervalNs =
-        TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US, Integer.MAX_VALUE));
-    writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB, 0, 1 << 20) << 10;
+    forceRecords = readForce(Setting.FORCE_RECORDS);
+    forceIntervalNs = TimeUnit.MICROSECONDS.toNanos(readForce(Setting.FORCE_INTERVAL_US));
+    writeBehindBytes = settings.getLong(Setting.WRITE_BEHIND_KIB) << 10;
     clusterName = settings.get(Setting.CLUSTER);
     directory = Path.of(settings.get(Setting.DIR));
   }
 
   private PipelineSettings readPipeline() {
-    int maxLength = all.getInt(Setting.OPERATION_MAX_LENGTH, 512, Topology.MAX_PAYLOAD_LENGTH);
+    int maxLength = all.getInt(Setting.OPERATION_MAX_LENGTH);
     return new PipelineSettings(
         readRingSize(maxLength),
         Math.max(PENDING_CAPACITY, 16 * BitUtil.findNextPositivePowerOfTwo(maxLength)),
         new Terms(
-            maxLength,
-            readPowerOfTwo(Setting.SESSION_WINDOW, 1),
-            all.getLong(Setting.DIGEST_INTERVAL, 1, Integer.MAX_VALUE)),
-        all.getInt(Setting.CLIENTS_MAX, 1, MAX_CLIENTS),
-        TimeUnit.MILLISECONDS.toNanos(
-            all.getLong(Setting.SESSION_TIMEOUT_MS, 100, Integer.MAX_VALUE)),
+            maxLength, all.getInt(Setting.SESSION_WINDOW), all.getLong(Setting.DIGEST_INTERVAL)),
+        all.getInt(Setting.CLIENTS_MAX),
+        all.getDuration(Setting.SESSION_TIMEOUT_MS).toNanos(),
         all.getEnum(Setting.DURABILITY, Durability.class),
         new PipelineSettings.Waits(
             SEND_PATIENCE_NS,
-            TimeUnit.MICROSECONDS.toNanos(all.getLong(Setting.ACK_HOLD_US, 0, 100_000)),
-            TimeUnit.MICROSECONDS.toNanos(all.getLong(Setting.SECOND_ANSWER_US, 0, 100_000)),
+            all.getDuration(Setting.ACK_HOLD_US).toNanos(),
+            all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
             Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT)));
   }
 
   /** Where nobody set it, the ring takes half the room at most. */
   private int readRingSize(int maxLength) {
-    int slots = readPowerOfTwo(Setting.RING_SIZE, LEAST_SLOTS);
+    int slots = all.getInt(Setting.RING_SIZE);
     if (!all.isGiven(Setting.RING_SIZE)) {
       while (slots > LEAST_SLOTS && (long) slots * maxLength > roomBesideHeap() / 2) {
         slots /= 2;
@@ -119,17 +112,8 @@ final class ReplicaSettings {
     return slots;
   }
 
-  private int readPowerOfTwo(Setting setting, int least) {
-    int value = all.getInt(setting, least, 1 << 20);
-    if (!BitUtil.isPowerOfTwo(value)) {
-      throw all.refuse(
-          setting, "must be a power of two, such as " + BitUtil.findNextPositivePowerOfTwo(value));
-    }
-    return value;
-  }
-
-  private long readForce(Setting setting, long most) {
-    long value = all.getLong(setting, 0, most);
+  private long readForce(Setting setting) {
+    long value = all.getLong(setting);
     if (value > 0 && pipeline.durability() == Durability.FORCED) {
       throw all.refuse(
           setting,

@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.config.RetentionPolicy;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.snapshot.SnapshotSchedule;
@@ -27,7 +28,6 @@ record SnapshotSettings(
     Path archive,
     long holdRecords,
     long diskLowBytes) {
-  private static final long MOST = Long.MAX_VALUE >> 1;
   private static final long MIN_SEGMENT_BYTES = 16 << 20;
   private static final long MAX_SEGMENT_BYTES = 1 << 30;
 
@@ -35,13 +35,6 @@ record SnapshotSettings(
    * So many records are sent, journaled and applied while a snapshot comes and the rest follows.
    */
   private static final int RECORDS_TO_REPLAY = 5;
-
-  /** What becomes of journal segments that no snapshot and no peer needs. */
-  enum RetentionPolicy {
-    DELETE,
-    ARCHIVE,
-    KEEP
-  }
 
   /**
    * Records that a follower must miss to get a snapshot instead. Not where the journal is kept: it
@@ -63,20 +56,20 @@ record SnapshotSettings(
     if (policy == RetentionPolicy.ARCHIVE && archive.isEmpty()) {
       throw settings.refuse(Setting.RETENTION_ARCHIVE_DIR, "must be set to archive segments");
     }
-    long operations = settings.getLong(Setting.SNAPSHOT_OPERATIONS, 0, MOST);
-    long bytes = settings.getLong(Setting.SNAPSHOT_BYTES, 0, MOST);
-    long seconds = settings.getLong(Setting.SNAPSHOT_INTERVAL_S, 0, Integer.MAX_VALUE);
+    long operations = settings.getLong(Setting.SNAPSHOT_OPERATIONS);
+    long bytes = settings.getLong(Setting.SNAPSHOT_BYTES);
+    long seconds = settings.getLong(Setting.SNAPSHOT_INTERVAL_S);
     boolean isOff = operations == 0 && bytes == 0 && seconds == 0;
-    long replayRecords = settings.getLong(Setting.SNAPSHOT_REPLAY_RECORDS, 0, MOST);
+    long replayRecords = settings.getLong(Setting.SNAPSHOT_REPLAY_RECORDS);
     return new SnapshotSettings(
         new SnapshotSchedule(
             operations, bytes, TimeUnit.SECONDS.toNanos(seconds), isOff ? 0 : replayRecords),
-        settings.getInt(Setting.SNAPSHOT_PRIMARY_FACTOR, 0, 1000),
-        settings.getInt(Setting.SNAPSHOT_CPU_PERCENT, 1, 100),
-        settings.getInt(Setting.SNAPSHOT_KEEP, 1, 1000),
+        settings.getInt(Setting.SNAPSHOT_PRIMARY_FACTOR),
+        settings.getInt(Setting.SNAPSHOT_CPU_PERCENT),
+        settings.getInt(Setting.SNAPSHOT_KEEP),
         policy,
         policy == RetentionPolicy.ARCHIVE ? Path.of(archive) : null,
-        settings.getLong(Setting.RETENTION_HOLD_RECORDS, 0, MOST),
-        settings.getLong(Setting.DISK_LOW_BYTES, 0, MOST));
+        settings.getLong(Setting.RETENTION_HOLD_RECORDS),
+        settings.getLong(Setting.DISK_LOW_BYTES));
   }
 }

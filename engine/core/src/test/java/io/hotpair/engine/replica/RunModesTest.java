@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.config.IdlePolicy;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.host.IdleMode;
-import io.hotpair.engine.internal.host.ThreadSettings;
+import io.hotpair.engine.config.ThreadingMode;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import java.io.IOException;
@@ -35,10 +35,10 @@ class RunModesTest {
 
   /** Every mode, over multicast and unicast in turn. */
   static Stream<Arguments> modes() {
-    return Stream.of(ThreadSettings.Mode.values())
+    return Stream.of(ThreadingMode.values())
         .flatMap(
             threads ->
-                Stream.of(IdleMode.values())
+                Stream.of(IdlePolicy.values())
                     .map(
                         idle -> {
                           boolean isUnicast = (threads.ordinal() + idle.ordinal()) % 2 == 0;

@@ -180,7 +180,7 @@ final class SettingsOptions {
   /** The node that a person calls by its id, or, in a system, by its host. */
   int nodeId(String node) {
     if (systemFile != null) {
-      return system().replica(component, node).getInt(Setting.NODE_ID, 0, Byte.MAX_VALUE);
+      return system().replica(component, node).getInt(Setting.NODE_ID);
     }
     if (!node.matches("[0-9]{1,2}")) {
       throw new CommandException("'" + node + "' is no node's id, such as 0 or 1");

@@ -94,7 +94,7 @@ final class ShadowCommand extends Subcommand {
             directory,
             presentBuild,
             newBuild,
-            settings.getInt(Setting.SESSION_WINDOW, 1, 1 << 20),
+            settings.getInt(Setting.SESSION_WINDOW),
             rules,
             from == null ? committed : () -> Long.MAX_VALUE,
             from == null ? new Pacer(CORE_PERCENT, SystemNanoClock.INSTANCE) : Pacer.none());

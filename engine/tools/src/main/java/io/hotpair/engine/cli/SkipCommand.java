@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
           + " what was thrown, and why it was left out."
     })
 final class SkipCommand extends Subcommand {
-  private static final int MAX_WINDOW = 1 << 20;
 
   @Mixin private SettingsOptions options;
 
@@ -62,7 +61,7 @@ final class SkipCommand extends Subcommand {
                   directory,
                   settings.get(Setting.CLUSTER),
                   ServiceKind.of(settings)::newService,
-                  settings.getInt(Setting.SESSION_WINDOW, 1, MAX_WINDOW))
+                  settings.getInt(Setting.SESSION_WINDOW))
               .leaveOut(sequence);
       log.event("leftOut", "sequence", sequence, "threw", failure.toString(), "why", why);
       say(
@@ -86,6 +85,6 @@ final class SkipCommand extends Subcommand {
         new ChronicleJournal.Context()
             .directory(directory)
             .clusterName(settings.get(Setting.CLUSTER))
-            .nodeId(settings.getInt(Setting.NODE_ID, 0, Byte.MAX_VALUE)));
+            .nodeId(settings.getInt(Setting.NODE_ID)));
   }
 }

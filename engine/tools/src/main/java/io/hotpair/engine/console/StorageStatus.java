@@ -69,7 +69,7 @@ record StorageStatus(
         DiskUsage.realBytes(store.directory()),
         archive.isEmpty() ? DiskUsage.UNKNOWN : DiskUsage.realBytes(Path.of(archive)),
         settings.get(Setting.RETENTION),
-        settings.getLong(Setting.DISK_LOW_BYTES, 0, Long.MAX_VALUE));
+        settings.getLong(Setting.DISK_LOW_BYTES));
   }
 
   /** Lines for people; the counters are those of the running node. */

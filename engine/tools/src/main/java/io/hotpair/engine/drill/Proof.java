@@ -158,7 +158,7 @@ final class Proof {
       Collection<Long> ends,
       List<OutputSink> said) {
     PairSite site = component.site();
-    int window = site.settings().getInt(Setting.SESSION_WINDOW, 1, 1 << 20);
+    int window = site.settings().getInt(Setting.SESSION_WINDOW);
     boolean isEntry = component == system.entry();
     ClientHistory nobody = new ClientHistory(0, new AnswerLog(0), null, false);
     List<ReferenceRun.Result> runs = new ArrayList<>();

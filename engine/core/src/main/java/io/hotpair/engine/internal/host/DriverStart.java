@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.host;
 
 import io.aeron.driver.ThreadingMode;
+import io.hotpair.engine.config.DriverMode;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.transport.BufferNeed;
@@ -107,13 +108,13 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
 
   private MediaDriverLauncher launch(MediaDriverContext context) {
     String directory = settings.get(Setting.AERON_DIR);
-    switch (settings.get(Setting.DRIVER)) {
-      case "embedded" -> {
+    switch (settings.getEnum(Setting.DRIVER, DriverMode.class)) {
+      case EMBEDDED -> {
         if (!directory.isEmpty()) {
           context.baseDirectory(Path.of(directory));
         }
       }
-      case "external" -> {
+      case EXTERNAL -> {
         if (directory.isEmpty()) {
           throw settings.refuse(
               Setting.AERON_DIR, "must name the directory of the external media driver");
@@ -125,7 +126,6 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
         }
         context.externalDirectory(Path.of(directory));
       }
-      default -> throw settings.refuse(Setting.DRIVER, "must be embedded or external");
     }
     return MediaDriverLauncher.launch(context);
   }

@@ -9,10 +9,6 @@ public final class HeartbeatInterval {
   /** So many heartbeats fit into the least patience. */
   public static final int IN_PATIENCE = 4;
 
-  private static final long LEAST_US = 10;
-  private static final long MOST_US = TimeUnit.SECONDS.toMicros(10);
-  private static final long MOST_PATIENCE_US = TimeUnit.MINUTES.toMicros(1);
-
   private HeartbeatInterval() {}
 
   /**
@@ -21,10 +17,9 @@ public final class HeartbeatInterval {
    * @throws io.hotpair.engine.config.SettingsException if it cannot be used.
    */
   public static long ofNs(Settings settings) {
-    long intervalUs = settings.getLong(Setting.HEARTBEAT_INTERVAL_US, LEAST_US, MOST_US);
+    long intervalUs = settings.getLong(Setting.HEARTBEAT_INTERVAL_US);
     if (!settings.isGiven(Setting.HEARTBEAT_INTERVAL_US)) {
-      long floorUs =
-          settings.getLong(Setting.PATIENCE_FLOOR_US, IN_PATIENCE * LEAST_US, MOST_PATIENCE_US);
+      long floorUs = settings.getLong(Setting.PATIENCE_FLOOR_US);
       intervalUs = Math.min(intervalUs, floorUs / IN_PATIENCE);
     }
     return TimeUnit.MICROSECONDS.toNanos(intervalUs);

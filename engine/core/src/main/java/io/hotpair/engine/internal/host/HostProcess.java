@@ -50,7 +50,7 @@ public final class HostProcess implements AutoCloseable {
     return new HostProcess(
         onError -> host.driver().forComponents(components, onError),
         host.threads().isShared() ? host.threads().idle() : null,
-        PinnedAgent.coreOf(settings, Setting.CPU_SEQUENCER));
+        settings.getInt(Setting.CPU_SEQUENCER));
   }
 
   /**

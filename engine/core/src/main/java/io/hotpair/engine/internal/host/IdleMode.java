@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.config.IdlePolicy;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.transport.MediaDriverLauncher;
@@ -11,8 +12,6 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** What a duty thread does while there is nothing to do. */
 public enum IdleMode {
-  /** {@link #WAIT} or {@link #YIELD}, by the processors that this process may use. */
-  AUTO,
   /**
    * Waits in the kernel until a datagram comes, for a millisecond at most. A thread that drives no
    * media driver backs off.
@@ -50,17 +49,19 @@ public enum IdleMode {
    * @throws io.hotpair.engine.config.SettingsException if there is no such mode.
    */
   public static IdleMode of(Settings settings, Setting setting) {
-    IdleMode mode = settings.getEnum(setting, IdleMode.class);
-    if (mode != AUTO) {
-      return mode;
-    }
-    return Runtime.getRuntime().availableProcessors() < ROOMY_PROCESSORS ? WAIT : YIELD;
+    return switch (settings.getEnum(setting, IdlePolicy.class)) {
+      case AUTO -> Runtime.getRuntime().availableProcessors() < ROOMY_PROCESSORS ? WAIT : YIELD;
+      case WAIT -> WAIT;
+      case BACKOFF -> BACKOFF;
+      case YIELD -> YIELD;
+      case SPIN -> SPIN;
+    };
   }
 
   /** A new strategy, for one thread. */
   public IdleStrategy newStrategy() {
     return switch (this) {
-      case AUTO, WAIT, BACKOFF -> new BackoffIdleStrategy(SPINS, YIELDS, MIN_PARK_NS, MAX_PARK_NS);
+      case WAIT, BACKOFF -> new BackoffIdleStrategy(SPINS, YIELDS, MIN_PARK_NS, MAX_PARK_NS);
       case YIELD -> new YieldingIdleStrategy();
       case SPIN -> new BusySpinIdleStrategy();
     };

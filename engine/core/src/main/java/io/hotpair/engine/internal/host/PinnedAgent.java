@@ -1,20 +1,11 @@
 package io.hotpair.engine.internal.host;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.config.Settings;
 import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
 
 /** An agent whose thread stays on a core, unless that is {@link #ANY_CORE}. */
 public record PinnedAgent(Agent agent, int core) implements Agent {
   public static final int ANY_CORE = -1;
-
-  private static final int MAX_CORE = 1023;
-
-  /** The core that a setting names. */
-  public static int coreOf(Settings settings, Setting setting) {
-    return settings.getInt(setting, ANY_CORE, MAX_CORE);
-  }
 
   /** Keeps the calling thread, and those that it starts, on a core; negative for any. */
   public static void pin(int core) {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.config.ThreadingMode;
 
 /**
  * What the settings say about threads.
@@ -9,23 +10,16 @@ import io.hotpair.engine.config.Settings;
  * @param mode how work is spread over them.
  * @param idle what they do while there is nothing to do.
  */
-public record ThreadSettings(Mode mode, IdleMode idle) {
-  /** How a process spreads its work over threads. */
-  public enum Mode {
-    /** One duty thread does everything, the media driver's work too: for few cores, and tests. */
-    SHARED,
-    /** A thread for each part, and three for the media driver: with cores to spare. */
-    DEDICATED
-  }
-
+public record ThreadSettings(ThreadingMode mode, IdleMode idle) {
   static ThreadSettings of(Settings settings) {
     return new ThreadSettings(
-        settings.getEnum(Setting.THREADS, Mode.class), IdleMode.of(settings, Setting.IDLE));
+        settings.getEnum(Setting.THREADS, ThreadingMode.class),
+        IdleMode.of(settings, Setting.IDLE));
   }
 
   /** Whether one thread does everything. */
   public boolean isShared() {
-    return mode == Mode.SHARED;
+    return mode == ThreadingMode.SHARED;
   }
 
   /**

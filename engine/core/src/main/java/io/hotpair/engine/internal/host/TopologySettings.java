@@ -1,6 +1,5 @@
 package io.hotpair.engine.internal.host;
 
-import io.aeron.logbuffer.FrameDescriptor;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.transport.Topology;
@@ -29,11 +28,10 @@ public final class TopologySettings {
         Topology.builder(mode)
             .interfaceAddress(settings.get(Setting.INTERFACE))
             .group(settings.get(Setting.MULTICAST_GROUP))
-            .portBase(settings.getInt(Setting.PORT_BASE, 1024, 65_000))
+            .portBase(settings.getInt(Setting.PORT_BASE))
             .mtuLength(mtuOf(settings))
             .signed(hasKeys(settings))
-            .longestOperation(
-                settings.getInt(Setting.OPERATION_MAX_LENGTH, 512, Topology.MAX_PAYLOAD_LENGTH))
+            .longestOperation(settings.getInt(Setting.OPERATION_MAX_LENGTH))
             .watchdogs(WatchdogHosts.of(settings), ownWatchdog);
     Setting asked = Setting.NODES;
     try {
@@ -56,12 +54,7 @@ public final class TopologySettings {
     if (!settings.isGiven(Setting.MTU) && isOnLoopback(settings)) {
       return LOOPBACK_MTU;
     }
-    int length = settings.getInt(Setting.MTU, 512, 65_504);
-    if (length % FrameDescriptor.FRAME_ALIGNMENT != 0) {
-      throw settings.refuse(
-          Setting.MTU, "must be a multiple of " + FrameDescriptor.FRAME_ALIGNMENT);
-    }
-    return length;
+    return settings.getInt(Setting.MTU);
   }
 
   /** By addresses only: a name may come to mean another host. */

@@ -33,7 +33,7 @@ public final class WatchdogHosts {
    * @throws io.hotpair.engine.config.SettingsException if the setting cannot be read.
    */
   public static List<InetSocketAddress> of(Settings settings) {
-    int firstPort = settings.getInt(Setting.PORT_BASE, 1024, 65_000) + Topology.WATCHDOG_ID;
+    int firstPort = settings.getInt(Setting.PORT_BASE) + Topology.WATCHDOG_ID;
     String text = settings.get(Setting.WATCHDOGS);
     if (text.isBlank()) {
       return List.of(

@@ -30,9 +30,6 @@ public record WatchdogSettings(
     boolean isRegisterNew,
     boolean isVolumeSingle,
     long lostClusterId) {
-  private static final long MAX_MS = TimeUnit.HOURS.toMillis(1);
-  private static final long MAX_US = TimeUnit.MINUTES.toMicros(1);
-
   /** What of a time without any news counts as silence, where the patience is long enough. */
   private static final long MOST_STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -76,7 +73,7 @@ public record WatchdogSettings(
             HeartbeatInterval.IN_PATIENCE * heartbeatNs,
             "four times " + Setting.HEARTBEAT_INTERVAL_US.key(),
             Setting.PATIENCE_FLOOR_US,
-            micros(settings, Setting.PATIENCE_FLOOR_US));
+            settings.getDuration(Setting.PATIENCE_FLOOR_US).toNanos());
     String floor = Setting.PATIENCE_FLOOR_US.key();
     long ceilingNs =
         notBelow(
@@ -84,21 +81,21 @@ public record WatchdogSettings(
             floorNs,
             floor,
             Setting.PATIENCE_CEILING_US,
-            micros(settings, Setting.PATIENCE_CEILING_US));
+            settings.getDuration(Setting.PATIENCE_CEILING_US).toNanos());
     long startNs =
         notBelow(
             settings,
             ceilingNs,
             Setting.PATIENCE_CEILING_US.key(),
             Setting.PATIENCE_START_MS,
-            millis(settings, Setting.PATIENCE_START_MS, 1));
-    long progressNs = millis(settings, Setting.PROGRESS_TIMEOUT_MS, 0);
+            settings.getDuration(Setting.PATIENCE_START_MS).toNanos());
+    long progressNs = settings.getDuration(Setting.PROGRESS_TIMEOUT_MS).toNanos();
     return new WatchdogTimings()
         .heartbeatIntervalNs(heartbeatNs)
         .patienceFloorNs(floorNs)
         .patienceCeilingNs(ceilingNs)
-        .patienceMargin(settings.getDouble(Setting.PATIENCE_MARGIN, 1, 1_000))
-        .patienceQuantile(settings.getDouble(Setting.PATIENCE_QUANTILE, 0.5, 1))
+        .patienceMargin(settings.getDouble(Setting.PATIENCE_MARGIN))
+        .patienceQuantile(settings.getDouble(Setting.PATIENCE_QUANTILE))
         .startPatienceNs(startNs)
         .ownStallNs(Math.max(2 * heartbeatNs, Math.min(MOST_STALL_NS, floorNs / 2)))
         .progressTimeoutNs(
@@ -122,13 +119,5 @@ public record WatchdogSettings(
             : TimeUnit.NANOSECONDS.toMicros(leastNs) + " us";
     throw settings.refuse(
         setting, "must not be below " + of + ", " + least + "; left out, it follows by itself");
-  }
-
-  private static long micros(Settings settings, Setting setting) {
-    return TimeUnit.MICROSECONDS.toNanos(settings.getLong(setting, 1, MAX_US));
-  }
-
-  private static long millis(Settings settings, Setting setting, long least) {
-    return TimeUnit.MILLISECONDS.toNanos(settings.getLong(setting, least, MAX_MS));
   }
 }

@@ -191,8 +191,7 @@ public final class Soak implements LoadObserver {
     }
     result.put("samples", samples.stream().map(SoakSample::json).toList());
     screen.line(LevelJudge.rule());
-    long segmentRecords =
-        plan.settings().getLong(Setting.JOURNAL_SEGMENT_RECORDS, 1, Long.MAX_VALUE);
+    long segmentRecords = plan.settings().getLong(Setting.JOURNAL_SEGMENT_RECORDS);
     problems.addAll(new LevelJudge(samples, segmentRecords * RECORD_BYTES).problems());
     Map<String, NodeUsage> last = samples.get(samples.size() - 1).nodes();
     last.forEach(

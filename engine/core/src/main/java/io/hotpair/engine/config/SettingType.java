@@ -1,0 +1,152 @@
+package io.hotpair.engine.config;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** The type and range of a setting's values. Each {@link Setting} declares one. */
+sealed interface SettingType {
+  SettingType TEXT = new Text("text");
+  SettingType PATH = new Text("a path");
+  SettingType FLAG = new Choice(List.of("true", "false"));
+
+  /** Describes the allowed values. The text completes "must be". */
+  String description();
+
+  /** Returns whether the value, as a settings file would give it, is allowed. */
+  boolean allows(String value);
+
+  static Whole whole(long min, long max) {
+    return new Whole(min, max, Whole.Constraint.NONE);
+  }
+
+  static Time time(TimeUnit unit, long min, long max) {
+    return new Time(unit, whole(min, max));
+  }
+
+  static Choice choice(Class<? extends Enum<?>> type) {
+    return new Choice(Arrays.stream(type.getEnumConstants()).map(SettingType::nameOf).toList());
+  }
+
+  /**
+   * Returns the constant as it is written in a settings file, such as {@code forced-when-alone}.
+   */
+  static String nameOf(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Any text. The code that uses the setting checks its form. */
+  record Text(String description) implements SettingType {
+    @Override
+    public boolean allows(String value) {
+      return true;
+    }
+  }
+
+  /** One of a few names. */
+  record Choice(List<String> names) implements SettingType {
+    @Override
+    public String description() {
+      return "one of " + String.join(", ", names);
+    }
+
+    @Override
+    public boolean allows(String value) {
+      return names.contains(value);
+    }
+  }
+
+  /** A whole number in a range that includes both ends. */
+  record Whole(long min, long max, Constraint constraint) implements SettingType {
+    /** A maximum that only prevents overflow, and is not worth showing. */
+    static final long UNLIMITED = Long.MAX_VALUE >> 1;
+
+    enum Constraint {
+      NONE("a whole number"),
+      POWER_OF_TWO("a power of two"),
+      MULTIPLE_OF_32("a multiple of 32");
+
+      private final String description;
+
+      Constraint(String description) {
+        this.description = description;
+      }
+
+      boolean holds(long number) {
+        return switch (this) {
+          case NONE -> true;
+          case POWER_OF_TWO -> Long.bitCount(number) == 1;
+          case MULTIPLE_OF_32 -> number % 32 == 0;
+        };
+      }
+    }
+
+    Whole only(Constraint added) {
+      return new Whole(min, max, added);
+    }
+
+    String range() {
+      return "from " + min + " to " + (max == UNLIMITED ? "2^62 - 1" : max);
+    }
+
+    @Override
+    public String description() {
+      return constraint.description + " " + range();
+    }
+
+    @Override
+    public boolean allows(String value) {
+      try {
+        long number = Long.parseLong(value);
+        return number >= min && number <= max && constraint.holds(number);
+      } catch (NumberFormatException e) {
+        return false;
+      }
+    }
+  }
+
+  /** A duration, written as a whole number of the unit that ends the setting's key. */
+  record Time(TimeUnit unit, Whole count) implements SettingType {
+    /**
+     * Returns the duration in this unit, or in a form that is not allowed if it has a remainder.
+     */
+    String text(Duration duration) {
+      long units = unit.convert(duration);
+      boolean isExact =
+          units >= 0
+              && units <= count.max()
+              && Duration.of(units, unit.toChronoUnit()).equals(duration);
+      return isExact ? Long.toString(units) : duration.toString();
+    }
+
+    @Override
+    public String description() {
+      return "a whole number of " + unit.name().toLowerCase(Locale.ROOT) + " " + count.range();
+    }
+
+    @Override
+    public boolean allows(String value) {
+      return count.allows(value);
+    }
+  }
+
+  /** A decimal number in a range that includes both ends. */
+  record Decimal(double min, double max) implements SettingType {
+    @Override
+    public String description() {
+      return "a number from " + min + " to " + max;
+    }
+
+    @Override
+    public boolean allows(String value) {
+      try {
+        double number = Double.parseDouble(value);
+        return number >= min && number <= max;
+      } catch (NumberFormatException e) {
+        return false;
+      }
+    }
+  }
+}
