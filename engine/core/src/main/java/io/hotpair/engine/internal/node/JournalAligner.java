@@ -1,0 +1,95 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.catchup.CatchUp;
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+
+/**
+ * Makes a standby's journal match the primary's: finds the common prefix, truncates the rest, and
+ * requests what is missing (P6, P8 a). {@link FollowerAlignment} decides on the next step.
+ * Sequencing thread.
+ */
+final class JournalAligner {
+  private final Journal journal;
+  private final ReplicaProtocol protocol;
+  private final PeerOutput output;
+  private final NodeEvents events;
+  private final OperationRing ring;
+  private final ReplayFeed replay;
+  private final JournalStage journalStage;
+  private final CommitStage commitStage;
+  private final AckSender acks;
+  private final CatchUp catchUp;
+  private final int maxRecordsPerRequest;
+
+  JournalAligner(NodeParts parts) {
+    journal = parts.journal;
+    protocol = parts.protocol;
+    output = parts.output;
+    events = parts.events;
+    ring = parts.ring;
+    replay = parts.replay;
+    journalStage = parts.journalStage;
+    commitStage = parts.commitStage;
+    acks = parts.acks;
+    catchUp = parts.catchUp;
+    // Two requests can be in flight, and live records need room in the ring, too.
+    maxRecordsPerRequest = parts.settings.ringSize() / 4;
+  }
+
+  /** On a standby: sends the next request to the primary, if one is due. */
+  void onTick(long nowNs) {
+    View view = protocol.view();
+    FollowerAlignment alignment = protocol.alignment();
+    switch (alignment.wanted(nowNs)) {
+      case NOTHING -> {
+        // Nothing is missing, or it has been requested.
+      }
+      case PREFIX -> {
+        long lastEpoch = journal.epochs().lastEpoch();
+        long last = journal.epochs().lastSequence();
+        output.send(
+            new PeerMessage.AlignRequest(
+                protocol.self(), view.primaryId(), view.epoch(), lastEpoch, last));
+      }
+      case SNAPSHOT -> catchUp.askForSnapshot(nowNs);
+      case RECORDS -> alignment.onAsked(requestRecords(view, alignment.firstWanted()));
+    }
+  }
+
+  /** Requests as many records as the ring has room for, and returns the last sequence requested. */
+  private long requestRecords(View view, long from) {
+    long room = replay.isDone() ? Math.min(ring.freeForRecords(), maxRecordsPerRequest) : 0;
+    long to = from + room - 1;
+    if (room > 0) {
+      output.send(
+          new PeerMessage.CatchUpRequest(
+              protocol.self(), view.primaryId(), view.epoch(), from, to));
+    }
+    return to;
+  }
+
+  /** On the primary: tells a standby where their common prefix ends. */
+  void onRequest(PeerMessage.AlignRequest request) {
+    if (!protocol.isSequencing()) { // the EpochStart record may still be in the ring
+      journalStage.pollAll();
+    }
+    PeerMessage reply = protocol.answer(request, catchUp.firstRecordFor(request));
+    if (reply != null) {
+      output.send(reply);
+    }
+  }
+
+  /** On a standby: truncates the journal after the last record that the primary has, too. */
+  void onReply(PeerMessage.AlignReply reply) {
+    journalStage.pollAll();
+    long lastShared = protocol.onAlignReply(reply);
+    if (lastShared < journal.epochs().lastSequence()) {
+      long formerLast = journal.lastSequence();
+      replay.onCut(lastShared, commitStage.cut(lastShared));
+      acks.onCut();
+      events.onCut(lastShared, formerLast);
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.catchup.CatchUp;
+import io.hotpair.engine.internal.link.LinkFeeds;
+import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.protocol.identity.Terms;
+import io.hotpair.engine.internal.query.QueryDesk;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.journal.Journal;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Creates the parts of a node and connects them. It has no behavior: {@link Node} and its helpers
+ * take the parts that they need from here.
+ */
+final class NodeParts {
+  final int nodeId;
+  final PipelineSettings settings;
+  final Journal journal;
+  final SnapshotDepot depot;
+  final PeerOutput output;
+  final NodeEvents events;
+  final NanoClock nanoClock;
+  final RuleVersions applicable;
+
+  final SharedRole sharedRole = new SharedRole();
+  final ClientSequences clientSequences = new ClientSequences();
+  final InProcessClients inProcess = new InProcessClients();
+  final ReplicaProtocol protocol;
+  final RulesInForce rules;
+  final ReplicatedClock clock;
+  final TurnLimit turn;
+  final OperationRing ring;
+  final SlotPublisher publisher;
+
+  final IngressFeed ingress;
+  final LinkFeeds links;
+  final RecordFeed records;
+  final ReplayFeed replay;
+  final TimerFeed timers;
+
+  final JournalStage journalStage;
+  final ReplicateStage replicateStage;
+  final CommitStage commitStage;
+  final ApplyStage applyStage;
+  final Egress egress;
+
+  final AckSender acks;
+  final DigestLog digests;
+  final DigestComparison comparison;
+  final CatchUp catchUp;
+
+  NodeParts(
+      NodeSettings nodeSettings,
+      Journal journal,
+      SnapshotDepot depot,
+      ReplicatedService service,
+      PeerOutput output,
+      NodeEvents events,
+      NodeClocks clocks) {
+    nodeId = nodeSettings.nodeId();
+    settings = nodeSettings.pipeline();
+    this.journal = journal;
+    this.depot = depot;
+    this.output = output;
+    this.events = events;
+    nanoClock = clocks.monotonic();
+    applicable = new RuleVersions(ReplicatedState.RULES, service.rulesVersion());
+    Terms terms = settings.terms();
+    PipelineSettings.Waits waits = settings.waits();
+    StageObserver observer = events.stages();
+
+    turn = new TurnLimit(nanoClock, waits.turnNs());
+    ring = new OperationRing(settings.ringSize(), terms.operationMaxLength());
+    publisher = new SlotPublisher(ring);
+    protocol = new ReplicaProtocol(nodeId, journal.epochs(), nodeSettings.protocol());
+    rules = new RulesInForce(nodeId, applicable, protocol, publisher, events);
+    clock = new ReplicatedClock(clocks.wall(), nanoClock.nanoTime());
+
+    ingress =
+        new IngressFeed(
+            ring, protocol, clientSequences, inProcess::isLive, sharedRole, settings, observer);
+    links = new LinkFeeds(ingress, events::onLinkStopped, terms.operationMaxLength());
+    records = new RecordFeed(ring, protocol, observer);
+    replay = new ReplayFeed(ring, journal, turn);
+
+    StageTools tools = new StageTools(ring, observer, turn);
+    journalStage =
+        new JournalStage(
+            tools, journal, protocol, clientSequences, settings.durability(), clock, rules);
+    replicateStage = new ReplicateStage(tools, protocol, output, nanoClock, waits.sendPatienceNs());
+    commitStage = new CommitStage(tools, protocol, journal, clientSequences, rules);
+
+    egress = new Egress(output::openAnswers, sharedRole, inProcess, settings, nanoClock);
+    ReplicatedState state = new ReplicatedState(service, egress, terms.sessionWindow());
+    egress.sessions(state.sessions());
+    digests = new DigestLog(terms.digestInterval());
+    comparison = new DigestComparison(digests, protocol, events);
+    // The apply stage may run on another thread, so it has its own time limit.
+    StageTools applyTools =
+        new StageTools(ring, observer, new TurnLimit(nanoClock, waits.turnNs()));
+    WaitMeter meter = new WaitMeter(sharedRole, clocks.wall(), events.waits());
+    QueryDesk queries = new QueryDesk(state, egress, events::onQueryFailed);
+    applyStage =
+        new ApplyStage(applyTools, state, egress, queries, sharedRole, digests, meter, depot);
+    timers = new TimerFeed(ring, state, sharedRole, clocks);
+
+    acks =
+        new AckSender(
+            journal, protocol, output, observer, records::inProcessSequence, waits.ackHoldNs());
+    catchUp =
+        new CatchUp(
+            journal, depot, protocol, output, turn::isOver, events::onUnreadableRecord, nanoClock);
+  }
+}

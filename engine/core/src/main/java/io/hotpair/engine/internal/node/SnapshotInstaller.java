@@ -1,0 +1,98 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.catchup.CatchUp;
+import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.snapshot.SnapshotDepot;
+import io.hotpair.engine.internal.snapshot.StateSnapshot;
+import io.hotpair.journal.Journal;
+
+/** Loads a snapshot into a node: its own at the start, or the primary's. Sequencing thread. */
+final class SnapshotInstaller {
+  private final Journal journal;
+  private final SnapshotDepot depot;
+  private final ReplicaProtocol protocol;
+  private final NodeEvents events;
+  private final ClientSequences clientSequences;
+  private final RulesInForce rules;
+  private final ReplicatedClock clock;
+  private final SlotPublisher publisher;
+  private final ReplayFeed replay;
+  private final JournalStage journalStage;
+  private final CommitStage commitStage;
+  private final ApplyStage applyStage;
+  private final AckSender acks;
+  private final CatchUp catchUp;
+
+  SnapshotInstaller(NodeParts parts) {
+    journal = parts.journal;
+    depot = parts.depot;
+    protocol = parts.protocol;
+    events = parts.events;
+    clientSequences = parts.clientSequences;
+    rules = parts.rules;
+    clock = parts.clock;
+    publisher = parts.publisher;
+    replay = parts.replay;
+    journalStage = parts.journalStage;
+    commitStage = parts.commitStage;
+    applyStage = parts.applyStage;
+    acks = parts.acks;
+    catchUp = parts.catchUp;
+  }
+
+  /** Starts from a local snapshot. The journal has the records that follow it. */
+  void startFrom(StateSnapshot snapshot) {
+    long sequence = snapshot.header().sequence();
+    applyStage.restore(snapshot);
+    restoreSequencingState(snapshot);
+    replay.startBehind(sequence);
+    protocol.onStart(sequence);
+  }
+
+  /**
+   * Replaces the state and the journal with a snapshot that has arrived from the primary, as soon
+   * as that is possible. This is safe under any primary because a snapshot has only committed
+   * records, and because no commit depends on a node outside the view.
+   */
+  void installReceived() {
+    StateSnapshot snapshot = depot.received();
+    if (snapshot == null) {
+      return;
+    }
+    long sequence = snapshot.header().sequence();
+    if (!protocol.isOutside() || sequence <= journal.lastSequence()) {
+      if (protocol.role() != NodeRole.RECOVERING) {
+        depot.onReceivedUsed();
+      }
+      return;
+    }
+    if (!catchUp.hasOutputsOf(snapshot)) {
+      return;
+    }
+    journalStage.pollAll();
+    long position = publisher.claimBehindAll();
+    if (position == OperationRing.FULL) {
+      return;
+    }
+    catchUp.forceOutputs();
+    commitStage.drop();
+    journal.resetTo(snapshot.header().epochs());
+    protocol.onReset(sequence);
+    restoreSequencingState(snapshot);
+    replay.startBehind(sequence);
+    applyStage.install(snapshot);
+    publisher.snapshot(position, sequence);
+    depot.onReceivedUsed();
+    acks.onCut();
+    events.onSnapshotInstalled(sequence);
+  }
+
+  /** The sequencing thread cannot read the replicated state, so it keeps these parts itself. */
+  private void restoreSequencingState(StateSnapshot snapshot) {
+    clientSequences.clear();
+    snapshot.forEachSession(clientSequences::restore);
+    snapshot.forEachClosedSession(clientSequences::restoreClosed);
+    rules.set(snapshot.rules());
+    clock.onRecord(snapshot.header().timestampNs());
+  }
+}

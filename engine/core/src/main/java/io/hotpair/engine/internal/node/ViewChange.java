@@ -1,0 +1,175 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.Journal;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Installs a new view on this node. {@link #install} selects one of four transitions, and each
+ * transition lists its steps in the order in which they must happen. Sequencing thread.
+ */
+final class ViewChange {
+  /** A new primary normally starts its epoch within this time, so the thread does not idle. */
+  private static final long STAY_AWAKE_NS = 500_000;
+
+  private final int nodeId;
+  private final Journal journal;
+  private final ReplicaProtocol protocol;
+  private final PeerOutput output;
+  private final NodeEvents events;
+  private final NanoClock nanoClock;
+  private final SharedRole sharedRole;
+  private final SlotPublisher publisher;
+  private final RulesInForce rules;
+  private final IngressFeed ingress;
+  private final ReplayFeed replay;
+  private final JournalStage journalStage;
+  private final ReplicateStage replicateStage;
+  private final Durability durability;
+  private final RolePublisher role;
+  private final Handover handover = new Handover();
+  private Runnable syncStoredView = () -> {};
+  private long installedNs;
+
+  ViewChange(NodeParts parts, RolePublisher role) {
+    nodeId = parts.nodeId;
+    journal = parts.journal;
+    protocol = parts.protocol;
+    output = parts.output;
+    events = parts.events;
+    nanoClock = parts.nanoClock;
+    sharedRole = parts.sharedRole;
+    publisher = parts.publisher;
+    rules = parts.rules;
+    ingress = parts.ingress;
+    replay = parts.replay;
+    journalStage = parts.journalStage;
+    replicateStage = parts.replicateStage;
+    durability = parts.settings.durability();
+    this.role = role;
+  }
+
+  /** Sets the node's stored copy of the view, which is fsynced together with the journal. */
+  void syncWith(KeptRegister register) {
+    syncStoredView = register::force;
+  }
+
+  /** Installs a newer view now, or in {@link #onDuty} if it is a switchover of this node (P11). */
+  void onView(View view) {
+    View current = protocol.view();
+    if (!handover.isToWait(view, current, protocol.self(), nanoClock.nanoTime())) {
+      install(view);
+    } else if (view.primaryId() == nodeId) {
+      output.send(new PeerMessage.Ready(nodeId, current.primaryId(), view.epoch()));
+      output.flush();
+    }
+  }
+
+  /** Installs a delayed view that is due. Returns 1 while a new epoch is about to start. */
+  int onDuty(long nowNs) {
+    View delayed = handover.due(journal.lastSequence(), nowNs);
+    if (delayed != null) {
+      install(delayed);
+    }
+    return !protocol.isAligned() && nowNs - installedNs < STAY_AWAKE_NS ? 1 : 0;
+  }
+
+  Handover handover() {
+    return handover;
+  }
+
+  private void install(View view) {
+    boolean isPrimaryNext = view.primaryId() == nodeId;
+    if (protocol.isFollowing() && isPrimaryNext) {
+      promote(view);
+    } else if (protocol.isSequencing() && !isPrimaryNext) {
+      demote(view);
+    } else if (protocol.isSequencing() && view.epoch() == protocol.view().epoch()) {
+      changeMembers(view);
+    } else {
+      joinView(view);
+    }
+    sharedRole.view(view, nodeId);
+    events.onView(view, protocol.role());
+    role.publish();
+  }
+
+  /** A standby becomes the primary (P7). */
+  private void promote(View view) {
+    // Keep all that the old primary has sent. The record feed accepts nothing while the journal
+    // stage is behind, so that stage runs first.
+    journalStage.pollAll();
+    output.drainRecords();
+    journalStage.pollAll();
+    syncIfDue(view);
+
+    adopt(view);
+    journalStage.pollAll();
+
+    // Clients are waiting: send the EpochStart record and their pending operations in one datagram.
+    if (replay.isDone() && !sharedRole.isIntakeStopped()) {
+      ingress.onDuty();
+    }
+    journalStage.pollAll();
+    replicateStage.pollAll();
+    output.flush();
+  }
+
+  /** The primary gives up its role, and sends the new primary its last sequence (P11). */
+  private void demote(View view) {
+    journalStage.pollAll();
+    syncIfDue(view);
+    replicateStage.pollAll();
+    long last = journal.epochs().lastSequence();
+    output.send(new PeerMessage.Stopped(nodeId, view.primaryId(), view.epoch(), last));
+    output.flush();
+
+    adopt(view);
+    journalStage.pollAll();
+  }
+
+  /** The primary stays, so what waits in the ring is sequenced as if the view had not changed. */
+  private void changeMembers(View view) {
+    syncIfDue(view);
+    adopt(view);
+  }
+
+  /** Any other view: the first one after a start, or one in which a standby remains a standby. */
+  private void joinView(View view) {
+    journalStage.pollAll();
+    syncIfDue(view);
+    adopt(view);
+    journalStage.pollAll();
+  }
+
+  private void syncIfDue(View view) {
+    if (durability.isForceDue(view, view.primaryId() == nodeId)) {
+      journal.force();
+      syncStoredView.run();
+    }
+  }
+
+  private void adopt(View view) {
+    protocol.adopt(view);
+    startEpochIfDue();
+    installedNs = nanoClock.nanoTime();
+  }
+
+  /**
+   * Publishes a new primary's EpochStart record, which must be the first record of its epoch (P3).
+   * It has to wait for the journal replay and for room in the ring, so the duty cycle retries.
+   */
+  void startEpochIfDue() {
+    if (protocol.isEpochStartDue()
+        && replay.isDone()
+        && publisher.epochStart(
+            protocol.view(), journal.epochs().lastEpoch(), nodeId, protocol.incarnation())) {
+      protocol.onEpochStarted();
+      boolean isNewCluster = journal.lastSequence() == journal.epochs().size(); // only EpochStarts
+      if (isNewCluster) {
+        rules.begin(protocol.view());
+      }
+    }
+  }
+}
