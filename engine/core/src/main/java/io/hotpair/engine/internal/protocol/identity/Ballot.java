@@ -11,7 +11,7 @@ package io.hotpair.engine.internal.protocol.identity;
  */
 public final class Ballot {
   /** What one ballot may give out. */
-  private static final long COUNTS = 10_000_000;
+  static final long COUNTS = 10_000_000;
 
   private static final long DRAWS = 1_000_000;
   private static final long ROUND = DRAWS * COUNTS;
