@@ -3,19 +3,15 @@ package io.hotpair.transport;
 import io.aeron.Aeron;
 import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
-import io.aeron.ReservedValueSupplier;
 import io.aeron.exceptions.RegistrationException;
-import io.hotpair.transport.sbe.AnswerEncoder;
 import io.hotpair.transport.sbe.AnswerStatus;
-import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends answers to one client. It is opened in the background, so it never blocks. One thread;
  * publishing allocates nothing.
  */
-public final class AnswerPublisher implements AutoCloseable {
+public final class AnswerPublisher implements AnswerSender {
   /** How far it is. */
   public enum State {
     /** The driver is still opening it, or the client does not listen yet or any more. */
@@ -28,11 +24,6 @@ public final class AnswerPublisher implements AutoCloseable {
     CLOSED
   }
 
-  private static final int PREFIX_LENGTH =
-      MessageHeaderEncoder.ENCODED_LENGTH
-          + AnswerEncoder.BLOCK_LENGTH
-          + AnswerEncoder.payloadHeaderLength();
-
   /**
    * 1 s after the driver had no counter, file or memory for the stream it is asked again: others
    * may have left.
@@ -40,15 +31,13 @@ public final class AnswerPublisher implements AutoCloseable {
   private static final long RETRY_NS = 1_000_000_000;
 
   private final Aeron aeron;
-  private final ReservedValueSupplier stamp;
+  private final ClusterId cluster;
   private final int nodeId;
   private ChannelSpec spec;
-  private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[PREFIX_LENGTH]);
-  private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-  private final AnswerEncoder answer = new AnswerEncoder();
   private long registrationId;
   private boolean isReopened;
   private ExclusivePublication publication;
+  private AnswerWriter writer;
   private String failure;
   private boolean isPutOff;
   private long retryNs;
@@ -56,7 +45,7 @@ public final class AnswerPublisher implements AutoCloseable {
 
   AnswerPublisher(Aeron aeron, int nodeId, ChannelSpec spec, ClusterId cluster) {
     this.aeron = aeron;
-    stamp = cluster.stamp();
+    this.cluster = cluster;
     this.nodeId = nodeId;
     this.spec = spec;
     registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
@@ -64,7 +53,7 @@ public final class AnswerPublisher implements AutoCloseable {
 
   private AnswerPublisher(int nodeId, String failure) {
     this.aeron = null;
-    this.stamp = null;
+    this.cluster = null;
     this.nodeId = nodeId;
     this.spec = null;
     this.registrationId = Aeron.NULL_VALUE;
@@ -116,6 +105,7 @@ public final class AnswerPublisher implements AutoCloseable {
    * @return {@link SendResult#CLOSED} if it failed or was closed.
    * @throws IllegalArgumentException if the payload is too long.
    */
+  @Override
   public SendResult publish(
       AnswerStatus status,
       long sessionId,
@@ -125,7 +115,8 @@ public final class AnswerPublisher implements AutoCloseable {
       int offset,
       int length) {
     FrameCheck.requirePayload(length);
-    if (publication != null && PREFIX_LENGTH + length > publication.maxMessageLength()) {
+    if (publication != null
+        && AnswerWriter.PREFIX_LENGTH + length > publication.maxMessageLength()) {
       openForLong(length);
     }
     if (publication == null || isReopened) {
@@ -135,16 +126,7 @@ public final class AnswerPublisher implements AutoCloseable {
       }
       isReopened = false;
     }
-    answer
-        .wrapAndApplyHeader(prefix, 0, header)
-        .nodeId(nodeId)
-        .status(status)
-        .sessionId(sessionId)
-        .clientSequence(clientSequence)
-        .sequence(sequence);
-    FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
-    return SendResult.of(
-        publication.offer(prefix, 0, PREFIX_LENGTH, payload, offset, length, stamp));
+    return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
   }
 
   @Override
@@ -187,6 +169,9 @@ public final class AnswerPublisher implements AutoCloseable {
     }
     try {
       publication = aeron.getExclusivePublication(registrationId);
+      if (publication != null) {
+        writer = new AnswerWriter(nodeId, new PublicationSink(publication, cluster));
+      }
     } catch (RegistrationException e) {
       if (isOfDriver(e.errorCode())) {
         isPutOff = true;

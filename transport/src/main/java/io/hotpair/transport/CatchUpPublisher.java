@@ -1,7 +1,6 @@
 package io.hotpair.transport;
 
 import io.aeron.ExclusivePublication;
-import io.aeron.ReservedValueSupplier;
 import io.hotpair.transport.sbe.CatchUpEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
@@ -23,8 +22,7 @@ public final class CatchUpPublisher implements AutoCloseable {
           + SnapshotChunkEncoder.BLOCK_LENGTH
           + SnapshotChunkEncoder.pieceHeaderLength();
 
-  private final ExclusivePublication publication;
-  private final ReservedValueSupplier stamp;
+  private final FrameSink sink;
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[PREFIX_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final CatchUpEncoder catchUp = new CatchUpEncoder();
@@ -38,8 +36,16 @@ public final class CatchUpPublisher implements AutoCloseable {
    * @param cluster of the sender.
    */
   public CatchUpPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this.publication = publication;
-    stamp = cluster.stamp();
+    this(new PublicationSink(publication, cluster));
+  }
+
+  /**
+   * Creates a publisher that writes to any sink.
+   *
+   * @param sink of the stream; closed with this publisher.
+   */
+  public CatchUpPublisher(FrameSink sink) {
+    this.sink = sink;
   }
 
   /**
@@ -70,8 +76,7 @@ public final class CatchUpPublisher implements AutoCloseable {
         .targetIncarnation(targetIncarnation)
         .epoch(epoch);
     FrameCheck.putDataLength(prefix, PREFIX_LENGTH, length);
-    return SendResult.of(
-        publication.offer(prefix, 0, PREFIX_LENGTH, record, offset, length, stamp));
+    return sink.offer(prefix, PREFIX_LENGTH, record, offset, length);
   }
 
   /**
@@ -111,12 +116,11 @@ public final class CatchUpPublisher implements AutoCloseable {
         .totalLength(totalLength)
         .pieceOffset(pieceOffset);
     FrameCheck.putDataLength(chunkPrefix, CHUNK_PREFIX_LENGTH, length);
-    return SendResult.of(
-        publication.offer(chunkPrefix, 0, CHUNK_PREFIX_LENGTH, piece, 0, length, stamp));
+    return sink.offer(chunkPrefix, CHUNK_PREFIX_LENGTH, piece, 0, length);
   }
 
   @Override
   public void close() {
-    publication.close();
+    sink.close();
   }
 }

@@ -1,7 +1,6 @@
 package io.hotpair.transport;
 
 import io.aeron.ExclusivePublication;
-import io.aeron.ReservedValueSupplier;
 import io.hotpair.transport.sbe.AckEncoder;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.JoinEncoder;
@@ -11,8 +10,6 @@ import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.SpeaksEncoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
-import org.agrona.BitUtil;
-import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -35,10 +32,8 @@ public final class ControlPublisher implements AutoCloseable {
   /** As much as a datagram of the usual length has room for: a Promise names places of nodes. */
   private static final int BUFFER_LENGTH = 1376;
 
-  private final ExclusivePublication publication;
-  private final ReservedValueSupplier stamp;
-  private final UnsafeBuffer buffer =
-      new UnsafeBuffer(BufferUtil.allocateDirectAligned(BUFFER_LENGTH, BitUtil.CACHE_LINE_LENGTH));
+  private final FrameSink sink;
+  private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BUFFER_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final HeartbeatEncoder heartbeat = new HeartbeatEncoder();
   private final AckEncoder ack = new AckEncoder();
@@ -57,8 +52,16 @@ public final class ControlPublisher implements AutoCloseable {
    * @param cluster of the sender.
    */
   public ControlPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this.publication = publication;
-    stamp = cluster.stamp();
+    this(new PublicationSink(publication, cluster));
+  }
+
+  /**
+   * Creates a publisher that writes to any sink.
+   *
+   * @param sink of the stream; closed with this publisher.
+   */
+  public ControlPublisher(FrameSink sink) {
+    this.sink = sink;
   }
 
   /**
@@ -182,7 +185,7 @@ public final class ControlPublisher implements AutoCloseable {
    * @return true if it is on its way.
    */
   public boolean send(DirectBuffer frame, int length) {
-    return publication.offer(frame, 0, length, stamp) > 0;
+    return sink.offer(frame, 0, length) == SendResult.SENT;
   }
 
   /**
@@ -191,12 +194,12 @@ public final class ControlPublisher implements AutoCloseable {
    * @return bytes.
    */
   public int maxBodyLength() {
-    return Math.min(BUFFER_LENGTH, publication.maxPayloadLength()) - FrameCheck.HEADER_LENGTH;
+    return Math.min(BUFFER_LENGTH, sink.maxPayloadLength()) - FrameCheck.HEADER_LENGTH;
   }
 
   @Override
   public void close() {
-    publication.close();
+    sink.close();
   }
 
   private boolean offer(int bodyLength) {

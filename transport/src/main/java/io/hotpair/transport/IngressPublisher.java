@@ -1,7 +1,6 @@
 package io.hotpair.transport;
 
 import io.aeron.ExclusivePublication;
-import io.aeron.ReservedValueSupplier;
 import io.hotpair.transport.sbe.AnsweredEncoder;
 import io.hotpair.transport.sbe.FollowEncoder;
 import io.hotpair.transport.sbe.KeepAliveEncoder;
@@ -26,8 +25,7 @@ public final class IngressPublisher implements AutoCloseable {
           + QueryEncoder.BLOCK_LENGTH
           + QueryEncoder.queryHeaderLength();
 
-  private final ExclusivePublication publication;
-  private final ReservedValueSupplier stamp;
+  private final FrameSink sink;
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[OFFER_PREFIX_LENGTH]);
   private final UnsafeBuffer queryPrefix = new UnsafeBuffer(new byte[QUERY_PREFIX_LENGTH]);
   private final QueryEncoder queryEncoder = new QueryEncoder();
@@ -47,8 +45,16 @@ public final class IngressPublisher implements AutoCloseable {
    * @param cluster of the sender.
    */
   public IngressPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this.publication = publication;
-    stamp = cluster.stamp();
+    this(new PublicationSink(publication, cluster));
+  }
+
+  /**
+   * Creates a publisher that writes to any sink.
+   *
+   * @param sink of the stream; closed with this publisher.
+   */
+  public IngressPublisher(FrameSink sink) {
+    this.sink = sink;
   }
 
   /**
@@ -99,8 +105,7 @@ public final class IngressPublisher implements AutoCloseable {
     FrameCheck.requirePayload(length);
     offer.wrapAndApplyHeader(prefix, 0, header).sessionId(sessionId).clientSequence(clientSequence);
     FrameCheck.putDataLength(prefix, OFFER_PREFIX_LENGTH, length);
-    return SendResult.of(
-        publication.offer(prefix, 0, OFFER_PREFIX_LENGTH, operation, offset, length, stamp));
+    return sink.offer(prefix, OFFER_PREFIX_LENGTH, operation, offset, length);
   }
 
   /**
@@ -125,8 +130,7 @@ public final class IngressPublisher implements AutoCloseable {
         .atLeast(atLeast)
         .again((short) (isAgain ? 1 : 0));
     FrameCheck.putDataLength(queryPrefix, QUERY_PREFIX_LENGTH, length);
-    return SendResult.of(
-        publication.offer(queryPrefix, 0, QUERY_PREFIX_LENGTH, query, 0, length, stamp));
+    return sink.offer(queryPrefix, QUERY_PREFIX_LENGTH, query, 0, length);
   }
 
   /**
@@ -135,7 +139,7 @@ public final class IngressPublisher implements AutoCloseable {
    * @return bytes that were sent, with their headers.
    */
   public long position() {
-    return publication.position();
+    return sink.position();
   }
 
   /**
@@ -147,12 +151,12 @@ public final class IngressPublisher implements AutoCloseable {
    * @return bytes.
    */
   public long reach() {
-    return publication.termBufferLength() * 3L / 8;
+    return sink.termLength() * 3L / 8;
   }
 
   /** Longest operation that can be sent, in bytes. */
   int maxLength() {
-    return publication.maxMessageLength() - OFFER_PREFIX_LENGTH;
+    return DriverSettings.maxMessageLength(sink.termLength()) - OFFER_PREFIX_LENGTH;
   }
 
   /**
@@ -214,11 +218,10 @@ public final class IngressPublisher implements AutoCloseable {
 
   @Override
   public void close() {
-    publication.close();
+    sink.close();
   }
 
   private SendResult send(int bodyLength) {
-    return SendResult.of(
-        publication.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength, stamp));
+    return sink.offer(scratch, 0, FrameCheck.HEADER_LENGTH + bodyLength);
   }
 }

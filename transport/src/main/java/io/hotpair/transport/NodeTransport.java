@@ -8,7 +8,7 @@ import io.aeron.Aeron;
  *
  * <p>Threads: each publisher and each poll method belongs to one thread, not necessarily the same.
  */
-public final class NodeTransport implements AutoCloseable {
+public final class NodeTransport implements NodeStreams, AutoCloseable {
   private final Aeron aeron;
   private final int nodeId;
   private final int ingressPort;
@@ -158,6 +158,7 @@ public final class NodeTransport implements AutoCloseable {
    *
    * @return the publisher; one thread.
    */
+  @Override
   public ControlPublisher control() {
     return control;
   }
@@ -168,6 +169,7 @@ public final class NodeTransport implements AutoCloseable {
    *
    * @return the publisher; one thread.
    */
+  @Override
   public ControlPublisher acks() {
     return acks;
   }
@@ -177,6 +179,7 @@ public final class NodeTransport implements AutoCloseable {
    *
    * @return the publisher; one thread.
    */
+  @Override
   public RecordPublisher records() {
     return records;
   }
@@ -186,6 +189,7 @@ public final class NodeTransport implements AutoCloseable {
    *
    * @return the publisher; one thread.
    */
+  @Override
   public CatchUpPublisher catchUps() {
     return catchUps;
   }
@@ -197,6 +201,7 @@ public final class NodeTransport implements AutoCloseable {
    * @param responseStreamId that the client gave.
    * @return the publisher, connecting; or failed, if the channel makes no sense.
    */
+  @Override
   public AnswerPublisher openAnswers(String responseChannel, int responseStreamId) {
     try {
       return new AnswerPublisher(
@@ -222,6 +227,7 @@ public final class NodeTransport implements AutoCloseable {
    * @param limitEach most fragments to take from each other node.
    * @return how many were taken.
    */
+  @Override
   public int pollRecords(int limitEach) {
     recordAdapter.reassembly().tidy();
     return recordFeeds.controlledPoll(recordAdapter, limitEach);

@@ -1,13 +1,11 @@
 package io.hotpair.transport;
 
 import io.aeron.ExclusivePublication;
-import io.aeron.ReservedValueSupplier;
 import org.agrona.DirectBuffer;
 
 /** Sends the primary's live records. One thread; allocates nothing. */
 public final class RecordPublisher implements AutoCloseable {
-  private final ExclusivePublication publication;
-  private final ReservedValueSupplier stamp;
+  private final FrameSink sink;
 
   /**
    * Creates it.
@@ -16,8 +14,16 @@ public final class RecordPublisher implements AutoCloseable {
    * @param cluster of the sender.
    */
   public RecordPublisher(ExclusivePublication publication, ClusterId cluster) {
-    this.publication = publication;
-    stamp = cluster.stamp();
+    this(new PublicationSink(publication, cluster));
+  }
+
+  /**
+   * Creates a publisher that writes to any sink.
+   *
+   * @param sink of the stream; closed with this publisher.
+   */
+  public RecordPublisher(FrameSink sink) {
+    this.sink = sink;
   }
 
   /**
@@ -32,11 +38,11 @@ public final class RecordPublisher implements AutoCloseable {
    * @throws IllegalArgumentException if the record is too long.
    */
   public SendResult offer(DirectBuffer buffer, int offset, int length) {
-    return SendResult.of(publication.offer(buffer, offset, length, stamp));
+    return sink.offer(buffer, offset, length);
   }
 
   @Override
   public void close() {
-    publication.close();
+    sink.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.adapter.PeerAdapter;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.node.FollowedRegister;
@@ -97,7 +98,14 @@ final class RehearsalAgent implements Agent {
     ViewEncoder encoder =
         new ViewEncoder().wrapAndApplyHeader(frame, 0, new MessageHeaderEncoder());
     ViewFrame.encode(encoder, kept, member, 0, System.nanoTime(), clocks.hostTimeNs());
-    new PeerAdapter(member.nodeId(), node, new FollowedRegister(0), welcome -> {}, clocks)
+    new PeerAdapter(
+            member.nodeId(),
+            node,
+            new FollowedRegister(0),
+            welcome -> {},
+            (primaryId, sequence) -> {},
+            clocks,
+            SystemNanoClock.INSTANCE)
         .onView(new ViewDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()));
   }
 

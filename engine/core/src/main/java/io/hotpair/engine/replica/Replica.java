@@ -2,14 +2,23 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.MembershipKeeper;
+import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.NodeParts;
+import io.hotpair.engine.internal.adapter.RegistrationTimings;
+import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
 import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
+import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.NodeClocks;
 import io.hotpair.engine.internal.node.NodeSettings;
@@ -30,7 +39,6 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.journal.SetAside;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameRejections;
-import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.NodeHandlers;
 import io.hotpair.transport.NodeTransport;
@@ -323,18 +331,11 @@ public final class Replica implements AutoCloseable {
   /** Opens the network, and starts the threads. */
   private void start() {
     Topology topology = settings.host.topology();
-    MembershipKeeper keeper = new MembershipKeeper(settings.directory, node, journal);
+    NodeDirectory directory = new NodeDirectory(settings.directory, journal);
+    MembershipKeeper keeper = new MembershipKeeper(directory, node);
     ClusterId cluster = new ClusterId(new OtherClusters(log));
-    Registration registration = new Registration(context, journal, keeper, cluster, node);
-    PeerAdapter peers =
-        new PeerAdapter(settings.nodeId, node, keeper.register, registration::onWelcome, clocks);
-    UnservedClients unserved =
-        settings.isObserver
-            ? null
-            : opened(new UnservedClients(settings.clusterName, output::openAnswers, log));
-    IngressHandler clients =
-        settings.isObserver ? new ObserverIngress(node) : new ClientAdapter(node, unserved);
-    NodeTransport transport = connect(new NodeHandlers(peers, peers, peers, clients), cluster);
+    NodeAdapters adapters = opened(newAdapters(directory, keeper, cluster));
+    NodeTransport transport = connect(adapters.handlers(), cluster);
     int nodes = topology.nodeIds().size();
     NodeCounters counters =
         openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
@@ -346,9 +347,8 @@ public final class Replica implements AutoCloseable {
             transport,
             node,
             journal,
-            new HeartbeatSender(settings, node, journal, keeper, clocks, log.notices()),
-            registration,
-            unserved,
+            adapters,
+            new ClockNotices(log.notices(), clocks, topology),
             counters,
             () -> upkeep.show(counters, snapshots.newest()),
             new RoleNotices(log.notices(), topology.watchdogs()),
@@ -359,8 +359,34 @@ public final class Replica implements AutoCloseable {
     opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
     threads = opened(new ReplicaThreads(context, driver, failure, new Duties(node, failure)));
     threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
-    startBackground(cluster, keeper, upkeep, counters);
+    startBackground(cluster, directory, keeper, upkeep, counters);
     opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
+  }
+
+  private NodeAdapters newAdapters(
+      NodeDirectory directory, MembershipKeeper keeper, ClusterId cluster) {
+    KeptViewFile file = KeptViewFile.open(settings.directory);
+    node.keep(new KeptRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
+    RegistrationTimings timings = RegistrationTimings.DEFAULT;
+    return new NodeAdapters(
+        new AdapterSettings(
+            settings.clusterName,
+            settings.host.topology().nodeIds(),
+            settings.heartbeatIntervalNs,
+            context.isInTest ? timings.withoutDiscovery() : timings),
+        directory.claim(settings),
+        new NodeParts(
+            node,
+            journal,
+            keeper,
+            output,
+            cluster,
+            clocks,
+            SystemNanoClock.INSTANCE,
+            AdapterLog.of(log)),
+        (primaryId, sequence) -> {
+          throw new DivergenceException(settings.nodeId, primaryId, sequence);
+        });
   }
 
   private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {
@@ -389,11 +415,22 @@ public final class Replica implements AutoCloseable {
 
   /** What a replica does beside its duty cycles: each on a thread of its own. */
   private void startBackground(
-      ClusterId cluster, MembershipKeeper keeper, Upkeep upkeep, NodeCounters counters) {
+      ClusterId cluster,
+      NodeDirectory directory,
+      MembershipKeeper keeper,
+      Upkeep upkeep,
+      NodeCounters counters) {
     if (!settings.isObserver) {
       threads.holdLifelines(cluster, node.sharedRole());
     }
-    threads.repeat("hotpair-membership", keeper::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
+    threads.repeat(
+        "hotpair-membership",
+        () -> {
+          keeper.flush();
+          directory.forceIfDue();
+          return 0;
+        },
+        ReplicaThreads.UPKEEP_IDLE_NS);
     threads.repeatIsolated("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
     snapshots.takeOf(node);
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);

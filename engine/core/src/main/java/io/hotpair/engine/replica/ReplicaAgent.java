@@ -1,6 +1,10 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.internal.adapter.HeartbeatSender;
+import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.Registration;
 import io.hotpair.engine.internal.counters.NodeCounters;
+import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.NodeRole;
@@ -44,9 +48,8 @@ final class ReplicaAgent implements Agent {
   private final HeartbeatSender heartbeats;
   private final Registration registration;
 
-  /** Null on an observer, which tells nobody why it waits. */
-  private final UnservedClients unserved;
-
+  private final NodeAdapters adapters;
+  private final ClockNotices clockNotices;
   private final NodeCounters counters;
   private final Runnable showStorage;
   private final RoleNotices notices;
@@ -59,9 +62,8 @@ final class ReplicaAgent implements Agent {
       NodeTransport transport,
       Node node,
       Journal journal,
-      HeartbeatSender heartbeats,
-      Registration registration,
-      UnservedClients unserved,
+      NodeAdapters adapters,
+      ClockNotices clockNotices,
       NodeCounters counters,
       Runnable showStorage,
       RoleNotices notices,
@@ -73,9 +75,10 @@ final class ReplicaAgent implements Agent {
     clientPorts = new WakingPorts(driver::endWaitsOn, transport.ingressPort());
     peerPorts = new WakingPorts(driver::endWaitsOn, transport.peerPorts());
     this.journal = journal;
-    this.heartbeats = heartbeats;
-    this.registration = registration;
-    this.unserved = unserved;
+    this.adapters = adapters;
+    heartbeats = adapters.heartbeats();
+    registration = adapters.registration();
+    this.clockNotices = clockNotices;
     this.counters = counters;
     this.showStorage = showStorage;
     this.notices = notices;
@@ -135,19 +138,8 @@ final class ReplicaAgent implements Agent {
     return !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
   }
 
-  /**
-   * A node that replays or is far behind does not hear clients: it would fall so far behind their
-   * streams that, once a member, it had seconds of old operations to hear first, or none at all
-   * until it had given the stream up and joined it again, and both while it has to carry on.
-   */
   private void hearClientsWhenNear(long nowNs) {
-    // An observer is connected to none, and answers who asks it.
-    boolean isToHear = node.sharedRole().isConnected() || node.sharedRole().isAnswering();
-    if (unserved != null) {
-      unserved.onDuty(
-          node.sharedRole().role(), node.applied(), registration.whyNobodyServes(), nowNs);
-      isToHear |= unserved.isWaiting();
-    }
+    boolean isToHear = adapters.isReceivingClients(nowNs);
     if (isToHear != isHearingClients) {
       isHearingClients = isToHear;
       transport.hearClients(isToHear);
@@ -176,6 +168,9 @@ final class ReplicaAgent implements Agent {
     counters.role(protocol.role(), protocol.view());
     counters.state(node);
     showStorage.run();
+    if (registration.isPassed()) {
+      clockNotices.onDuty(nowNs);
+    }
     counters.progress(
         journal.lastSequence(),
         protocol.committed(),

@@ -11,7 +11,8 @@
  * }
  * }</pre>
  *
- * <p>What is not public here puts a node on a network, a journal and threads:
+ * <p>The package-private classes give a node its network, journal and threads. The adapters are in
+ * {@code internal.adapter}:
  *
  * <pre>
  *   NodeTransport ──▶ PeerAdapter ────▶ Node ──▶ TransportPeerOutput ──▶ NodeTransport

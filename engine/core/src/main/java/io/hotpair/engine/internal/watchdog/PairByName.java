@@ -4,27 +4,28 @@ import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.ClusterId;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Finds the pair of a watchdog whose register is empty, by its name: for a moment it listens
  * whether there are two. One thread.
  */
 final class PairByName {
-  private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
   private static final String NOTICE = "pair";
   private static final int MAX_NAMED = 8;
 
   private final ClusterId cluster;
   private final Notices notices;
   private final String name;
+  private final long discoveryNs;
   private final Set<String> heard = new TreeSet<>();
   private long firstHeardNs;
 
-  PairByName(ClusterId cluster, Notices notices, String name) {
+  PairByName(ClusterId cluster, Notices notices, String name, long discoveryNs) {
     this.cluster = cluster;
     this.notices = notices;
     this.name = name;
+    this.discoveryNs = discoveryNs;
   }
 
   /** Whether a node that has answered belongs to the watchdog's pair, as far as that is known. */
@@ -43,7 +44,7 @@ final class PairByName {
               + "), and this watchdog has no register that says which is its own: start it with"
               + " --create-for ID");
     }
-    if (heard.size() == 1 && nowNs - firstHeardNs >= LISTENING_NS) {
+    if (heard.size() == 1 && nowNs - firstHeardNs >= discoveryNs) {
       cluster.set(clusterId);
       return true;
     }

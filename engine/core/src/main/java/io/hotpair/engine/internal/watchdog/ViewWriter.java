@@ -16,9 +16,10 @@ import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
 import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
 
 /** Sends views, and answers to those who want to be let in, over the wire. */
-final class ViewWriter implements ViewSender {
+public final class ViewWriter implements ViewSender {
   private static final int ATTEMPTS = 3;
 
   private final ControlPublisher control;
@@ -27,21 +28,24 @@ final class ViewWriter implements ViewSender {
   private final Runnable flush;
   private final ClusterId cluster;
   private final HostClocks clocks;
+  private final NanoClock clock;
   private final Int2ObjectHashMap<Member> told = new Int2ObjectHashMap<>();
   private KeptView kept;
   private Ledger ledger;
   private int edition;
 
   /** With what puts on the wire that was sent. */
-  ViewWriter(
+  public ViewWriter(
       ControlPublisher control,
       Register register,
       Roster roster,
       ClusterId cluster,
       HostClocks clocks,
+      NanoClock clock,
       Runnable flush) {
     this.cluster = cluster;
     this.clocks = clocks;
+    this.clock = clock;
     this.control = control;
     this.register = register;
     this.roster = roster;
@@ -57,7 +61,7 @@ final class ViewWriter implements ViewSender {
       told.put(nodeId, node);
     }
     ViewFrame.encode(
-        control.beginView(), kept, node, edition, System.nanoTime(), clocks.hostTimeNs());
+        control.beginView(), kept, node, edition, clock.nanoTime(), clocks.hostTimeNs());
     send();
   }
 

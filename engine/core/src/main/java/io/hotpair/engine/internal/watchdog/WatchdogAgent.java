@@ -7,42 +7,30 @@ import io.hotpair.engine.internal.host.OtherClusters;
 import io.hotpair.engine.internal.host.OtherVersions;
 import io.hotpair.engine.internal.lifeline.LifelineHandler;
 import io.hotpair.engine.internal.lifeline.Lifelines;
-import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SuccessorPreference;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
-import io.hotpair.engine.internal.wire.ClaimFrame;
-import io.hotpair.engine.internal.wire.PeerFrame;
-import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.ControlHandler;
 import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.Topology;
 import io.hotpair.transport.TransportException;
 import io.hotpair.transport.WatchdogTransport;
-import io.hotpair.transport.sbe.AdmitRequestDecoder;
-import io.hotpair.transport.sbe.HeartbeatDecoder;
-import io.hotpair.transport.sbe.JoinDecoder;
-import io.hotpair.transport.sbe.PromiseDecoder;
-import io.hotpair.transport.sbe.SpeaksDecoder;
-import io.hotpair.transport.sbe.WireRole;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /** The watchdog's duty cycle: hear, judge, tell. Allocates nothing while nothing changes. */
-final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
+final class WatchdogAgent implements Agent, LifelineHandler {
   private static final int POLL_LIMIT = 256;
 
   /**
@@ -68,11 +56,11 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
   private final ViewWriter writer;
   private final WatchdogProtocol protocol;
   private final ClusterId cluster;
-  private final PairByName pairs;
+
   private Lifelines lifelines;
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
   private final ClockNotices clockNotices;
-  private final HeartbeatReader reader = new HeartbeatReader();
+
   private final OperatorQueue operators = new OperatorQueue();
   private volatile View view;
   private long viewChangedAtNs;
@@ -101,12 +89,19 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
     if (register.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(register.clusterId());
     }
-    pairs = new PairByName(cluster, log.notices(), register.cluster());
+    WatchdogInbox inbox =
+        new WatchdogInbox(
+            register.cluster(),
+            cluster,
+            log.notices(),
+            WatchdogInbox.DISCOVERY_NS,
+            clocks,
+            SystemNanoClock.INSTANCE);
     transport =
         WatchdogTransport.launch(
             driver.aeron(),
             topology,
-            this,
+            inbox,
             new FrameRejections(new OtherVersions(log.notices())),
             cluster);
     try {
@@ -115,11 +110,20 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
               driver.aeron(), group, register.nodeIds(), topology.observerIds(), log.notices());
       Roster roster = settings.roster();
       events = new LoggedEvents(log, register, counters.tallies(), roster);
-      writer = new ViewWriter(transport.control(), register, roster, cluster, clocks, this::flush);
+      writer =
+          new ViewWriter(
+              transport.control(),
+              register,
+              roster,
+              cluster,
+              clocks,
+              SystemNanoClock.INSTANCE,
+              this::flush);
       protocol =
           new WatchdogProtocol(
               register, roster, writer, events, settings.timings(), System.nanoTime());
       protocol.prefer(preference);
+      inbox.deliverTo(protocol);
     } catch (RuntimeException e) {
       transport.close();
       throw e;
@@ -237,50 +241,6 @@ final class WatchdogAgent implements Agent, ControlHandler, LifelineHandler {
     listenOnce();
     if (!register.isMirrored() && nowNs - viewChangedAtNs >= MIRROR_DELAY_NS) {
       register.mirror();
-    }
-  }
-
-  @Override
-  public void onHeartbeat(HeartbeatDecoder heartbeat) {
-    if (heartbeat.role() != WireRole.OBSERVER) {
-      clocks.onHeard(heartbeat.nodeId(), heartbeat.hostTimeNs());
-    }
-    protocol.onHeartbeat(reader.read(heartbeat), System.nanoTime());
-  }
-
-  @Override
-  public void onJoin(JoinDecoder join) {
-    ClaimFrame frame = ClaimFrame.decode(join);
-    if (frame.isFor(register.cluster())) {
-      protocol.onClaim(frame.claim(), System.nanoTime());
-    }
-  }
-
-  @Override
-  public void onPromise(PromiseDecoder promise) {
-    long nowNs = System.nanoTime();
-    Promise said = pairs.isOfPair(promise.clusterId(), nowNs) ? PromiseFrame.decode(promise) : null;
-    if (said != null) {
-      protocol.onPromise(said, nowNs);
-    }
-  }
-
-  @Override
-  public void onSpeaks(SpeaksDecoder speaks) {
-    protocol.onSpeaks(
-        speaks.speakerId(),
-        speaks.incarnation(),
-        speaks.oldestWire(),
-        speaks.newestWire(),
-        System.nanoTime());
-  }
-
-  @Override
-  public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
-    // What nodes say to each other is heard here, too, in the middle of a failover.
-    if (templateId == AdmitRequestDecoder.TEMPLATE_ID) {
-      PeerMessage message = PeerFrame.decode(templateId, buffer, offset);
-      protocol.onAdmitRequest((PeerMessage.AdmitRequest) message, System.nanoTime());
     }
   }
 

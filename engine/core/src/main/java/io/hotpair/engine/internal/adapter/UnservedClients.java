@@ -1,6 +1,5 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,7 @@ final class UnservedClients implements AutoCloseable {
   private static final int MOST_NAMES = 16;
 
   private final String clusterName;
-  private final EventLog log;
+  private final AdapterLog log;
   private final AnswerChannel.Opener opener;
   private final Map<Long, Asking> asking = new LinkedHashMap<>();
   private final Set<String> loggedNames = new HashSet<>();
@@ -54,7 +53,7 @@ final class UnservedClients implements AutoCloseable {
     }
   }
 
-  UnservedClients(String clusterName, AnswerChannel.Opener opener, EventLog log) {
+  UnservedClients(String clusterName, AnswerChannel.Opener opener, AdapterLog log) {
     this.clusterName = clusterName;
     this.opener = opener;
     this.log = log;

@@ -1,4 +1,4 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.transport.IngressHandler;

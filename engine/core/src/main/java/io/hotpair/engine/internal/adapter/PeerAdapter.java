@@ -1,4 +1,4 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.node.FollowedRegister;
@@ -22,27 +22,40 @@ import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What arrives from other nodes and the watchdog, given to the node. Sequencing thread. */
-final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler {
+public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler {
   private final int nodeId;
   private final FollowedRegister register;
   private final Consumer<WelcomeDecoder> welcomes;
   private final Node node;
+  private final DivergenceHandler onDivergence;
   private final HostClocks hostClocks;
+  private final NanoClock clock;
 
-  PeerAdapter(
+  /** Stops this node, because its state differs from the primary's. */
+  @FunctionalInterface
+  public interface DivergenceHandler {
+    void onDivergence(int primaryId, long sequence);
+  }
+
+  public PeerAdapter(
       int nodeId,
       Node node,
       FollowedRegister register,
       Consumer<WelcomeDecoder> welcomes,
-      HostClocks hostClocks) {
+      DivergenceHandler onDivergence,
+      HostClocks hostClocks,
+      NanoClock clock) {
     this.nodeId = nodeId;
     this.register = register;
     this.welcomes = welcomes;
     this.node = node;
+    this.onDivergence = onDivergence;
     this.hostClocks = hostClocks;
+    this.clock = clock;
   }
 
   @Override
@@ -62,8 +75,7 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     if (node.outputs() != null) {
       node.outputs().onCurrentEpoch(view.epoch());
     }
-    boolean isNews =
-        node.isViewNews(targetId, targetIncarnation, view.version(), System.nanoTime());
+    boolean isNews = node.isViewNews(targetId, targetIncarnation, view.version(), clock.nanoTime());
     if (view.edition() == ViewFrame.LAST_WORD) {
       node.protocol().onWatchdogEnd();
       return;
@@ -105,7 +117,7 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     int fromId = heartbeat.nodeId();
     long fromIncarnation = heartbeat.incarnation();
     long epoch = heartbeat.epoch();
-    long nowNs = System.nanoTime();
+    long nowNs = clock.nanoTime();
     if (epoch > 0 && epoch == heartbeat.lastEpoch()) {
       node.onAck(fromId, fromIncarnation, epoch, heartbeat.held(), heartbeat.committed(), nowNs);
     } else {
@@ -119,13 +131,13 @@ final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler
     }
     long differsAt = node.onDigest(fromId, heartbeat.digestSequence(), heartbeat.digest());
     if (differsAt != 0) {
-      throw new DivergenceException(nodeId, fromId, differsAt);
+      onDivergence.onDivergence(fromId, differsAt);
     }
   }
 
   @Override
   public void onAck(int fromId, long fromIncarnation, long epoch, long held, long committed) {
-    node.onAck(fromId, fromIncarnation, epoch, held, committed, System.nanoTime());
+    node.onAck(fromId, fromIncarnation, epoch, held, committed, clock.nanoTime());
   }
 
   @Override

@@ -1,7 +1,5 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.events.Notices;
-import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.PeerTable;
@@ -10,7 +8,6 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.transport.ControlPublisher;
-import io.hotpair.transport.Topology;
 import io.hotpair.transport.sbe.HeartbeatEncoder;
 import io.hotpair.transport.sbe.WireRole;
 import java.util.EnumMap;
@@ -20,7 +17,7 @@ import java.util.Map;
  * This node's heartbeats (P10): sent by the thread that sequences, so that a stuck node stops
  * beating, and carrying progress, so that one that beats but does not move is seen too.
  */
-final class HeartbeatSender {
+public final class HeartbeatSender {
   /**
    * Not a switch: the compiler leaves out the cases that it has never seen, and a promotion would
    * throw its code for the whole duty cycle away.
@@ -41,44 +38,35 @@ final class HeartbeatSender {
   private final long intervalNs;
   private final MembershipKeeper keeper;
   private final HostClocks clocks;
-  private final ClockNotices clockNotices;
-  private long nextNs = System.nanoTime();
+  private long nextNs;
   private long beats;
 
-  HeartbeatSender(
-      ReplicaSettings settings,
-      Node node,
-      Journal journal,
-      MembershipKeeper keeper,
-      HostClocks clocks,
-      Notices notices) {
-    Topology topology = settings.host.topology();
-    nodeId = settings.nodeId;
-    peerIds = topology.nodeIds().stream().mapToInt(id -> id).filter(id -> id != nodeId).toArray();
-    intervalNs = settings.heartbeatIntervalNs;
-    this.node = node;
-    this.journal = journal;
-    this.keeper = keeper;
-    this.clocks = clocks;
-    clockNotices = new ClockNotices(notices, clocks, topology);
+  HeartbeatSender(int nodeId, AdapterSettings settings, NodeParts parts) {
+    this.nodeId = nodeId;
+    peerIds = settings.nodeIds().stream().mapToInt(id -> id).filter(id -> id != nodeId).toArray();
+    intervalNs = settings.heartbeatIntervalNs();
+    node = parts.node();
+    journal = parts.journal();
+    keeper = parts.keeper();
+    clocks = parts.hostClocks();
+    nextNs = parts.clock().nanoTime();
   }
 
   /** Sends one if it is time; returns whether it did. */
-  boolean onDuty(ControlPublisher publisher, long nowNs) {
+  public boolean onDuty(ControlPublisher publisher, long nowNs) {
     if (nowNs - nextNs < 0) {
       return false;
     }
     nextNs = nowNs + intervalNs;
-    clockNotices.onDuty(nowNs);
     return beat(publisher, nowNs, node.digests().lastSequence());
   }
 
   /** Sends one now, with the digest at a sequence. */
-  boolean beat(ControlPublisher publisher, long nowNs, long digestSequence) {
+  public boolean beat(ControlPublisher publisher, long nowNs, long digestSequence) {
     ReplicaProtocol protocol = node.protocol();
     EpochTable epochs = journal.epochs();
     long committed = protocol.committed();
-    long forced = Math.min(committed, keeper.forced());
+    long forced = Math.min(committed, keeper.stored().forced());
     HeartbeatEncoder heartbeat =
         publisher
             .beginHeartbeat()
@@ -98,11 +86,11 @@ final class HeartbeatSender {
             .beat(++beats)
             .hotpairRules(node.applicable().hotpair())
             .serviceRules(node.applicable().service())
-            .registerId(keeper.register.id())
+            .registerId(keeper.register().id())
             .committedEpoch(epochs.epochOf(committed))
             .forcedEpoch(epochs.epochOf(forced))
             .forced(forced)
-            .ownVersion(keeper.membership.version())
+            .ownVersion(keeper.stored().version())
             .hostTimeNs(clocks.hostTimeNs());
     PeerTable heard = protocol.peers();
     HeartbeatEncoder.PeersEncoder peers = heartbeat.peersCount(peerIds.length);

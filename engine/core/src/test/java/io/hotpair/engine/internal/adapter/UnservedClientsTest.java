@@ -1,4 +1,4 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -30,7 +30,7 @@ class UnservedClientsTest {
   @BeforeEach
   void open(@TempDir Path directory) throws IOException {
     log = EventLog.open(directory.resolve("events.jsonl"), "node-0");
-    clients = new UnservedClients("mine", (stream, name) -> new Way(name), log);
+    clients = new UnservedClients("mine", (stream, name) -> new Way(name), AdapterLog.of(log));
   }
 
   @AfterEach
@@ -133,7 +133,7 @@ class UnservedClientsTest {
   void shouldDropAllElseThatClientsSayWhileItWaits() {
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, 0);
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);
-    ClientAdapter adapter = new ClientAdapter(null, clients);
+    ClientAdapter adapter = new ClientAdapter(null, clients, System::nanoTime);
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[1]);
 
     assertTrue(adapter.onSessionOpen(5, 1, "client", "mine"));

@@ -1,10 +1,11 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.sbe.FollowDecoder;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * What clients say, given to the node. While that waits for a role they are only told why; what
@@ -13,10 +14,12 @@ import org.agrona.DirectBuffer;
 final class ClientAdapter implements IngressHandler {
   private final Node node;
   private final UnservedClients unserved;
+  private final NanoClock clock;
 
-  ClientAdapter(Node node, UnservedClients unserved) {
+  ClientAdapter(Node node, UnservedClients unserved, NanoClock clock) {
     this.node = node;
     this.unserved = unserved;
+    this.clock = clock;
   }
 
   /** Ids up to 0 are of links, and of clients in a node's process: nobody speaks for them here. */
@@ -31,7 +34,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionOpen(long sessionId, int streamId, String channel, String wantedName) {
-    return unserved.turnsAway(sessionId, streamId, channel, wantedName, System.nanoTime())
+    return unserved.turnsAway(sessionId, streamId, channel, wantedName, clock.nanoTime())
         || node.ingress().onSessionOpen(sessionId, streamId, channel);
   }
 
@@ -89,8 +92,7 @@ final class ClientAdapter implements IngressHandler {
     String streamName = follow.streamName();
     String wantedName = follow.clusterName();
     long id = follow.followerId();
-    if (!unserved.turnsAway(
-        id, follow.responseStreamId(), channel, wantedName, System.nanoTime())) {
+    if (!unserved.turnsAway(id, follow.responseStreamId(), channel, wantedName, clock.nanoTime())) {
       node.outputs()
           .onFollow(
               new FollowRequest(
@@ -114,7 +116,7 @@ final class ClientAdapter implements IngressHandler {
         follow.responseStreamId(),
         follow.responseChannel(),
         why,
-        System.nanoTime());
+        clock.nanoTime());
     return true;
   }
 }

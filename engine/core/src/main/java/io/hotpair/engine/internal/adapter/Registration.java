@@ -1,32 +1,22 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
-import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.host.HomeReader;
 import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.Home;
-import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.internal.wire.WelcomeFrame;
-import io.hotpair.journal.ChronicleJournal;
-import io.hotpair.journal.Membership;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlPublisher;
-import io.hotpair.transport.Topology;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The way in: asks the watchdog, again and again, until this process is let in and has an
@@ -39,26 +29,17 @@ import java.util.concurrent.TimeUnit;
  * <p>A directory that never took part belongs to no pair yet. So that it does not get into a wrong
  * one it waits for a moment, and goes in nowhere if two pairs of its name would let it in.
  */
-final class Registration {
-  private static final long ASK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-  private static final long REMIND_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-  /** The watchdog takes who has not said it for a second to be away. */
-  private static final long SPEAKS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
-
-  /** For so long a new directory looks for another pair that would let it in. */
-  private static final long LISTENING_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
+public final class Registration {
   private static final String NOTICE = "letIn";
 
   private final ClaimFrame claim;
   private final MembershipKeeper keeper;
-  private final Membership membership;
+  private final MembershipKeeper.Store membership;
   private final FollowedRegister register;
   private final ClusterId cluster;
   private final Node node;
-  private final EventLog log;
-  private final long listeningNs;
+  private final AdapterLog log;
+  private final RegistrationTimings timings;
   private final KeptRegister kept;
   private final Map<Long, Welcome> open = new TreeMap<>();
   private long openSinceNs;
@@ -69,63 +50,28 @@ final class Registration {
   private long knownTo;
   private String whyNobodyServes = "";
 
-  Registration(
-      ReplicaContext context,
-      ChronicleJournal journal,
-      MembershipKeeper keeper,
-      ClusterId cluster,
-      Node node) {
-    this.keeper = keeper;
-    membership = keeper.membership;
-    register = keeper.register;
-    this.cluster = cluster;
-    this.node = node;
-    log = context.eventLog;
-    listeningNs = context.isInTest ? 0 : LISTENING_NS;
-    claim = claimOf(context.checked, journal, membership);
+  Registration(AdapterSettings settings, Claim own, NodeParts parts) {
+    keeper = parts.keeper();
+    membership = keeper.stored();
+    register = keeper.register();
+    cluster = parts.cluster();
+    node = parts.node();
+    kept = node.keptRegister();
+    log = parts.log();
+    timings = settings.registration();
+    claim = new ClaimFrame(settings.clusterName(), own);
     if (membership.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(membership.clusterId());
     }
-    spokenAtNs = own().startedNs();
-    KeptViewFile file = KeptViewFile.open(membership.directory());
-    kept = new KeptRegister(register, file, file.found(), file.foundNewcomer());
-    node.keep(kept);
+    spokenAtNs = own.startedNs();
   }
 
-  /** What this process says of itself: who it is, where, and what its journal holds. */
-  private static ClaimFrame claimOf(
-      ReplicaSettings settings, ChronicleJournal journal, Membership membership) {
-    Topology topology = settings.host.topology();
-    String address =
-        topology.mode() == Topology.Mode.UNICAST
-            ? topology.host(settings.nodeId)
-            : settings.all.get(Setting.INTERFACE);
-    boolean isSingle = settings.all.getBoolean(Setting.VOLUME_SINGLE);
-    Home home = HomeReader.read(journal.lockFile(), address, membership.volumeId(), isSingle);
-    Claim claim =
-        new Claim(
-            settings.nodeId,
-            ThreadLocalRandom.current().nextLong(),
-            System.nanoTime(),
-            0,
-            membership.clusterId(),
-            membership.registerId(),
-            journal.incarnation(),
-            membership.version(),
-            new Position(journal.epochs().lastEpoch(), journal.lastSequence()),
-            settings.pipeline.terms(),
-            SpeaksFrame.OWN,
-            journal.hasLostWrites() ? home.withLostWrites() : home,
-            settings.isObserver);
-    return new ClaimFrame(settings.clusterName, claim);
-  }
-
-  boolean isPassed() {
+  public boolean isPassed() {
     return node.protocol().incarnation() != 0;
   }
 
   /** Whether the watchdog is there, and does not let this process in. */
-  boolean isTurnedAway() {
+  public boolean isTurnedAway() {
     return isTurnedAway;
   }
 
@@ -134,9 +80,9 @@ final class Registration {
     return whyNobodyServes;
   }
 
-  int onDuty(ControlPublisher publisher, long nowNs) {
+  public int onDuty(ControlPublisher publisher, long nowNs) {
     answer(publisher, nowNs);
-    if (nowNs - spokenAtNs >= SPEAKS_INTERVAL_NS && isPassed()) {
+    if (nowNs - spokenAtNs >= timings.versionsNs() && isPassed()) {
       spokenAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
     }
@@ -150,7 +96,7 @@ final class Registration {
       return 0;
     }
     isAsked = true;
-    nextNs = nowNs + (isPassed() ? REMIND_INTERVAL_NS : ASK_INTERVAL_NS);
+    nextNs = nowNs + (isPassed() ? timings.reminderNs() : timings.retryNs());
     new ClaimFrame(claim.clusterName(), now(isToAskAnew() ? 0 : node.protocol().incarnation()))
         .encode(publisher.beginJoin(), publisher.maxBodyLength());
     return publisher.send() ? 1 : 0;
@@ -229,7 +175,7 @@ final class Registration {
       return;
     }
     boolean isAtHome = own().clusterId() != 0;
-    if (!isAtHome && nowNs - openSinceNs < listeningNs) {
+    if (!isAtHome && nowNs - openSinceNs < timings.discoveryNs()) {
       return;
     }
     if (open.size() > 1) {

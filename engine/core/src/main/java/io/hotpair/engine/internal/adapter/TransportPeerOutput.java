@@ -1,4 +1,4 @@
-package io.hotpair.engine.replica;
+package io.hotpair.engine.internal.adapter;
 
 import io.hotpair.engine.internal.node.PeerOutput;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
@@ -10,31 +10,31 @@ import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
-import io.hotpair.transport.AnswerPublisher;
-import io.hotpair.transport.NodeTransport;
+import io.hotpair.transport.AnswerSender;
+import io.hotpair.transport.NodeStreams;
 import io.hotpair.transport.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What the pipeline says to other nodes and to clients, over Aeron. Sequencing thread. */
-final class TransportPeerOutput implements PeerOutput {
+/** What the pipeline says to other nodes and to clients, as frames. Sequencing thread. */
+public final class TransportPeerOutput implements PeerOutput {
   private static final int FRAGMENT_LIMIT = 64;
 
   private final int nodeId;
   private final MutableDirectBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
   private final Runnable driver;
   private ReplicaProtocol protocol;
-  private NodeTransport transport;
+  private NodeStreams transport;
 
   /** {@code driver} takes a turn of the media driver, if this thread drives it. */
-  TransportPeerOutput(int nodeId, Runnable driver) {
+  public TransportPeerOutput(int nodeId, Runnable driver) {
     this.nodeId = nodeId;
     this.driver = driver;
   }
 
-  void open(NodeTransport opened, ReplicaProtocol ofNode) {
+  public void open(NodeStreams opened, ReplicaProtocol ofNode) {
     transport = opened;
     protocol = ofNode;
   }
@@ -114,7 +114,7 @@ final class TransportPeerOutput implements PeerOutput {
   }
 
   /** The way to one client. Apply thread. */
-  private record ToClient(AnswerPublisher publisher) implements AnswerChannel {
+  private record ToClient(AnswerSender publisher) implements AnswerChannel {
     @Override
     public Result send(
         Status status,

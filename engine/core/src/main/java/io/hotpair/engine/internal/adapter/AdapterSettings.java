@@ -1,0 +1,14 @@
+package io.hotpair.engine.internal.adapter;
+
+import java.util.Collection;
+
+/**
+ * The settings of a node's adapters.
+ *
+ * @param nodeIds of all nodes, without observers.
+ */
+public record AdapterSettings(
+    String clusterName,
+    Collection<Integer> nodeIds,
+    long heartbeatIntervalNs,
+    RegistrationTimings registration) {}

@@ -1,0 +1,85 @@
+package io.hotpair.engine.internal.adapter;
+
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.NodeHandlers;
+import org.agrona.CloseHelper;
+
+/** All adapters of one node, wired alike for a replica and for the simulator. Sequencing thread. */
+public final class NodeAdapters implements AutoCloseable {
+  private final Node node;
+  private final Registration registration;
+  private final HeartbeatSender heartbeats;
+  private final NodeHandlers handlers;
+
+  /** Null on an observer, which does not tell clients why it waits. */
+  private final UnservedClients unserved;
+
+  /**
+   * Wires the adapters of a node that already has its {@link Node#keptRegister}.
+   *
+   * @param claim the identity with which this process registers.
+   */
+  public NodeAdapters(
+      AdapterSettings settings,
+      Claim claim,
+      NodeParts parts,
+      PeerAdapter.DivergenceHandler onDivergence) {
+    node = parts.node();
+    registration = new Registration(settings, claim, parts);
+    heartbeats = new HeartbeatSender(claim.nodeId(), settings, parts);
+    PeerAdapter peers =
+        new PeerAdapter(
+            claim.nodeId(),
+            node,
+            parts.keeper().register(),
+            registration::onWelcome,
+            onDivergence,
+            parts.hostClocks(),
+            parts.clock());
+    unserved =
+        claim.isObserver()
+            ? null
+            : new UnservedClients(settings.clusterName(), parts.output()::openAnswers, parts.log());
+    IngressHandler clients =
+        claim.isObserver()
+            ? new ObserverIngress(node)
+            : new ClientAdapter(node, unserved, parts.clock());
+    handlers = new NodeHandlers(peers, peers, peers, clients);
+  }
+
+  public NodeHandlers handlers() {
+    return handlers;
+  }
+
+  public Registration registration() {
+    return registration;
+  }
+
+  public HeartbeatSender heartbeats() {
+    return heartbeats;
+  }
+
+  /**
+   * Returns whether the node is to receive from clients now. Call it in every duty cycle.
+   *
+   * <p>A node that replays or is far behind receives nothing. Otherwise it would lag so far behind
+   * the clients' streams that, as a new member, it had seconds of old operations to read first.
+   */
+  public boolean isReceivingClients(long nowNs) {
+    // An observer is never connected, and answers every client that queries it.
+    boolean isNear = node.sharedRole().isConnected() || node.sharedRole().isAnswering();
+    if (unserved == null) {
+      return isNear;
+    }
+    unserved.onDuty(
+        node.sharedRole().role(), node.applied(), registration.whyNobodyServes(), nowNs);
+    return isNear || unserved.isWaiting();
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.close(unserved);
+  }
+}

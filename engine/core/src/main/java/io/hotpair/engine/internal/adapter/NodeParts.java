@@ -1,0 +1,22 @@
+package io.hotpair.engine.internal.adapter;
+
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.journal.Journal;
+import io.hotpair.transport.ClusterId;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The parts of one node that its adapters work with.
+ *
+ * @param clock the monotonic clock of the node's host.
+ */
+public record NodeParts(
+    Node node,
+    Journal journal,
+    MembershipKeeper keeper,
+    TransportPeerOutput output,
+    ClusterId cluster,
+    HostClocks hostClocks,
+    NanoClock clock,
+    AdapterLog log) {}

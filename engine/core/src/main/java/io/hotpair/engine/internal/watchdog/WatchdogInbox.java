@@ -1,0 +1,96 @@
+package io.hotpair.engine.internal.watchdog;
+
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.wire.ClaimFrame;
+import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.ControlHandler;
+import io.hotpair.transport.sbe.AdmitRequestDecoder;
+import io.hotpair.transport.sbe.HeartbeatDecoder;
+import io.hotpair.transport.sbe.JoinDecoder;
+import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.SpeaksDecoder;
+import io.hotpair.transport.sbe.WireRole;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+
+/** Decodes the control frames that reach a watchdog, in production and in the simulator. */
+public final class WatchdogInbox implements ControlHandler {
+  /** How long a watchdog with an empty register waits for a second cluster of the same name. */
+  static final long DISCOVERY_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
+  private final String clusterName;
+  private final PairByName pairs;
+  private final HostClocks clocks;
+  private final NanoClock clock;
+  private final HeartbeatReader reader = new HeartbeatReader();
+  private WatchdogProtocol protocol;
+
+  public WatchdogInbox(
+      String clusterName,
+      ClusterId cluster,
+      Notices notices,
+      long discoveryNs,
+      HostClocks clocks,
+      NanoClock clock) {
+    this.clusterName = clusterName;
+    pairs = new PairByName(cluster, notices, clusterName, discoveryNs);
+    this.clocks = clocks;
+    this.clock = clock;
+  }
+
+  /** Sets the receiver of the messages. Call it before the first frame is polled. */
+  public void deliverTo(WatchdogProtocol receiver) {
+    protocol = receiver;
+  }
+
+  @Override
+  public void onHeartbeat(HeartbeatDecoder heartbeat) {
+    if (heartbeat.role() != WireRole.OBSERVER) {
+      clocks.onHeard(heartbeat.nodeId(), heartbeat.hostTimeNs());
+    }
+    protocol.onHeartbeat(reader.read(heartbeat), clock.nanoTime());
+  }
+
+  @Override
+  public void onJoin(JoinDecoder join) {
+    ClaimFrame frame = ClaimFrame.decode(join);
+    if (frame.isFor(clusterName)) {
+      protocol.onClaim(frame.claim(), clock.nanoTime());
+    }
+  }
+
+  @Override
+  public void onPromise(PromiseDecoder promise) {
+    long nowNs = clock.nanoTime();
+    Promise said = pairs.isOfPair(promise.clusterId(), nowNs) ? PromiseFrame.decode(promise) : null;
+    if (said != null) {
+      protocol.onPromise(said, nowNs);
+    }
+  }
+
+  @Override
+  public void onSpeaks(SpeaksDecoder speaks) {
+    protocol.onSpeaks(
+        speaks.speakerId(),
+        speaks.incarnation(),
+        speaks.oldestWire(),
+        speaks.newestWire(),
+        clock.nanoTime());
+  }
+
+  @Override
+  public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
+    // What nodes say to each other is heard here, too, in the middle of a failover.
+    if (templateId == AdmitRequestDecoder.TEMPLATE_ID) {
+      PeerMessage message = PeerFrame.decode(templateId, buffer, offset);
+      protocol.onAdmitRequest((PeerMessage.AdmitRequest) message, clock.nanoTime());
+    }
+  }
+}

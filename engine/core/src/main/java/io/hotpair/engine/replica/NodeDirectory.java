@@ -1,0 +1,96 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.adapter.MembershipKeeper;
+import io.hotpair.engine.internal.host.HomeReader;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.Membership;
+import io.hotpair.transport.Topology;
+import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/** The membership file of a replica's directory, and the periodic fsync of its journal (I2). */
+final class NodeDirectory implements MembershipKeeper.Store {
+  private static final long FORCE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private final Membership membership;
+  private final ChronicleJournal journal;
+  private volatile long forced;
+  private long forcedRecords;
+  private long nextForceNs = System.nanoTime() + FORCE_INTERVAL_NS;
+
+  NodeDirectory(Path directory, ChronicleJournal journal) {
+    membership = Membership.open(directory);
+    this.journal = journal;
+    forced = journal.lastSequence(); // opening a journal fsyncs it
+  }
+
+  /** The identity with which this process registers: its host, its directory and its journal. */
+  Claim claim(ReplicaSettings settings) {
+    Topology topology = settings.host.topology();
+    String address =
+        topology.mode() == Topology.Mode.UNICAST
+            ? topology.host(settings.nodeId)
+            : settings.all.get(Setting.INTERFACE);
+    boolean isSingle = settings.all.getBoolean(Setting.VOLUME_SINGLE);
+    Home home = HomeReader.read(journal.lockFile(), address, membership.volumeId(), isSingle);
+    return new Claim(
+        settings.nodeId,
+        ThreadLocalRandom.current().nextLong(),
+        System.nanoTime(),
+        0,
+        membership.clusterId(),
+        membership.registerId(),
+        journal.incarnation(),
+        membership.version(),
+        new Position(journal.epochs().lastEpoch(), journal.lastSequence()),
+        settings.pipeline.terms(),
+        SpeaksFrame.OWN,
+        journal.hasLostWrites() ? home.withLostWrites() : home,
+        settings.isObserver);
+  }
+
+  /** Fsyncs the journal once a second. Background thread. */
+  void forceIfDue() {
+    long nowNs = System.nanoTime();
+    if (nowNs - nextForceNs < 0) {
+      return;
+    }
+    nextForceNs = nowNs + FORCE_INTERVAL_NS;
+    long appended = journal.appendedRecords();
+    if (appended != forcedRecords) {
+      forced = journal.forceAppended();
+      forcedRecords = appended;
+    }
+  }
+
+  @Override
+  public long clusterId() {
+    return membership.clusterId();
+  }
+
+  @Override
+  public long registerId() {
+    return membership.registerId();
+  }
+
+  @Override
+  public long version() {
+    return membership.version();
+  }
+
+  @Override
+  public void keep(long clusterId, long registerId, long version) {
+    membership.keep(clusterId, registerId, version);
+  }
+
+  @Override
+  public long forced() {
+    return forced;
+  }
+}
