@@ -42,13 +42,11 @@ final class UnservedClients implements AutoCloseable {
   private long movedNs;
 
   private static final class Asking {
-    private final long sinceNs;
     private long heardNs;
     private long nextNs;
     private AnswerChannel channel;
 
     private Asking(long nowNs) {
-      sinceNs = nowNs;
       nextNs = nowNs + PATIENCE_NS;
     }
   }
