@@ -13,7 +13,7 @@ import org.agrona.ErrorHandler;
  */
 final class DriverKeys implements AutoCloseable {
   private static final long READ_INTERVAL_MS = 1000;
-  private static final String UNREADABLE = "file";
+  static final String UNREADABLE = "file";
 
   private final Supplier<List<WireKey>> source;
   private final Supplier<List<KnownClient>> clientSource;

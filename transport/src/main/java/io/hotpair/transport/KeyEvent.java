@@ -28,6 +28,11 @@ public final class KeyEvent extends AeronEvent {
     return subject;
   }
 
+  /** Whether the event is about an unreadable key file, and not about a sender. */
+  public boolean isAboutFile() {
+    return subject.equals(DriverKeys.UNREADABLE);
+  }
+
   /** Whether it has ended. */
   public boolean isOver() {
     return isOver;

@@ -134,7 +134,7 @@ public final class EventLog implements AutoCloseable {
   }
 
   private void logNotice(Notice notice, boolean isOver) {
-    Object[] keyValues = {"key", notice.key(), "text", notice.text()};
+    Object[] keyValues = {"key", notice.key(), "text", notice.text(), "code", notice.code().name()};
     // Not through event(), which takes nothing more once the log is being closed.
     queue.offer(
         new Event(System.nanoTime(), Instant.now(), isOver ? "noticeOver" : "notice", keyValues));
@@ -224,12 +224,13 @@ public final class EventLog implements AutoCloseable {
       failure = e;
       isTorn = true;
       notices.raise(
+          NoticeCode.EVENT_LOG_FAILED,
           NOTICE,
-          "events are lost, as "
+          "The event log "
               + file
               + " cannot be written ("
               + e.getMessage()
-              + "): make room on its disk; all else goes on");
+              + "). Events are lost, but the process keeps serving. Free space on that disk.");
     }
   }
 

@@ -9,25 +9,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What is refused or degraded right now. An event says that something happened; a notice says that
- * something is wrong, until it is not. Where an operator should act, or wonder, raise one beside
- * the event:
+ * The conditions that currently need an operator's attention. An event records that something
+ * happened; a notice lasts from {@code raise} to {@code clear}:
  *
  * <pre>{@code
- * log.notices().raise("disk", "only 12 MiB are free in /var/lib/hotpair, 1 GiB is needed: nothing"
- *     + " is taken from clients until some is freed");
+ * log.notices().raise(NoticeCode.DISK_LOW, "disk", "Only 12 MiB are free. Intake is paused. ...");
  * log.notices().clear("disk");
  * }</pre>
  *
- * <p>The text is one sentence that names what was found, what was expected and the way out. It is
- * told once, however often it is raised, and again if the condition ended and came back, or if the
- * text is another one: so leave out what changes all the time, such as a count. What belongs to a
- * node or a file has that in its key ({@code node.1}).
+ * <p>The text gives the state, its impact, and the action to take. Listeners receive a notice once,
+ * however often it is raised. They receive it again if it was cleared or if its text changes, so
+ * leave out values that keep changing, such as a count. A notice about one node or file has that in
+ * its key ({@code node.1}).
  *
- * <p>Serving commands say each notice on standard error, and {@code hotpair status} shows those
- * that hold. In a program that embeds a replica they are lines of the event log and nothing else,
- * unless it listens. Any thread may raise and clear; neither waits for a disk or a reader, but both
- * allocate.
+ * <p>The commands print each notice on standard error, and {@code hotpair status} lists the current
+ * ones. An embedded replica writes them to its event log and passes them to its listeners. Any
+ * thread may raise and clear notices. Both calls allocate, but never wait for a disk or a listener.
  */
 public final class Notices {
   /**
@@ -36,7 +33,10 @@ public final class Notices {
    */
   public static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** How long a {@link #report reported} incident stays listed after it last happened. */
+  /**
+   * How long a {@link #report(String, String) reported} incident stays listed after it last
+   * happened.
+   */
   private static final long INCIDENT_NS = TimeUnit.MINUTES.toNanos(1);
 
   private final Map<String, Condition> conditions = new LinkedHashMap<>();
@@ -66,6 +66,29 @@ public final class Notices {
    */
   public void listen(NoticeListener listener) {
     listeners.add(listener);
+  }
+
+  /**
+   * Raises a notice with a code. Does nothing if the same notice is already raised.
+   *
+   * @param code the kind of condition; it is put in front of the text.
+   * @param key identifies the condition for {@link #clear}.
+   * @param text the state, its impact, and the action to take.
+   */
+  public void raise(NoticeCode code, String key, String text) {
+    raise(code, key, text, 0);
+  }
+
+  /**
+   * Raises a notice with a code, and publishes it only if the condition lasts.
+   *
+   * @param code the kind of condition; it is put in front of the text.
+   * @param key identifies the condition for {@link #clear}.
+   * @param text the state, its impact, and the action to take.
+   * @param lastingNs how long the condition must last, such as {@link #SETTLING_NS}.
+   */
+  public void raise(NoticeCode code, String key, String text, long lastingNs) {
+    raise(key, code.message(text), lastingNs);
   }
 
   /**
@@ -111,6 +134,18 @@ public final class Notices {
     condition.isIncident = true;
     condition.expiresNs = System.nanoTime() + INCIDENT_NS;
     return isNew;
+  }
+
+  /**
+   * Reports an incident with a code; see {@link #report(String, String)}.
+   *
+   * @param code the kind of incident; it is put in front of the text.
+   * @param key identifies the incident.
+   * @param text what happened, its impact, and the action to take.
+   * @return true if the notice is new, false if it was only extended.
+   */
+  public boolean report(NoticeCode code, String key, String text) {
+    return report(key, code.message(text));
   }
 
   /**
@@ -167,11 +202,12 @@ public final class Notices {
         listener.onNotice(notice, isOver);
       } catch (Throwable e) {
         report(
+            NoticeCode.CALLBACK_FAILED,
             "callback.noticeListener",
-            "CALLBACK_FAILED: A NoticeListener threw "
+            "A NoticeListener threw "
                 + e
-                + ". It may have missed notices, which are still in the event log. The process"
-                + " keeps running. Fix the listener.");
+                + ". It may have missed notices, which are still in the event log. The"
+                + " process keeps running. Fix the listener.");
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.node.Node;
 import org.agrona.concurrent.Agent;
 
@@ -39,13 +40,14 @@ final class ApplyAgent implements Agent {
     log.event("operationFailed", "sequence", sequence, "why", e.toString());
     log.notices()
         .raise(
+            NoticeCode.OPERATION_FAILED,
             "operationFailed",
-            "the service threw at record "
+            "The service threw at record "
                 + sequence
-                + ", and does so on every node at each start: mend it, or, with the nodes stopped,"
-                + " leave that operation out with 'hotpair skip "
+                + ". Every node stops at this record, also after a restart. Install a"
+                + " fixed build, or stop all nodes and run 'hotpair skip "
                 + sequence
-                + " --why ...' on each node's host");
+                + " --why TEXT' on each node's host.");
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import org.agrona.DirectBuffer;
@@ -34,10 +35,11 @@ record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProce
     // Also a notice, because an application that does not override onUnknown would learn nothing.
     log.notices()
         .report(
+            NoticeCode.OUTCOME_UNKNOWN,
             "outcomeUnknown",
-            "OUTCOME_UNKNOWN: This node will not apply some in-process operations that it accepted."
-                + " Another node may have committed them. Check the service's state before you"
-                + " offer them again; InProcessAnswers.onUnknown names each one.");
+            "This node will not apply some in-process operations that it accepted."
+                + " Another node may have committed them. Check the service's state"
+                + " before you offer them again; InProcessAnswers.onUnknown names each one.");
     try {
       answers.onUnknown(clientSequence);
     } catch (Throwable e) {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.node.NodeEvents;
@@ -126,7 +127,8 @@ final class LoggedNodeEvents implements NodeEvents {
     if (awaited == RulesAwaited.NOTHING) {
       log.notices().clear(RULES);
     } else {
-      log.notices().raise(RULES, awaited.text(), Notices.SETTLING_NS);
+      log.notices()
+          .raise(NoticeCode.SERVICE_UPGRADE_PENDING, RULES, awaited.text(), Notices.SETTLING_NS);
     }
   }
 
@@ -135,18 +137,23 @@ final class LoggedNodeEvents implements NodeEvents {
     log.event("recordUnreadable", "message", reason);
     log.notices()
         .raise(
+            NoticeCode.RECORD_UNREADABLE,
             UNREADABLE_NOTICE,
-            "RECORD_UNREADABLE: this node keeps serving, but it could not read a record for a"
-                + " joining replica, which needs a snapshot instead. Do not restart this node"
-                + " before that replica is a hot standby. Run 'hotpair snapshot' on this host."
-                + " Cause: "
+            "This node keeps serving, but it could not read a record for a joining"
+                + " replica, which needs a snapshot instead. Do not restart this node"
+                + " before that replica is a hot standby. Run 'hotpair snapshot' on this"
+                + " host. Cause: "
                 + reason);
   }
 
   @Override
   public void onLinkStopped(String source, String reason) {
     log.event("linkStopped", "source", source, "reason", reason);
-    log.notices().raise("link." + source, "nothing more comes from " + source + ": " + reason);
+    log.notices()
+        .raise(
+            NoticeCode.LINK_STOPPED,
+            "link." + source,
+            "This component receives no more input from " + source + ": " + reason);
   }
 
   @Override
@@ -167,14 +174,16 @@ final class LoggedNodeEvents implements NodeEvents {
     diverged = new Member(peerId, known.incarnationOf(peerId));
     log.notices()
         .raise(
+            NoticeCode.STATE_DIVERGED,
             DIVERGENCE,
-            "this node's state differs from that of node "
+            "This node's state differs from that of node "
                 + peerId
                 + " at record "
                 + sequence
-                + ": the service is not deterministic, or memory is damaged; keep both journals and"
-                + " replay them to find the first operation that differs, then restart the node"
-                + " that is not primary with an empty directory");
+                + ", so clients may have received different answers. The service is not"
+                + " deterministic, or memory is corrupt. Keep both journals, and restart"
+                + " the standby with an empty hotpair.dir. Then replay both journals to"
+                + " find the first operation that differs.");
   }
 
   /** The node that differed was restarted and has come in again: it has this node's state. */

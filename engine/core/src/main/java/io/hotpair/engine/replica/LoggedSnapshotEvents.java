@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.snapshot.SnapshotDivergenceException;
 import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
@@ -55,7 +56,14 @@ record LoggedSnapshotEvents(EventLog log, StorageHealth health) implements Snaps
   @Override
   public void onSkipped(Path path, String why) {
     log.event("snapshotSkipped", "path", path.toString(), "message", why);
-    log.notices().raise(NOTICE, "the snapshot " + path + " cannot be used: " + why);
+    log.notices()
+        .raise(
+            NoticeCode.SNAPSHOT_UNUSABLE,
+            NOTICE,
+            "The snapshot "
+                + path
+                + " cannot be used, so the node falls back on an older snapshot or its journal. Cause: "
+                + why);
   }
 
   @Override

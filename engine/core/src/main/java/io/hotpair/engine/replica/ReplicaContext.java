@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.NoticeListener;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.host.HostProcess;
@@ -281,7 +282,7 @@ public final class ReplicaContext {
     }
     if (!settings.warnings().isEmpty()) {
       String warnings = String.join("; ", settings.warnings());
-      eventLog.notices().raise("settings", warnings);
+      eventLog.notices().raise(NoticeCode.SETTING_IGNORED, "settings", warnings);
     }
     return this;
   }

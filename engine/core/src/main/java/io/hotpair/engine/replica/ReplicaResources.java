@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.journal.JournalException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,9 +37,11 @@ final class ReplicaResources {
 
   private static JournalException asFinalFsyncFailure(JournalException cause) {
     return new JournalException(
-        "FINAL_FSYNC_FAILED: This node's last records may not be on its disk. Keep the other node"
-            + " running, repair the disk, and restart this node so that it catches up. Cause: "
-            + cause.getMessage(),
+        NoticeCode.FINAL_FSYNC_FAILED.message(
+            "This node's last records may not be on its disk. Keep the other node"
+                + " running, repair the disk, and restart this node so that it catches"
+                + " up. Cause: "
+                + cause.getMessage()),
         cause);
   }
 }

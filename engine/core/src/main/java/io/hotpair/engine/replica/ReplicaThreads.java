@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.HostProcess;
 import io.hotpair.engine.internal.host.IsolatedAgent;
@@ -213,10 +214,12 @@ final class ReplicaThreads implements AutoCloseable {
       // While the watchdog is started again there is none either.
       log.notices()
           .raise(
+              NoticeCode.LIVENESS_CONNECTION_DOWN,
               notice,
-              "no lifeline to the watchdog: "
+              "This node has no liveness connection to the watchdog: "
                   + why
-                  + "; if this process dies, the watchdog has to wait out its silence",
+                  + ". If this process crashes, the watchdog detects that only by"
+                  + " timeout, so failover is slower.",
               Notices.SETTLING_NS);
     }
 

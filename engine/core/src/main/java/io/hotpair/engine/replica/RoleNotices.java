@@ -1,5 +1,6 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import java.net.InetSocketAddress;
@@ -19,7 +20,7 @@ final class RoleNotices {
   private long movedNs;
   private long applied = -1;
   private boolean isWatchdogMissed;
-  private String missing = "";
+  private NoticeCode missing;
 
   RoleNotices(Notices notices, List<InetSocketAddress> watchdogs) {
     this.notices = notices;
@@ -41,7 +42,7 @@ final class RoleNotices {
     }
     lookForWatchdog(Math.min(watchdogSilentNs, nowNs - startedNs) >= Notices.SETTLING_NS);
     boolean isStanding = nowNs - movedNs >= Notices.SETTLING_NS;
-    lookForPlace(isStanding && !isWatchdogMissed ? whatIsMissing(role, primarySilentNs) : "");
+    lookForPlace(isStanding && !isWatchdogMissed ? whatIsMissing(role, primarySilentNs) : null);
   }
 
   private void lookForWatchdog(boolean isMissed) {
@@ -51,36 +52,37 @@ final class RoleNotices {
     isWatchdogMissed = isMissed;
     if (isMissed) {
       notices.raise(
+          NoticeCode.WATCHDOG_UNREACHABLE,
           WATCHDOG,
-          "the watchdog is not heard: there is no failover until it is; start it, or see that it"
-              + " and this node reach each other (in the settings it is on "
-              + String.join(", or ", watchdogHosts)
-              + ")");
+          "This node receives nothing from the watchdog, so there is no failover."
+              + " Start the watchdog, or check the network between this host and "
+              + String.join(" or ", watchdogHosts)
+              + ".");
     } else {
       notices.clear(WATCHDOG);
     }
   }
 
-  private static String whatIsMissing(NodeRole role, long primarySilentNs) {
+  /** Returns null if nothing is missing. */
+  private static NoticeCode whatIsMissing(NodeRole role, long primarySilentNs) {
     if (role == NodeRole.RECOVERING) {
-      return "the watchdog gives this node no place yet; on its host, standard error and 'hotpair"
-          + " status' say what it waits for or refuses";
+      return NoticeCode.ROLE_PENDING;
     }
-    return primarySilentNs >= Notices.SETTLING_NS
-        ? "the primary is not heard here, though the watchdog is: see that the nodes reach each"
-            + " other (hotpair.nodes and the hosts in the settings, firewalls)"
-        : "";
+    return primarySilentNs >= Notices.SETTLING_NS ? NoticeCode.PRIMARY_UNREACHABLE : null;
   }
 
-  private void lookForPlace(String nowMissing) {
-    if (nowMissing.equals(missing)) {
+  private void lookForPlace(NoticeCode nowMissing) {
+    if (nowMissing == missing) {
       return;
     }
     missing = nowMissing;
-    if (nowMissing.isEmpty()) {
+    if (missing == null) {
       notices.clear(PLACE);
     } else {
-      notices.raise(PLACE, nowMissing);
+      notices.raise(
+          missing,
+          PLACE,
+          missing.meaning() + " " + missing.impact() + " " + missing.action().replace('`', '\''));
     }
   }
 }

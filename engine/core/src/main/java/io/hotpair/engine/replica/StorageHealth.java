@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.journal.ChronicleJournal;
 import java.util.Set;
@@ -17,32 +18,38 @@ final class StorageHealth {
   /** Background work other than snapshots. */
   enum Task {
     JOURNAL_RETENTION(
+        NoticeCode.RETENTION_FAILED,
         "retention",
-        "RETENTION_FAILED: old snapshots or journal segments could not be deleted or archived",
+        "Old snapshots or journal segments could not be deleted or archived",
         "The node keeps serving and retries, but its disk fills up. Check hotpair.dir and"
             + " hotpair.retention.archive.dir."),
     OUTPUT_RETENTION(
+        NoticeCode.RETENTION_FAILED,
         "retention.outputs",
-        "RETENTION_FAILED: old outputs could not be deleted",
+        "Old outputs could not be deleted",
         "The node keeps serving and retries, but its disk fills up. Check hotpair.dir."),
     JOURNAL_PREALLOCATION(
+        NoticeCode.PREALLOCATION_FAILED,
         "preallocation",
-        "PREALLOCATION_FAILED: the journal's next segment could not be created",
+        "The journal's next segment could not be created",
         Task.PREALLOCATION_ADVICE),
     OUTPUT_PREALLOCATION(
+        NoticeCode.PREALLOCATION_FAILED,
         "preallocation.outputs",
-        "PREALLOCATION_FAILED: the output log's next segment could not be created",
+        "The output log's next segment could not be created",
         Task.PREALLOCATION_ADVICE);
 
     private static final String PREALLOCATION_ADVICE =
         "The node keeps serving and retries. It stops if this still fails when the current segment"
             + " is full. Check hotpair.dir and the limit on open files.";
 
+    private final NoticeCode code;
     private final String notice;
     private final String state;
     private final String advice;
 
-    Task(String notice, String state, String advice) {
+    Task(NoticeCode code, String notice, String state, String advice) {
+      this.code = code;
       this.notice = notice;
       this.state = state;
       this.advice = advice;
@@ -63,11 +70,12 @@ final class StorageHealth {
     isSnapshotFailing = true;
     log.notices()
         .raise(
+            NoticeCode.SNAPSHOT_FAILED,
             SNAPSHOT_NOTICE,
-            "SNAPSHOT_FAILED: no snapshot could be taken: "
+            "No snapshot could be taken: "
                 + why
-                + ". The node keeps serving and retries. Its journal grows until a snapshot"
-                + " succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
+                + ". The node keeps serving and retries. Its journal grows until a"
+                + " snapshot succeeds. Fix the cause, then run 'hotpair snapshot' on this host.");
   }
 
   void onSnapshotTaken() {
@@ -79,7 +87,7 @@ final class StorageHealth {
   void onFailed(Task task, String why) {
     if (failing.add(task)) {
       log.event("storageTaskFailed", "task", task.notice, "message", why);
-      log.notices().raise(task.notice, task.state + ": " + why + ". " + task.advice);
+      log.notices().raise(task.code, task.notice, task.state + ": " + why + ". " + task.advice);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.counters.NodeCounters;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.operator.RulesRequests;
@@ -71,13 +72,14 @@ final class Upkeep {
     }
     isDiskLow = isLow;
     String why =
-        (freeBytes >> 20)
+        "Only "
+            + (freeBytes >> 20)
             + " MiB are free on the disk of "
             + directory
-            + ", "
+            + ", and "
             + (lowBytes >> 20)
-            + " are needed (hotpair.disk.low.bytes): nothing is taken from clients until some is"
-            + " freed";
+            + " MiB are required (hotpair.disk.low.bytes). Intake is paused. Free disk"
+            + " space to resume it";
     node.sharedRole().stopIntake(isLow ? why : null);
     log.event(
         isLow ? "diskLow" : "diskEnough",
@@ -88,9 +90,9 @@ final class Upkeep {
         "lowBytes",
         lowBytes,
         "message",
-        isLow ? "nothing more is taken from clients until some is freed" : "");
+        isLow ? "intake is paused until disk space is freed" : "");
     if (isLow) {
-      log.notices().raise(NOTICE, why);
+      log.notices().raise(NoticeCode.DISK_LOW, NOTICE, why);
     } else {
       log.notices().clear(NOTICE);
     }
@@ -99,14 +101,14 @@ final class Upkeep {
   /** An operator says that newer rules need not wait for nodes that are gone for good. */
   private String raiseRules(RuleVersions next, long without) {
     if (node.sharedRole().role() != NodeRole.PRIMARY) {
-      return "not raised: this node is not the primary; say it on the host of the one that is";
+      return "not raised: this node is not the primary. Run the command on the primary's host";
     }
     if (!next.equals(node.applicable())) {
-      return "not raised: the rules of this build are " + node.applicable() + ", not " + next;
+      return "not raised: this build supports version " + node.applicable() + ", not " + next;
     }
     node.protocol().peers().giveUp(next, without);
     log.event("rulesWithout", "rules", next, "nodes", Long.toBinaryString(without));
-    return "the rules " + next + " need not wait for the nodes that you named";
+    return "the upgrade to version " + next + " no longer waits for the nodes that you named";
   }
 
   /** Shows what is on the disk. Sequencing thread. */

@@ -2,6 +2,7 @@ package io.hotpair.engine.watchdog;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
@@ -59,7 +60,11 @@ public final class Watchdog implements AutoCloseable {
     EventLog log = context.openEventLog();
     EventLog ownLog = context.isOwnEventLog() ? log : null;
     if (!context.settings().warnings().isEmpty()) {
-      log.notices().raise("settings", String.join("; ", context.settings().warnings()));
+      log.notices()
+          .raise(
+              NoticeCode.SETTING_IGNORED,
+              "settings",
+              String.join("; ", context.settings().warnings()));
     }
     try {
       IsolatedFaults faults = new IsolatedFaults(log);

@@ -100,7 +100,8 @@ class EventLogTest {
       log.notices().listen((notice, isOver) -> told.add(notice.text()));
       log.event("one");
       String text = told.take();
-      assertTrue(text.startsWith("events are lost, as " + file + " cannot be written"), text);
+      assertTrue(
+          text.startsWith("EVENT_LOG_FAILED: The event log " + file + " cannot be written"), text);
     }
   }
 

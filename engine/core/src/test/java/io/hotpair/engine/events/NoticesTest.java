@@ -104,11 +104,30 @@ class NoticesTest {
   void shouldBeLinesOfTheEventLog(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("events.jsonl");
     try (EventLog log = EventLog.open(file, "node-0")) {
-      log.notices().raise("disk", "the disk is full");
+      log.notices().raise(NoticeCode.DISK_LOW, "disk", "the disk is full");
     }
     String line = Files.readString(file);
     assertTrue(
-        line.endsWith("\"event\":\"notice\",\"key\":\"disk\",\"text\":\"the disk is full\"}\n"),
+        line.endsWith(
+            "\"event\":\"notice\",\"key\":\"disk\",\"text\":\"DISK_LOW: the disk is full\","
+                + "\"code\":\"DISK_LOW\"}\n"),
         line);
+  }
+
+  @Test
+  void shouldCarryTheCodeInTheText() {
+    for (NoticeCode code : NoticeCode.values()) {
+      notices.raise(code, "key", "Details.");
+      notices.tell(System.nanoTime());
+      assertEquals(List.of(new Notice("key", code + ": Details.")), notices.current());
+      assertEquals(code, notices.current().get(0).code());
+    }
+  }
+
+  @Test
+  void shouldHaveTheCodeOtherIfTheTextStartsWithNoKnownCode() {
+    for (String text : List.of("", "DISK_LOW", "DISK_LOWER: x", "see DISK_LOW: x")) {
+      assertEquals(NoticeCode.OTHER, new Notice("key", text).code(), text);
+    }
   }
 }

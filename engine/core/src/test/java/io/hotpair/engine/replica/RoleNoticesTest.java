@@ -40,16 +40,21 @@ class RoleNoticesTest {
   @Test
   void shouldNoteAWatchdogThatIsNotHeardUntilItIs() {
     assertOne(
-        afterAWhile(NodeRole.PRIMARY, Long.MAX_VALUE, 0), "watchdog", "10.0.0.3, or 10.0.0.4");
+        afterAWhile(NodeRole.PRIMARY, Long.MAX_VALUE, 0), "watchdog", "10.0.0.3 or 10.0.0.4");
     assertOne(afterAWhile(NodeRole.PRIMARY, LONG_NS, 0), "watchdog", "no failover");
     assertEquals(List.of(), afterAWhile(NodeRole.PRIMARY, 1, 0));
   }
 
   @Test
   void shouldNoteWhatKeepsANodeFromItsPlace() {
-    assertOne(afterAWhile(NodeRole.RECOVERING, 1, 0), "place", "gives this node no place");
     assertOne(
-        afterAWhile(NodeRole.CATCHING_UP, 1, Long.MAX_VALUE), "place", "primary is not heard");
+        afterAWhile(NodeRole.RECOVERING, 1, 0),
+        "place",
+        "ROLE_PENDING: The watchdog has not given this node a role");
+    assertOne(
+        afterAWhile(NodeRole.CATCHING_UP, 1, Long.MAX_VALUE),
+        "place",
+        "PRIMARY_UNREACHABLE: This node can reach the watchdog");
     assertEquals(List.of(), afterAWhile(NodeRole.HOT, 1, 1));
   }
 

@@ -8,8 +8,11 @@ import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.tools.DiskUsage;
 import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** What this host's processes say of themselves, as metrics. One thread. */
@@ -59,6 +62,14 @@ final class HostMetrics {
         "What is refused or degraded: its text is in the status",
         of,
         process.notices().size());
+    Collection<String> codes = state.noticeCodes().values();
+    for (String code : new TreeSet<>(codes)) {
+      metrics.gauge(
+          "hotpair_notice",
+          "Current notices with this code",
+          of.add("code", code),
+          Collections.frequency(codes, code));
+    }
     if (!process.isAlive()) {
       return;
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is refused or degraded reaches an operator: on standard error, and in the status. */
 class StatusNoticesTest {
-  private static final String TEXT = "the watchdog is not heard: start it";
+  private static final String TEXT = "WATCHDOG_UNREACHABLE: Start the watchdog.";
 
   @TempDir private Path directory;
   private final ByteArrayOutputStream standardError = new ByteArrayOutputStream();
@@ -84,6 +84,7 @@ class StatusNoticesTest {
     awaitNotices(Map.of("watchdog", TEXT));
     assertTrue(status().out().contains("  NOTE: " + TEXT + "\n"), status().toString());
     assertEquals(Map.of("watchdog", TEXT), process().get("notices"));
+    assertEquals(Map.of("watchdog", "WATCHDOG_UNREACHABLE"), process().get("noticeCodes"));
 
     notices.clear("watchdog");
     awaitNotices(Map.of());

@@ -90,16 +90,16 @@ class SystemOperatorIT {
     restart("watchdog", "watchdog");
     start("c", "node", "--host", "c");
     await(it -> it.out().contains("does not know node 2"), "status");
-    await(it -> it.out().contains("node 2 takes no part"), "status");
+    await(it -> it.out().contains("STANDBY_MISSING: Node 2 is not in the view"), "status");
     restart("b", "node", "--host", "b");
     awaitHot(1);
     String said = Files.readString(directory.resolve("c.out"));
-    assertTrue(!said.contains("the watchdog is not heard"), said);
+    assertTrue(!said.contains("WATCHDOG_UNREACHABLE"), said);
     restart("a", "node", "--host", "a");
     awaitHot(2);
 
     processes.get("c").destroyForcibly().waitFor();
-    await(it -> it.out().contains("node 2 takes no part"), "status");
+    await(it -> it.out().contains("STANDBY_MISSING: Node 2 is not in the view"), "status");
     place("a, b");
     restart("watchdog", "watchdog");
     await(it -> it.out().contains("primary node"), "status");

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.Topology;
 import java.util.ArrayList;
@@ -72,21 +73,24 @@ public final class ClockNotices {
         notices.clear(key);
       } else {
         notices.raise(
+            NoticeCode.CLOCK_SKEW,
             key,
-            "the clock of "
+            "The clock of "
                 + text
-                + " the other hosts' clocks, so records do not go by it: set it right, and see that"
-                + " NTP (chrony, ntpd) keeps it so",
+                + " the other hosts' clocks. Timestamps and timers ignore it. Correct"
+                + " that clock, and keep it synchronized with NTP (chrony, ntpd).",
             Notices.SETTLING_NS);
       }
     }
     if (isOpen) {
       notices.raise(
+          NoticeCode.CLOCKS_DISAGREE,
           NO_MAJORITY,
-          "the hosts' clocks differ, and no majority of them shows which are right: that of "
-              + String.join(", that of ", differing)
-              + " the time that records get, which is the earlier one in doubt; set them right, and"
-              + " see that NTP (chrony, ntpd) keeps them so",
+          "The hosts' clocks differ, and no majority agrees: "
+              + String.join(", and ", differing)
+              + " the time used for records. Timestamps follow the earlier clock, so"
+              + " timers may fire late. Correct the clocks, and keep them synchronized"
+              + " with NTP (chrony, ntpd).",
           Notices.SETTLING_NS);
     } else {
       notices.clear(NO_MAJORITY);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import java.util.Arrays;
 import java.util.List;
 
@@ -22,14 +23,13 @@ public final class IsolatedFaults {
   /** An application callback threw. The impact is one sentence. */
   public void onCallbackFailed(String callback, String impact, Throwable error) {
     String text =
-        "CALLBACK_FAILED: "
-            + callback
+        callback
             + " threw "
             + describe(error)
             + ". "
             + impact
             + " Fix the callback; the event callbackFailed has the stack trace.";
-    if (log.notices().report("callback." + callback, text)) {
+    if (log.notices().report(NoticeCode.CALLBACK_FAILED, "callback." + callback, text)) {
       log.event("callbackFailed", "callback", callback, "error", describe(error), "at", at(error));
     }
   }
@@ -37,13 +37,13 @@ public final class IsolatedFaults {
   /** One of Hotpair's background tasks threw. */
   public void onTaskFailed(String task, Throwable error) {
     String text =
-        "TASK_FAILED: The background task "
+        "The background task "
             + task
             + " threw "
             + describe(error)
-            + ". The process keeps serving. If this notice persists, check the event taskFailed"
-            + " for the cause, and restart this process while the others are running.";
-    if (log.notices().report("task." + task, text)) {
+            + ". The process keeps serving. If this notice persists, check the event"
+            + " taskFailed for the cause, and restart this process while the others are running.";
+    if (log.notices().report(NoticeCode.TASK_FAILED, "task." + task, text)) {
       log.event("taskFailed", "task", task, "error", describe(error), "at", at(error));
     }
   }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.host;
 
 import io.aeron.exceptions.StorageSpaceException;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.transport.BufferNeed;
 import io.hotpair.transport.ClientRoomEvent;
 import io.hotpair.transport.HostNameEvent;
@@ -23,17 +24,19 @@ public final class NetworkWarnings {
       noteMemory(warning.getMessage());
     }
     if (warning instanceof ClientRoomEvent event) {
-      note("clients", event.isLacking(), event);
+      note(NoticeCode.CLIENTS_REFUSED, "clients", event.isLacking(), event);
     } else if (warning instanceof KeyEvent event) {
-      note("key." + event.subject(), !event.isOver(), event);
+      NoticeCode code =
+          event.isAboutFile() ? NoticeCode.KEY_FILE_UNREADABLE : NoticeCode.KEY_MISMATCH;
+      note(code, "key." + event.subject(), !event.isOver(), event);
     } else if (warning instanceof HostNameEvent event) {
-      note("host." + event.host(), !event.isKnown(), event);
+      note(NoticeCode.HOST_UNRESOLVED, "host." + event.host(), !event.isKnown(), event);
     }
   }
 
-  private void note(String key, boolean holds, Throwable event) {
+  private void note(NoticeCode code, String key, boolean holds, Throwable event) {
     if (holds) {
-      log.notices().raise(key, event.getMessage());
+      log.notices().raise(code, key, event.getMessage());
     } else {
       log.notices().clear(key);
     }
@@ -44,7 +47,11 @@ public final class NetworkWarnings {
     if (!isMemoryNoted) {
       isMemoryNoted = true;
       boolean isWhole = message.contains(BufferNeed.WAY_OUT);
-      log.notices().raise("memory", isWhole ? message : message + ": " + BufferNeed.WAY_OUT);
+      log.notices()
+          .raise(
+              NoticeCode.SHARED_MEMORY_FULL,
+              "memory",
+              isWhole ? message : message + ": " + BufferNeed.WAY_OUT);
     }
   }
 }

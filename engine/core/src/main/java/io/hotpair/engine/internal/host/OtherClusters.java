@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.host;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ClusterListener;
 
@@ -14,14 +15,16 @@ public record OtherClusters(EventLog log) implements ClusterListener {
     log.event("otherCluster", "id", id, "source", source);
     log.notices()
         .raise(
+            NoticeCode.OTHER_CLUSTER,
             "otherCluster." + id,
-            "another pair (id "
+            "Another cluster (id "
                 + id
                 + ", from "
                 + source
-                + ") is on the same multicast group and ports: it is ignored; give it a"
-                + " hotpair.port.base of its own, or, if it is this pair and its register is lost"
-                + " for good, start the watchdog with --create-for "
+                + ") uses the same multicast group and ports. Its messages are ignored."
+                + " Give it another hotpair.port.base. If those nodes belong to this"
+                + " cluster and its register is permanently lost, start the watchdog"
+                + " with --create-for "
                 + id);
   }
 }

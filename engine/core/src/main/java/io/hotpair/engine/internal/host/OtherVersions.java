@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.host;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.FrameRejections;
 import java.util.function.IntConsumer;
@@ -9,12 +10,14 @@ public record OtherVersions(Notices notices) implements IntConsumer {
   @Override
   public void accept(int version) {
     notices.raise(
+        NoticeCode.WIRE_INCOMPATIBLE,
         "wire." + version,
-        "a process of another release speaks version "
+        "Another process uses wire protocol version "
             + version
-            + " of the wire, and this one understands "
+            + ", but this build supports "
             + FrameRejections.understood()
-            + ", so neither hears the other: if both belong to this pair, upgrade by way of a"
-            + " release in between, or stop all and start them with the same one");
+            + ". The two processes ignore each other. If both belong to this cluster,"
+            + " upgrade through an intermediate release, or stop all processes and start"
+            + " them with the same release.");
   }
 }

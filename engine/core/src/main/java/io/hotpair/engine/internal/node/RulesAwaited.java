@@ -21,16 +21,18 @@ public record RulesAwaited(RuleVersions next, RuleVersions inForce, long away, l
   /** What is waited for, and what goes on, in one sentence. */
   public String text() {
     List<String> nodes = new ArrayList<>();
-    ids(away).forEach(id -> nodes.add("node " + id + " (away)"));
+    ids(away).forEach(id -> nodes.add("node " + id + " (missing)"));
     ids(older).forEach(id -> nodes.add("node " + id + " (older build)"));
-    return "the rules "
+    return "The upgrade to version "
         + next
-        + " wait for "
+        + " (Hotpair.service) waits for "
         + String.join(", ", nodes)
-        + ", and the way back to the older build is open: until then "
+        + ". Version "
         + inForce
-        + " are in force; start this build there"
-        + (away == 0 ? "" : "; if it is gone for good, run '" + command() + "' on this host");
+        + " stays in effect, so a rollback is still possible. Start this build there."
+        + (away == 0
+            ? ""
+            : " If a missing node is permanently lost, run '" + command() + "' on this host.");
   }
 
   private String command() {

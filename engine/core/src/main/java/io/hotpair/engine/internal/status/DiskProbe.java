@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.status;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,11 +50,12 @@ public final class DiskProbe implements Agent {
     nextNs = nowNs + INTERVAL_NS;
     waitsSinceNs.setRelease(nowNs);
     notices.raise(
+        NoticeCode.DISK_STALLED,
         NOTICE,
-        "the disk hangs: no write to "
+        "A write to "
             + directory
-            + " has returned for seconds, and nothing can be kept until one does; see to the disk,"
-            + " the system's log may say more",
+            + " has not returned for several seconds. This process can store nothing"
+            + " until it does. Check the disk and the kernel log (dmesg).",
         Notices.SETTLING_NS);
     write();
     if (!waitsSinceNs.isClosed()) {

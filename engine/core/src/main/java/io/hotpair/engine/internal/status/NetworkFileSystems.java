@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.status;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,9 +47,9 @@ final class NetworkFileSystems {
   static void warn(Path directory, String type, Notices notices) {
     if (TYPES.contains(type)) {
       notices.raise(
+          NoticeCode.NETWORK_FILE_SYSTEM,
           "fileSystem",
-          "NETWORK_FILE_SYSTEM: "
-              + directory
+          directory
               + " is on a network file system ("
               + type
               + "). Committed operations can be LOST: file locks, memory-mapped files and fsync"

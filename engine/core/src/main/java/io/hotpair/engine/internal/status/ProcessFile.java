@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.status;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import java.io.IOException;
 import java.io.Reader;
@@ -136,11 +137,12 @@ public final class ProcessFile implements AutoCloseable {
       notices.clear(OWN_NOTICE);
     } else {
       notices.raise(
+          NoticeCode.STATUS_FILE_FAILED,
           OWN_NOTICE,
-          "STATUS_FILE_FAILED: The status file "
+          "The status file "
               + file
-              + " cannot be written. The process keeps serving, but 'hotpair status' may miss it or"
-              + " its notices. Make that directory writable and free space in it.");
+              + " cannot be written. The process keeps serving, but 'hotpair status' may"
+              + " miss it or its notices. Make that directory writable and free space in it.");
     }
     return isWritten;
   }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.status;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.counters.CountersFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -244,6 +245,7 @@ public record ProcessState(
     object.putAll(named(own));
     object.put("alive", process.isAlive());
     object.put("notices", process.notices());
+    object.put("noticeCodes", noticeCodes());
     object.put("troubles", troubles());
     if (!isNode()) {
       object.remove("role");
@@ -252,6 +254,13 @@ public record ProcessState(
       object.put("nodes", rows);
     }
     return object;
+  }
+
+  /** The code of each current notice, by the notice's key. */
+  public SortedMap<String, String> noticeCodes() {
+    SortedMap<String, String> codes = new TreeMap<>();
+    process.notices().forEach((key, text) -> codes.put(key, NoticeCode.of(text).name()));
+    return codes;
   }
 
   private static Map<String, Object> named(NodeStatus node) {

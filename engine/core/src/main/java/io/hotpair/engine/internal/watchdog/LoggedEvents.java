@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.protocol.suspicion.StuckReason;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
@@ -97,7 +98,11 @@ final class LoggedEvents implements WatchdogEvents {
     if (objection == null) {
       notices.clear(BUILD);
     } else {
-      notices.raise(BUILD, "this watchdog cannot take over: " + objection, RETURN_NS);
+      notices.raise(
+          NoticeCode.WATCHDOG_INCOMPATIBLE,
+          BUILD,
+          "This watchdog cannot become active: " + objection,
+          RETURN_NS);
     }
   }
 
@@ -115,7 +120,10 @@ final class LoggedEvents implements WatchdogEvents {
     Refusal before = refusals.put(nodeId, new Refusal(why, atNs));
     if (before == null || !before.why.equals(why)) {
       log.event("turnedAway", "node", nodeId, "why", why);
-      notices.raise(LET_IN + nodeId, "a process is not let in: " + why);
+      notices.raise(
+          NoticeCode.REGISTRATION_REFUSED,
+          LET_IN + nodeId,
+          "The watchdog refuses to register a process: " + why);
     }
   }
 
@@ -128,13 +136,15 @@ final class LoggedEvents implements WatchdogEvents {
   public void unknownNode(int nodeId, long incarnation, long atNs) {
     log.event("unknownNode", "node", nodeId, "incarnation", incarnation);
     notices.raise(
+        NoticeCode.UNKNOWN_NODE,
         "unknown." + nodeId,
-        "node "
+        "Node "
             + nodeId
-            + " is heard, but the register lists only "
+            + " sends heartbeats, but the register lists only "
             + nodeIds
-            + ": start this watchdog anew with settings that list it, if it is new; else its"
-            + " hotpair.node.id is wrong, or it belongs to another pair on this network");
+            + ", so the node is ignored. If it is new, add it to hotpair.nodes and"
+            + " restart this watchdog. Otherwise its hotpair.node.id is wrong, or it"
+            + " belongs to another cluster on this network.");
   }
 
   @Override
@@ -225,11 +235,12 @@ final class LoggedEvents implements WatchdogEvents {
         notices.clear(key);
       } else {
         notices.raise(
+            NoticeCode.STANDBY_MISSING,
             key,
-            "node "
+            "Node "
                 + nodeId
-                + " takes no part, so the pair has no spare for its next failure; start it, or see"
-                + " on its host what keeps it out (standard error, 'hotpair status')",
+                + " is not in the view, so the cluster is not fully redundant. Start the"
+                + " node, or run 'hotpair status' on its host to see why it cannot join.",
             afterNs);
       }
     }
@@ -244,12 +255,13 @@ final class LoggedEvents implements WatchdogEvents {
   public void waitingFor(List<Integer> missing, String why, long atNs) {
     log.event("waitingFor", "nodes", missing, "why", why);
     notices.raise(
+        NoticeCode.WAITING_FOR_NODES,
         DECISION,
-        "nothing is served before these nodes are heard: "
+        "No node serves until nodes "
             + missing
-            + ", because "
+            + " are back, because "
             + why
-            + "; start them, or, if they are gone for good, see 'hotpair watchdog --help'",
+            + ". Start them. If they are permanently lost, see 'hotpair watchdog --help'.",
         Notices.SETTLING_NS);
   }
 
@@ -264,8 +276,9 @@ final class LoggedEvents implements WatchdogEvents {
     log.event("refused", "why", why);
     // While a new pair starts, another watchdog may have it begin yet.
     notices.raise(
+        NoticeCode.OPERATOR_NEEDED,
         DECISION,
-        "nothing is decided until an operator has acted: " + why,
+        "The watchdog changes no roles until an operator acts: " + why,
         isBlank ? Notices.SETTLING_NS : 0);
   }
 
@@ -292,9 +305,10 @@ final class LoggedEvents implements WatchdogEvents {
   public void allSilent(long silentNs, long atNs) {
     log.event("allSilent", "silentNs", silentNs);
     notices.raise(
+        NoticeCode.NODES_UNREACHABLE,
         SILENCE,
-        "no node is heard: nobody can be replaced; start them, or see that this host reaches"
-            + " theirs",
+        "The watchdog receives no heartbeat from any node, so there is no"
+            + " failover. Start the nodes, or check the network between this host and theirs.",
         Notices.SETTLING_NS);
   }
 
@@ -315,7 +329,7 @@ final class LoggedEvents implements WatchdogEvents {
         "waitsFor",
         awaited.processes());
     if (awaited.isWayBackOpen()) {
-      notices.raise(WIRE, awaited.text());
+      notices.raise(NoticeCode.WIRE_UPGRADE_PENDING, WIRE, awaited.text());
     } else {
       notices.clear(WIRE);
     }
@@ -330,7 +344,10 @@ final class LoggedEvents implements WatchdogEvents {
   @Override
   public void registerMoved(View view, long atNs) {
     log.event("registerMoved", "version", view.version(), "members", members(view));
-    notices.raise("register", "another watchdog writes to this register: end one of the two");
+    notices.raise(
+        NoticeCode.REGISTER_SHARED,
+        "register",
+        "Another watchdog writes to this register. Stop one of the two.");
   }
 
   private static Map<Integer, Long> members(View view) {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Seat;
@@ -126,13 +127,14 @@ final class RegisterFile implements AutoCloseable {
 
   private RegisterException unusable(String problem) {
     return new RegisterException(
-        "register "
-            + path
-            + " "
-            + problem
-            + ". Running nodes keep serving, but this watchdog provides no failover. To rebuild the"
-            + " register from the nodes, start the watchdog with an empty hotpair.dir while all"
-            + " nodes are running; nothing is lost");
+        NoticeCode.REGISTER_CORRUPT.message(
+            "The register "
+                + path
+                + " "
+                + problem
+                + ". Running nodes keep serving, but this watchdog provides no failover."
+                + " To rebuild the register from the nodes, start the watchdog with an"
+                + " empty hotpair.dir while all nodes are running; nothing is lost"));
   }
 
   Header header() {

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.watchdog;
 
 import io.aeron.Aeron;
 import io.aeron.Counter;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.counters.CounterSet;
 import io.hotpair.engine.internal.counters.CounterTypes;
@@ -171,11 +172,12 @@ final class WatchdogCounters implements AutoCloseable {
       String key = "observer." + nodeId;
       if (isMissed) {
         notices.raise(
+            NoticeCode.OBSERVER_MISSING,
             key,
-            "observer "
+            "Observer "
                 + nodeId
-                + " is not heard: the pair serves without it, and misses a backup; start it, or see"
-                + " on its host what keeps it out (standard error, 'hotpair status')",
+                + " sends no heartbeats. The cluster keeps serving, but that copy falls"
+                + " behind. Start the observer, or run 'hotpair status' on its host.",
             Notices.SETTLING_NS);
       } else {
         notices.clear(key);

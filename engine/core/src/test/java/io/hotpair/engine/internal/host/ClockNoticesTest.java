@@ -41,8 +41,9 @@ final class ClockNoticesTest {
     assertEquals(List.of(), told());
     clocks.onHeard(1, hostNs + 24 * 30 * HOUR_NS);
     String ahead =
-        "the clock of node 1's host (paris) is 30 days ahead of the other hosts' clocks, so"
-            + " records do not go by it: set it right, and see that NTP (chrony, ntpd) keeps it so";
+        "CLOCK_SKEW: The clock of node 1's host (paris) is 30 days ahead of the"
+            + " other hosts' clocks. Timestamps and timers ignore it. Correct that"
+            + " clock, and keep it synchronized with NTP (chrony, ntpd).";
     assertEquals(List.of(ahead), told());
     clocks.onHeard(1, hostNs + 24 * 30 * HOUR_NS + 40_000_000);
     assertEquals(List.of(ahead), told());
@@ -57,10 +58,10 @@ final class ClockNoticesTest {
     clocks.onHeard(Topology.WATCHDOG_ID, hostNs + 3 * HOUR_NS);
     assertEquals(
         List.of(
-            "the hosts' clocks differ, and no majority of them shows which are right: that of the"
-                + " watchdog's host (rome) is 3 hours ahead of the time that records get, which is"
-                + " the earlier one in doubt; set them right, and see that NTP (chrony, ntpd) keeps"
-                + " them so"),
+            "CLOCKS_DISAGREE: The hosts' clocks differ, and no majority agrees:"
+                + " the watchdog's host (rome) is 3 hours ahead of the time used for"
+                + " records. Timestamps follow the earlier clock, so timers may fire"
+                + " late. Correct the clocks, and keep them synchronized with NTP (chrony, ntpd)."),
         told());
     clocks.onHeard(1, hostNs);
     assertEquals(1, told().size());

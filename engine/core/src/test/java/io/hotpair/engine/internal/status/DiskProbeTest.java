@@ -42,7 +42,7 @@ class DiskProbeTest {
     while (told.isEmpty()) {
       tell();
     }
-    assertTrue(told.get(0).startsWith("the disk hangs: no write to " + directory), told.get(0));
+    assertTrue(told.get(0).startsWith("DISK_STALLED: A write to " + directory), told.get(0));
     assertNotEquals(0, waitsSinceNs.get());
 
     try (InputStream answer = Files.newInputStream(file)) {

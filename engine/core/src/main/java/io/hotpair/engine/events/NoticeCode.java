@@ -1,0 +1,332 @@
+package io.hotpair.engine.events;
+
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The stable code of a {@link Notice}, with its runbook. Match on the code: the wording of a notice
+ * can change between releases, but a code is never renamed. Later releases may add codes.
+ *
+ * <p>The runbooks are published as {@code docs/notices.md}, which is generated from this enum.
+ */
+@NullMarked
+public enum NoticeCode {
+  // Failover and membership
+  STANDBY_MISSING(
+      "A configured node is not in the view, or has not caught up yet.",
+      "Clients are served, but the cluster is not fully redundant. If the last node"
+          + " fails, clients wait.",
+      "Run `hotpair status` on the host of the missing node. Start the node if it is"
+          + " not running, or follow its notices. Do not restart the primary until the node"
+          + " is a hot standby."),
+  WATCHDOG_UNREACHABLE(
+      "This node has received nothing from a watchdog for 5 seconds.",
+      "There is no failover. If a node fails now, clients wait until a watchdog is back.",
+      "Start the watchdog. If it is running, check the network and the firewalls"
+          + " between it and this node."),
+  NODES_UNREACHABLE(
+      "The watchdog receives no heartbeat from any node.",
+      "There is no failover. The nodes are down, or they serve without this watchdog.",
+      "Start the nodes. If they are running, check the network and the firewalls"
+          + " between them and the watchdog."),
+  PRIMARY_UNREACHABLE(
+      "This node can reach the watchdog, but receives nothing from the primary.",
+      "This node cannot catch up, so it cannot take over.",
+      "Check `hotpair.nodes` on all hosts, and the network and the firewalls between the nodes."),
+  ROLE_PENDING(
+      "The watchdog has not given this node a role.",
+      "This node does not serve.",
+      "Run `hotpair status` on the watchdog's host, and follow the watchdog's notices."),
+  WAITING_FOR_NODES(
+      "The watchdog cannot choose a primary, because a missing node may have committed"
+          + " operations that the others lack.",
+      "Clients wait. Nothing is lost while the watchdog waits.",
+      "Start the nodes that the notice names, each with its own directory. Force a"
+          + " promotion only if a node and its disk are permanently lost: operations that"
+          + " only that node had are then LOST."),
+  OPERATOR_NEEDED(
+      "The watchdog cannot prove that any node has all committed operations, for"
+          + " example after a directory was emptied, restored or moved.",
+      "The watchdog changes no roles. If there is no primary, clients wait.",
+      "Restore the directory that last served, if it exists. Otherwise use the command"
+          + " in the notice, after reading what it can lose."),
+  REGISTRATION_REFUSED(
+      "The watchdog refuses to register a node's process, for example because its id"
+          + " is in use or its settings differ from the cluster's.",
+      "That process does not serve. The others are not affected.",
+      "Correct what the notice names, then restart the refused process."),
+  UNKNOWN_NODE(
+      "The watchdog receives heartbeats from a node id that is not in its register.",
+      "That node is ignored.",
+      "If the node is new, add it to `hotpair.nodes` and restart the watchdog."
+          + " Otherwise correct its `hotpair.node.id`, or give its cluster other ports."),
+  OBSERVER_MISSING(
+      "The watchdog receives no heartbeat from an observer.",
+      "The cluster keeps serving. The observer's copy falls behind, and it answers no queries.",
+      "Run `hotpair status` on the observer's host. Start the observer if it is not running."),
+  LIVENESS_CONNECTION_DOWN(
+      "A node has no liveness connection (TCP) to a watchdog, or the watchdog cannot"
+          + " listen for such connections.",
+      "Failover still works. A crashed process is detected by the failure-detection"
+          + " timeout instead of at once.",
+      "Fix the cause that the notice names. The default port is TCP"
+          + " `hotpair.port.base` + 50 on the watchdog's host."),
+  REGISTER_CORRUPT(
+      "The watchdog's register cannot be read. The watchdog exits with this error.",
+      "Running nodes keep serving, but this watchdog provides no failover.",
+      "Start the watchdog with an empty `hotpair.dir` while all nodes are running. It"
+          + " rebuilds the register from the nodes, and nothing is lost. Do not use `--create`."),
+  REGISTER_SHARED(
+      "Another watchdog writes to this watchdog's register.",
+      "The two watchdogs can overrule each other.",
+      "Stop one of the two. Give each watchdog its own `hotpair.dir`."),
+
+  // The service and its state
+  STATE_DIVERGED(
+      "Two nodes have different digests after the same record. The service is not"
+          + " deterministic, or memory is corrupt.",
+      "Clients may have received different answers from the two nodes. The standby"
+          + " stops, so the cluster is not fully redundant.",
+      "Move the standby's directory aside, and start the standby with an empty"
+          + " `hotpair.dir`. Then find the first operation that differs with `hotpair"
+          + " journal diff` and `hotpair check`, and fix the service."),
+  OPERATION_FAILED(
+      "The service threw an exception while it applied an operation.",
+      "Every node stops at this record, and stops there again after a restart. Clients wait.",
+      "Install a build that can apply the operation. Or stop all nodes, run `hotpair"
+          + " skip SEQUENCE --why TEXT` on each node's host, and start them again."),
+  HISTORY_DISCARDED(
+      "This node had records that the primary does not have, after a forced promotion"
+          + " or a power failure of all hosts. It has re-initialized itself from the primary.",
+      "The operations in those records are LOST to the cluster, even if they were"
+          + " acknowledged. The old files are in `given-up` in `hotpair.dir`.",
+      "List the lost operations with `hotpair journal diff`, giving the old journal"
+          + " and the primary's journal. Reconcile them with the clients."),
+  OUTCOME_UNKNOWN(
+      "This node accepted in-process operations that it will not apply.",
+      "Another node may or may not have committed them.",
+      "Check the service's state before you offer them again."
+          + " `InProcessAnswers.onUnknown` names each operation."),
+  LINK_STOPPED(
+      "A link from another component has stopped, for example because the outputs that"
+          + " it needs were deleted.",
+      "This component keeps serving its clients, but receives no more input from that"
+          + " component.",
+      "Fix the cause that the notice names, then restart this component's nodes one at a time."),
+  CALLBACK_FAILED(
+      "A callback of the application threw an exception.",
+      "The process keeps running. The notice describes what the callback missed.",
+      "Fix the callback. The event `callbackFailed` has the stack trace."),
+  TASK_FAILED(
+      "One of Hotpair's background tasks threw an exception.",
+      "The process keeps serving.",
+      "If the notice persists, read the event `taskFailed` for the cause, and restart"
+          + " this process while the others are running."),
+
+  // Storage
+  DISK_LOW(
+      "Free space in `hotpair.dir` is below `hotpair.disk.low.bytes`.",
+      "As primary, this node accepts no new operations, so clients wait. Below 256 MiB"
+          + " the node stops.",
+      "Free space on that disk. Intake resumes without a restart. Do not delete"
+          + " journal files or snapshots by hand."),
+  DISK_STALLED(
+      "A write to `hotpair.dir` has not returned for 5 seconds.",
+      "A node with a stalled disk is removed from the view. A watchdog with a stalled"
+          + " disk cannot fail over.",
+      "Check the disk and the kernel log (`dmesg`). If the disk does not recover, stop"
+          + " the process and start it with an empty `hotpair.dir` on another disk while the"
+          + " others are running."),
+  NETWORK_FILE_SYSTEM(
+      "`hotpair.dir` is on a network file system.",
+      "Committed operations can be LOST: file locks, memory-mapped files and fsync are"
+          + " not reliable there.",
+      "Stop this process, and move `hotpair.dir` to a local disk or a block volume."),
+  FINAL_FSYNC_FAILED(
+      "The fsync of the journal failed while the node was shutting down.",
+      "This node's last records may not be on its disk.",
+      "Keep the other node running. Repair the disk, then restart this node so that it"
+          + " catches up."),
+  SNAPSHOT_FAILED(
+      "A snapshot could not be taken: the service or its factory threw, the service is"
+          + " not deterministic, the heap has no room for a second instance, or the disk"
+          + " refused the file.",
+      "The node keeps serving and retries, with a delay that doubles from 5 seconds to"
+          + " 15 minutes. Its journal grows until a snapshot succeeds.",
+      "Fix the cause that the notice names, then run `hotpair snapshot` on this host."
+          + " The heap (`-Xmx`) needs 2.5 times the size of the state. The disk needs room"
+          + " for one snapshot more than `hotpair.snapshot.keep`, plus 320 MiB."),
+  SNAPSHOT_UNUSABLE(
+      "A snapshot file is corrupt, or does not match the journal.",
+      "The node uses an older snapshot or replays the journal, so it starts more slowly.",
+      "Check the disk. Run `hotpair snapshot` on this host, then delete the file that"
+          + " the notice names."),
+  RETENTION_FAILED(
+      "Old snapshots, journal segments or outputs could not be deleted or archived.",
+      "The node keeps serving and retries, but its disk fills up.",
+      "Check the permissions and the free space of `hotpair.dir` and"
+          + " `hotpair.retention.archive.dir`."),
+  PREALLOCATION_FAILED(
+      "The next segment of the journal or of the output log could not be created.",
+      "The node keeps serving and retries. It stops if this still fails when the"
+          + " current segment is full.",
+      "Check `hotpair.dir` and the limit on open files (`ulimit -n`)."),
+  RECORD_UNREADABLE(
+      "The primary could not read an old record for a joining replica.",
+      "The primary keeps serving. The joining replica needs a snapshot instead.",
+      "Run `hotpair snapshot` on the primary's host. Do not restart the primary before"
+          + " the other node is a hot standby."),
+  EVENT_LOG_FAILED(
+      "The event log cannot be written.",
+      "Events are lost. The process keeps serving.",
+      "Free space on that disk, or repair it."),
+  STATUS_FILE_FAILED(
+      "The status file in `/dev/shm` cannot be written.",
+      "The process keeps serving, but `hotpair status` and the console may miss it or"
+          + " its notices.",
+      "Make that directory writable, and free space in it."),
+
+  // Network, clients and keys
+  CLIENTS_REFUSED(
+      "This node lacks a resource for further clients, such as shared memory or file"
+          + " descriptors.",
+      "New clients are refused. Existing sessions continue.",
+      "Raise the limit that the notice names, or close unused clients."),
+  SHARED_MEMORY_FULL(
+      "The media driver's directory has no room for another buffer.",
+      "New streams cannot be opened, so a client or a node may be unable to connect.",
+      "Enlarge `/dev/shm`, or set `hotpair.aeron.dir` to a directory with more room."
+          + " Then restart this process."),
+  HOST_UNRESOLVED(
+      "A host name in the settings cannot be resolved.",
+      "Nothing is sent to that host. The lookup is retried.",
+      "Start that host or container, or correct its name in the settings or in DNS."),
+  KEY_MISMATCH(
+      "Datagrams arrive without a key, with an unknown key, or with an invalid signature.",
+      "The datagrams are dropped, so their sender cannot join or use the cluster.",
+      "If the sender belongs to this cluster, give both sides the same"
+          + " `hotpair.key.file`. Otherwise find out who sends from that address."),
+  KEY_FILE_UNREADABLE(
+      "A key file can no longer be read, or its content is invalid.",
+      "The process keeps the keys that it read last. A key change does not take"
+          + " effect, and a restart would fail.",
+      "Fix the file's content, owner or mode. The process reads the file again without"
+          + " a restart."),
+  OTHER_CLUSTER(
+      "Another cluster uses the same multicast group and ports.",
+      "Its messages are ignored, but they use bandwidth and CPU.",
+      "Give one of the clusters another `hotpair.port.base`."),
+  CLUSTER_AMBIGUOUS(
+      "Two clusters with the same name are on the network, and this process has an"
+          + " empty directory.",
+      "This process joins neither cluster.",
+      "Give each cluster its own `hotpair.cluster` or `hotpair.port.base`. For a"
+          + " watchdog, you can select the cluster with `--create-for ID`."),
+  CLIENT_WRONG_CLUSTER(
+      "A client asked for a cluster name that is not this cluster's.",
+      "That client gets no session.",
+      "Correct `hotpair.cluster`, or the addresses, in the client's settings."),
+
+  // Clocks, settings and upgrades
+  CLOCK_SKEW(
+      "One host's clock differs from the majority's by more than 2 seconds.",
+      "None yet: timestamps and timers follow the majority.",
+      "Correct that clock, and keep it synchronized with NTP. No restart is needed."),
+  CLOCKS_DISAGREE(
+      "The hosts' clocks differ by more than 2 seconds, and no majority agrees.",
+      "Timestamps follow the earlier clock, so they may be wrong and timers may fire late.",
+      "Correct the clocks, and keep them synchronized with NTP. No restart is needed."),
+  SETTING_IGNORED(
+      "The settings contain a retired setting.",
+      "None: the setting is ignored.",
+      "Remove the setting."),
+  SERVICE_UPGRADE_PENDING(
+      "The primary supports a newer service version, but a node is missing or runs an"
+          + " older build.",
+      "The older version stays in effect, so a rollback is still possible.",
+      "Start the new build on the nodes that the notice names. If a node is"
+          + " permanently lost, run the `hotpair rules` command in the notice."),
+  WIRE_UPGRADE_PENDING(
+      "Some processes support a newer wire protocol version, but another is missing or"
+          + " runs an older build.",
+      "The older version stays in effect, so a rollback is still possible.",
+      "Start the new build on the processes that the notice names. If a process is"
+          + " permanently lost, run the `hotpair wire` command in the notice."),
+  WIRE_INCOMPATIBLE(
+      "Another process uses a wire protocol version that this build does not support.",
+      "The two processes ignore each other.",
+      "If both belong to this cluster, upgrade through an intermediate release, or"
+          + " stop all processes and start them with the same release."),
+  WATCHDOG_INCOMPATIBLE(
+      "This watchdog's build does not support the cluster's wire protocol version.",
+      "This watchdog cannot become active.",
+      "Run a build that supports the cluster's version."),
+
+  // Other
+  OTHER(
+      "The notice has no code that this build knows. The application raised it, or a"
+          + " process of another release did.",
+      "See the notice's text.",
+      "See the notice's text.");
+
+  private final String meaning;
+  private final String impact;
+  private final String action;
+
+  NoticeCode(String meaning, String impact, String action) {
+    this.meaning = meaning;
+    this.impact = impact;
+    this.action = action;
+  }
+
+  /**
+   * Finds the code at the start of a notice's text.
+   *
+   * @param text a text such as {@code "DISK_LOW: Only 12 MiB are free"}.
+   * @return the code, or {@link #OTHER} if the text starts with no known code.
+   */
+  public static NoticeCode of(String text) {
+    for (NoticeCode code : values()) {
+      if (text.startsWith(code.message(""))) {
+        return code;
+      }
+    }
+    return OTHER;
+  }
+
+  /**
+   * Puts this code in front of a text.
+   *
+   * @param text the state, its impact, and the action to take.
+   * @return the text of a notice or an error.
+   */
+  public String message(String text) {
+    return name() + ": " + text;
+  }
+
+  /**
+   * Describes the condition.
+   *
+   * @return whole sentences, in Markdown.
+   */
+  public String meaning() {
+    return meaning;
+  }
+
+  /**
+   * Describes the effect on data and clients.
+   *
+   * @return whole sentences, in Markdown.
+   */
+  public String impact() {
+    return impact;
+  }
+
+  /**
+   * Describes what an operator should do.
+   *
+   * @return whole sentences, in Markdown.
+   */
+  public String action() {
+    return action;
+  }
+}
