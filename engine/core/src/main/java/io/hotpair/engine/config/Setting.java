@@ -31,459 +31,475 @@ public enum Setting {
       "hotpair.cluster",
       TEXT,
       "hotpair",
-      "name of the pair; journals, registers and clients of another one are refused",
-      "two pairs share a network"),
+      "Name of the cluster. Journals, registers and clients of another cluster are refused.",
+      "two clusters share a network"),
   NODES(
       Task.WHO,
       "hotpair.nodes",
       TEXT,
       "0=127.0.0.1,1=127.0.0.1",
-      "id=host of every node, ids 0 to 31",
-      "the nodes have hosts of their own"),
+      "The nodes, as `id=host` entries. Ids are 0 to 31.",
+      "the nodes run on separate hosts"),
   OBSERVERS(
       Task.WHO,
       "hotpair.observers",
       TEXT,
       "",
-      "id=host of every observer, ids 0 to 31 that no node has: it follows the pair, answers"
-          + " questions, and takes no part in anything else",
-      "there is to be a warm backup in another place, or one that answers questions"),
+      "The observers, as `id=host` entries with ids (0 to 31) that no node uses. An observer"
+          + " replicates the journal and answers queries, but takes no part in commits or"
+          + " failovers.",
+      "you want a warm backup at another site, or a replica for queries"),
   NODE_ID(
       Task.WHO,
       "hotpair.node.id",
       whole(0, Topology.MAX_NODE_ID),
       "0",
-      "which of them this process is",
-      "this is the second node"),
+      "Id of this node or observer.",
+      "this process is not node 0"),
   WATCHDOG_HOST(
       Task.WHO,
       "hotpair.watchdog.host",
       TEXT,
       "127.0.0.1",
-      "host of the watchdog",
-      "the watchdog has a host of its own"),
+      "Host of the watchdog.",
+      "the watchdog runs on a separate host"),
   WATCHDOGS(
       Task.WHO,
       "hotpair.watchdogs",
       TEXT,
       "",
-      "hosts of several watchdogs, as in `10.0.0.3, 10.0.0.4`, in place of hotpair.watchdog.host:"
-          + " the first that lives decides; HOST:PORT where one is to have a port of its own",
-      "another watchdog is to take over when the first one's host is gone"),
+      "Hosts of several watchdogs in order of preference, such as `10.0.0.3, 10.0.0.4`. Replaces"
+          + " `hotpair.watchdog.host`. Write `HOST:PORT` to give a watchdog its own port.",
+      "you run a standby watchdog"),
   DIR(
       Task.WHO,
       "hotpair.dir",
       PATH,
       "hotpair-data",
-      "directory of the journal (nodes) or the register (watchdog)",
-      "it belongs on another disk"),
+      "Directory of a node's journal and snapshots, or of the watchdog's register.",
+      "the data belongs on another disk"),
   SERVICE(
       Task.WHO,
       "hotpair.service",
       TEXT,
       "orderbook",
-      "what `hotpair node` carries: orderbook, risk, clearing, kv, or the class of your own"
-          + " service; an engine that embeds a node gives it itself",
-      "you try another one"),
+      "The service that `hotpair node` runs: orderbook, risk, clearing, kv, or your service's class"
+          + " name. An embedded replica gets its service from its context.",
+      "you run another service"),
   SERVICE_JAR(
       Task.WHO,
       "hotpair.service.jar",
       TEXT,
       "",
-      "jars of that class, as in a class path: `engine.jar:lib/*`",
-      "it is not on the class path"),
+      "Jars that contain the service class, as a class path: `engine.jar:lib/*`.",
+      "the class is not on the class path"),
   CHANNEL(
       Task.NETWORK,
       "hotpair.channel",
       choice(ChannelMode.class),
       "multicast",
-      "multicast, unicast (to a list of hosts) or ipc (one process)",
-      "the network has no multicast, as in clouds"),
+      "How processes communicate: UDP multicast, UDP unicast to a list of hosts, or IPC within one"
+          + " process.",
+      "the network has no multicast, as in most clouds"),
   INTERFACE(
       Task.NETWORK,
       "hotpair.interface",
       TEXT,
       "127.0.0.1",
-      "address of the network interface to use",
+      "Address of the network interface to use.",
       "processes run on several hosts"),
   MULTICAST_GROUP(
       Task.NETWORK,
       "hotpair.multicast.group",
       TEXT,
       Topology.DEFAULT_GROUP,
-      "multicast address (IPv4), its last number odd",
-      "routers are to pass it on: take one of 239.192.0.0/14"),
+      "IPv4 multicast address. Its last number must be odd.",
+      "routers must forward the traffic: use an address in 239.192.0.0/14"),
   PORT_BASE(
       Task.NETWORK,
       "hotpair.port.base",
       whole(1024, 65_000),
       "20400",
-      "first of 100 UDP ports: feeds, +50 watchdog, +60 ingress, +61 records; TCP +50: lifelines",
-      "another program uses them; stay below net.ipv4.ip_local_port_range"),
+      "First of 100 UDP ports. The offsets are +0 for the feeds, +50 for the watchdog, +60 for"
+          + " ingress and +61 for records. Liveness connections use TCP +50.",
+      "another program uses these ports; stay below `net.ipv4.ip_local_port_range`"),
   MTU(
       Task.NETWORK,
       "hotpair.mtu",
       whole(512, 65_504).only(MULTIPLE_OF_32),
       "1408",
-      "most bytes of a datagram, 512 to 65504, a multiple of 32: 1408 fits any Ethernet"
-          + " frame, 8192 a jumbo frame; where it is not set and all is on loopback, 32768",
-      "the network takes jumbo frames, which carry more operations each"),
+      "Maximum datagram size in bytes. 1408 fits any Ethernet frame, and 8192 fits a jumbo frame."
+          + " If it is not set and all hosts are on loopback, it is 32768.",
+      "the network supports jumbo frames, which carry more operations each"),
   AERON_DIR(
       Task.NETWORK,
       "hotpair.aeron.dir",
       PATH,
       "",
-      "directory of the media driver; empty: one of this process's own in /dev/shm",
-      "/dev/shm is small, and operations are long or clients many"),
+      "Directory of the Aeron media driver. If it is empty, each process creates its own in"
+          + " /dev/shm.",
+      "/dev/shm is too small for long operations or many clients"),
   KEY_FILE(
       Task.KEYS,
       "hotpair.key.file",
       PATH,
       "",
-      "file with the pair's key, made by `hotpair key`, the same for all its processes and"
-          + " clients; who does not have it is not heard",
-      "others can reach the network"),
+      "File with the cluster's key, created by `hotpair key`. All processes and clients need the"
+          + " same key. Datagrams without it are dropped.",
+      "untrusted hosts can reach the network"),
   CLIENT_KEYS(
       Task.KEYS,
       "hotpair.client.keys",
       PATH,
       "",
-      "file of the nodes with clients that have keys of their own, and the owners that each may"
-          + " state",
-      "a client must not be able to speak as a node, or as another client"),
+      "File on the nodes that lists the clients with their own keys, and the owners that each"
+          + " client may claim.",
+      "a client must not be able to impersonate a node or another client"),
   OPERATION_MAX_LENGTH(
       Task.CLIENTS,
       "hotpair.operation.max.length",
       whole(512, Topology.MAX_PAYLOAD_LENGTH),
       "2048",
-      "longest operation in bytes, 512 to 1048576, the pair's; nodes need hotpair.ring.size"
-          + " times this beside their heap",
+      "Maximum operation length in bytes. Cluster-wide. A node needs `hotpair.ring.size` times this"
+          + " much off-heap memory.",
       "operations are longer"),
   SESSION_WINDOW(
       Task.CLIENTS,
       "hotpair.session.window",
       whole(1, 1 << 20).only(POWER_OF_TWO),
       "4096",
-      "operations a client may have unanswered; a power of two, the pair's",
+      "Maximum number of unanswered operations per client. Cluster-wide.",
       "clients send larger bursts"),
   SESSION_TIMEOUT_MS(
       Task.CLIENTS,
       "hotpair.session.timeout.ms",
       time(MILLISECONDS, 100, Integer.MAX_VALUE),
       "30000",
-      "milliseconds of silence after which a client loses its session",
-      "the engine cancels the orders of clients that are gone, and should do so sooner"),
+      "How long a client may be silent before its session is closed.",
+      "the service should cancel a lost client's orders sooner"),
   CLIENTS_MAX(
       Task.CLIENTS,
       "hotpair.clients.max",
       whole(1, 1024),
       "1024",
-      "most client sessions, and most subscribers, that a node accepts at a time, 1 to 1024",
+      "Maximum number of client sessions on a node. The same limit applies separately to"
+          + " subscribers.",
       ""),
   SECOND_ANSWER_US(
       Task.CLIENTS,
       "hotpair.second.answer.us",
       time(MICROSECONDS, 0, 100_000),
       "10000",
-      "microseconds after which the primary, too, gives an answer that its client has not"
-          + " confirmed; 0: both nodes answer at once",
-      "the network to the clients loses datagrams: 0, here or in a client's own settings"),
+      "Delay after which the primary also sends an answer that the client has not confirmed. With"
+          + " 0, both nodes answer at once.",
+      "the network to the clients loses datagrams: set 0, on the nodes or in a client's own"
+          + " settings"),
   PATIENCE_FLOOR_US(
       Task.FAILOVER,
       "hotpair.patience.floor.us",
       time(MICROSECONDS, 40, 60_000_000),
       "20000",
-      "least silence in microseconds before the watchdog suspects a node",
-      "duty threads have cores of their own: some hundreds to 2000 make a failover as much faster"),
+      "Minimum failure-detection timeout: how long a node must be silent before the watchdog"
+          + " suspects it.",
+      "the duty threads have dedicated cores: a few hundred to 2000 then shortens a failover"
+          + " accordingly"),
   HEARTBEAT_INTERVAL_US(
       Task.FAILOVER,
       "hotpair.heartbeat.interval.us",
       time(MICROSECONDS, 10, 10_000_000),
       "200",
-      "microseconds between a node's heartbeats, the same for nodes and watchdog; at most a"
-          + " quarter of hotpair.patience.floor.us, and so where only that is set",
-      "the watchdog's patience is below 800, and the nodes' settings do not have it"),
+      "Interval between a node's heartbeats. Use the same value on the nodes and the watchdog. It"
+          + " can be at most a quarter of `hotpair.patience.floor.us`, and is lowered to that if"
+          + " only the timeout is set.",
+      "the watchdog's timeout is below 800 microseconds and is not in the nodes' settings"),
   DURABILITY(
       Task.DURABILITY,
       "hotpair.durability",
       choice(DurabilityMode.class),
       "mapped",
-      "mapped, forced-when-alone (before an answer, while no other node holds it) or forced"
-          + " (always)",
-      "both hosts may lose their power at once"),
+      "When a record is fsynced before its operation is acknowledged: never (`mapped`), while no"
+          + " other node has the record (`forced-when-alone`), or always (`forced`).",
+      "both hosts can lose power at the same time"),
   FORCE_INTERVAL_US(
       Task.DURABILITY,
       "hotpair.force.interval.us",
       time(MICROSECONDS, 0, Integer.MAX_VALUE),
       "0",
-      "microseconds after which what was appended is forced in the background; 0: not for"
-          + " that reason",
-      "such a loss may take the last milliseconds, but not more, and answers should not"
-          + " wait for the disk"),
+      "Maximum delay before an appended record is fsynced in the background. 0 disables this"
+          + " trigger.",
+      "you want to bound the loss in a power failure, but answers should not wait for the disk"),
   THREADS(
       Task.THREADS,
       "hotpair.threads",
       choice(ThreadingMode.class),
       "shared",
-      "shared (one duty thread) or dedicated (a thread for each part)",
-      "a node has five cores to itself"),
+      "One duty thread for the whole node (`shared`), or one thread for each stage (`dedicated`).",
+      "the service is slow, and the node has six isolated cores"),
   IDLE(
       Task.THREADS,
       "hotpair.idle",
       choice(IdlePolicy.class),
       "auto",
-      "what an idle duty thread does: wait (for datagrams, in the kernel), backoff, yield or spin;"
-          + " auto: wait on fewer than eight processors, else yield",
-      "each duty thread has a core to itself (spin), or it never has (wait)"),
+      "Idle strategy of a node's duty threads. `wait` blocks in the kernel until a datagram"
+          + " arrives. `auto` is `wait` on fewer than eight processors, and `yield` otherwise.",
+      "each duty thread has its own core (`spin`), or the cores are always shared (`wait`)"),
   WATCHDOG_IDLE(
       Task.THREADS,
       "hotpair.watchdog.idle",
       choice(IdlePolicy.class),
       "wait",
-      "the same for the watchdog, which has little to do and may leave cores to others",
-      "the watchdog has a core to itself (spin)"),
+      "Idle strategy of the watchdog. The default leaves the cores to other processes.",
+      "the watchdog has its own core (`spin`)"),
   CPU_SEQUENCER(
       Task.THREADS,
       "hotpair.cpu.sequencer",
       whole(-1, 1023),
       "-1",
-      "core for the sequencing thread; -1: any",
-      "cores are set aside for it"),
+      "Core to pin the sequencing thread to. -1 disables pinning.",
+      "you have isolated cores for the node"),
   OUTPUT_LOG_BYTES(
       Task.DISK,
       "hotpair.output.log.bytes",
       whole(1 << 20, UNLIMITED),
       "4294967296",
-      "maximum size of the output log in bytes; only outputs that a link has not consumed can exceed it",
-      "followers and owners stay away for longer, or the disk is small"),
+      "Maximum size of the output log in bytes. Only outputs that a link has not consumed can"
+          + " exceed it.",
+      "subscribers can be disconnected for longer, or the disk is small"),
   RETENTION(
       Task.DISK,
       "hotpair.retention",
       choice(RetentionPolicy.class),
       "delete",
-      "what becomes of journal segments that no snapshot and no peer needs: delete, archive"
-          + " or keep",
-      "the whole journal is kept for an audit"),
+      "What happens to journal segments that no snapshot and no peer needs.",
+      "you need the whole journal for an audit"),
   RETENTION_ARCHIVE_DIR(
       Task.DISK,
       "hotpair.retention.archive.dir",
       PATH,
       "",
-      "where they go to with hotpair.retention = archive",
-      "they are archived"),
+      "Directory for archived journal segments.",
+      "`hotpair.retention` is `archive`"),
   VOLUME_SINGLE(
       Task.EXPERT,
       "hotpair.volume.single",
       FLAG,
       "false",
-      "true: the platform guarantees that the volume of hotpair.dir is in one place at a"
-          + " time, so that a process may come back with it on another host"),
+      "Set it to true only if the platform guarantees that the volume of `hotpair.dir` is mounted"
+          + " on one host at a time. A process may then restart with that volume on another host."),
   DRIVER(
       Task.EXPERT,
       "hotpair.driver",
       choice(DriverMode.class),
       "embedded",
-      "Aeron media driver: embedded, or external at hotpair.aeron.dir"),
+      "Whether the Aeron media driver runs in this process, or externally at `hotpair.aeron.dir`."),
   REGISTER_CREATE(
       Task.EXPERT,
       "hotpair.register.create",
       FLAG,
       "false",
-      "true: the watchdog makes a new register; it must not exist"),
+      "If true, the watchdog creates a new register. The register must not exist yet."),
   WATCHDOG_ID(
       Task.EXPERT,
       "hotpair.watchdog.id",
       whole(0, Byte.MAX_VALUE),
       "",
-      "which of hotpair.watchdogs this watchdog is, counted from 0; empty: the one on this host"),
+      "This watchdog's index in `hotpair.watchdogs`, from 0. If it is empty, the entry for this"
+          + " host is used."),
   CPU_APPLY(
       Task.EXPERT,
       "hotpair.cpu.apply",
       whole(-1, 1023),
       "-1",
-      "core for the apply thread when dedicated; -1: any"),
+      "Core to pin the apply thread to, with dedicated threads. -1 disables pinning."),
   RING_SIZE(
       Task.EXPERT,
       "hotpair.ring.size",
       whole(64, 1 << 20).only(POWER_OF_TWO),
       "8192",
-      "slots of the ring, a power of two; where it is not set, fewer if operations may be so long"
-          + " that the ring would take more than half of the memory beside the heap"),
+      "Number of slots in the ring. If it is not set, it is reduced until the ring fits in half of"
+          + " the off-heap memory."),
   DIGEST_INTERVAL(
       Task.EXPERT,
       "hotpair.digest.interval",
       whole(1, Integer.MAX_VALUE),
       "4096",
-      "records between two digests, the pair's"),
+      "Number of records between two digest comparisons. Cluster-wide."),
   PATIENCE_CEILING_US(
       Task.EXPERT,
       "hotpair.patience.ceiling.us",
       time(MICROSECONDS, 1, 60_000_000),
       "100000",
-      "most patience in microseconds: of what is learned, and until five seconds were"
-          + " learned from, or a node has just come; at least hotpair.patience.floor.us"),
+      "Maximum failure-detection timeout. It also applies during the first five seconds of"
+          + " measurement, and to a node that has just joined. It must be at least"
+          + " `hotpair.patience.floor.us`."),
   PATIENCE_MARGIN(
       Task.EXPERT,
       "hotpair.patience.margin",
       new SettingType.Decimal(1, 1_000),
       "2.0",
-      "factor on the learned quantile of heartbeat gaps"),
+      "The failure-detection timeout is this factor times the measured quantile of heartbeat"
+          + " gaps."),
   PATIENCE_QUANTILE(
       Task.EXPERT,
       "hotpair.patience.quantile",
       new SettingType.Decimal(0.5, 1),
       "0.99999",
-      "quantile of heartbeat gaps that is learned"),
+      "Quantile of the heartbeat gaps from which the failure-detection timeout is computed."),
   PATIENCE_START_MS(
       Task.EXPERT,
       "hotpair.patience.start.ms",
       time(MILLISECONDS, 1, 3_600_000),
       "3000",
-      "milliseconds to wait for a node that was never heard since the watchdog started"),
+      "How long a newly started watchdog waits for a node's first heartbeat."),
   PROGRESS_TIMEOUT_MS(
       Task.EXPERT,
       "hotpair.progress.timeout.ms",
       time(MILLISECONDS, 0, 3_600_000),
       "1000",
-      "milliseconds after which a node that beats but does not move while another one does"
-          + " is suspected; 0: never"),
+      "How long a node may send heartbeats without making progress, while another node does"
+          + " progress, before it is suspected. 0 disables this check."),
   ACK_HOLD_US(
       Task.EXPERT,
       "hotpair.ack.hold.us",
       time(MICROSECONDS, 0, 100_000),
       "1000",
-      "microseconds for which the hot node of two holds acks back that nobody waits for, so that"
-          + " many records share one"),
+      "How long the hot standby of a two-node cluster delays acknowledgments that nothing waits"
+          + " for, so that one covers many records."),
   FORCE_RECORDS(
       Task.EXPERT,
       "hotpair.force.records",
       whole(0, UNLIMITED),
       "0",
-      "records after which the journal is forced in the background; 0: not for that reason"),
+      "Number of records after which the journal is fsynced in the background. 0 disables this"
+          + " trigger."),
   WRITE_BEHIND_KIB(
       Task.EXPERT,
       "hotpair.journal.write.behind.kib",
       whole(0, 1 << 20),
       "128",
-      "KiB of the journal that are written to the disk at a time, in the background, where"
-          + " nothing forces it anyway; 0: none, so the system writes all of half a minute at"
-          + " once (Linux)"),
+      "Size in KiB of the chunks in which the journal is written back in the background, if nothing"
+          + " fsyncs it. With 0, Linux writes half a minute of data at once."),
   OUTPUT_LOG_HOURS(
       Task.EXPERT,
       "hotpair.output.log.hours",
       time(HOURS, 1, Short.MAX_VALUE),
       "24",
-      "for how long followers and owners can get the service's outputs"),
+      "How long outputs are kept for subscribers and owners."),
   JOURNAL_SEGMENT_RECORDS(
       Task.EXPERT,
       "hotpair.journal.segment.records",
       whole(1, 1L << 34),
       "4000000",
-      "records of one journal segment, the unit in which the journal is pruned"),
+      "Maximum number of records in a journal segment. The journal is pruned in whole segments."),
   RETENTION_HOLD_RECORDS(
       Task.EXPERT,
       "hotpair.retention.hold.records",
       whole(0, UNLIMITED),
       "20000000",
-      "most records that are kept for a follower that is catching up; it gets a snapshot then"),
+      "Maximum number of records kept for a joining replica. Beyond that, the replica gets a"
+          + " snapshot."),
   DISK_LOW_BYTES(
       Task.EXPERT,
       "hotpair.disk.low.bytes",
       whole(0, UNLIMITED),
       "1073741824",
-      "free space below which the primary takes nothing more from clients; at 256 MiB a"
-          + " node stops"),
+      "Free disk space in bytes below which the primary pauses intake. Below 256 MiB a node"
+          + " stops."),
   SNAPSHOT_OPERATIONS(
       Task.EXPERT,
       "hotpair.snapshot.operations",
       whole(0, UNLIMITED),
       "10000000",
-      "records after which the hot node takes a snapshot; 0: not for that reason"),
+      "Number of records after which the hot standby takes a snapshot. 0 disables this trigger."),
   SNAPSHOT_BYTES(
       Task.EXPERT,
       "hotpair.snapshot.bytes",
       whole(0, UNLIMITED),
       "4294967296",
-      "bytes of journal after which the hot node takes a snapshot; 0: not for that reason"),
+      "Journal growth in bytes after which the hot standby takes a snapshot. 0 disables this"
+          + " trigger."),
   SNAPSHOT_INTERVAL_S(
       Task.EXPERT,
       "hotpair.snapshot.interval.s",
       time(SECONDS, 0, Integer.MAX_VALUE),
       "3600",
-      "seconds after which the hot node takes a snapshot; 0: not for that reason"),
+      "Time after which the hot standby takes a snapshot. 0 disables this trigger."),
   SNAPSHOT_REPLAY_RECORDS(
       Task.EXPERT,
       "hotpair.snapshot.replay.records",
       whole(0, UNLIMITED),
       "200000",
-      "records that a starting node is to replay at most, where a snapshot costs less: a member"
-          + " takes one after so many, and one that ends in order leaves one; 0, or with the other"
-          + " three intervals at 0: not for that reason"),
+      "Target for the number of records that a node replays at startup. If a snapshot is cheaper"
+          + " than that replay, each member takes one after this many records, and at a clean"
+          + " shutdown. This trigger is off if it is 0, or if the other three snapshot triggers are"
+          + " all 0."),
   SNAPSHOT_PRIMARY_FACTOR(
       Task.EXPERT,
       "hotpair.snapshot.primary.factor",
       whole(0, 1000),
       "4",
-      "how much longer the primary waits, so that its journal is bounded too; 0: it takes none"),
+      "The primary multiplies the snapshot intervals by this factor. With 0, the primary takes no"
+          + " snapshots, so its journal is not pruned."),
   SNAPSHOT_CPU_PERCENT(
       Task.EXPERT,
       "hotpair.snapshot.cpu.percent",
       whole(1, 100),
       "25",
-      "share of a core that taking a snapshot may use; it must keep up with the journal. Two fifths"
-          + " of it where only hotpair.snapshot.replay.records asks for one"),
+      "Percentage of one core that taking a snapshot may use. It must be enough to keep up with the"
+          + " journal. A snapshot that only `hotpair.snapshot.replay.records` triggers uses two"
+          + " fifths of it."),
   SNAPSHOT_KEEP(
       Task.EXPERT,
       "hotpair.snapshot.keep",
       whole(1, 1000),
       "2",
-      "snapshots that are kept; the journal is kept from the oldest of them on"),
+      "Number of snapshots to keep. The journal is kept from the oldest of them on."),
   SLICE_US(
-      Task.GONE, "hotpair.slice.us", TEXT, "100", "the system decides how long a thread's turn is"),
+      Task.GONE, "hotpair.slice.us", TEXT, "100", "The operating system chooses the time slice."),
   SNAPSHOT_SCHEDULING(
       Task.GONE,
       "hotpair.snapshot.scheduling",
       TEXT,
       "auto",
-      "hotpair.snapshot.cpu.percent keeps that thread back"),
+      "The snapshot thread is limited by hotpair.snapshot.cpu.percent."),
   SNAPSHOT_WRITE_CPU_PERCENT(
       Task.GONE,
       "hotpair.snapshot.write.cpu.percent",
       TEXT,
       "5",
-      "writing a snapshot has the share of hotpair.snapshot.cpu.percent, too"),
+      "Writing a snapshot is limited by hotpair.snapshot.cpu.percent."),
   WATCHDOG_STALL_US(
       Task.GONE,
       "hotpair.watchdog.stall.us",
       TEXT,
       "1000",
-      "it follows from hotpair.patience.floor.us"),
+      "The value is derived from hotpair.patience.floor.us."),
   LIFELINE(
       Task.GONE,
       "hotpair.lifeline",
       TEXT,
       "true",
-      "nodes hold a lifeline to the watchdog wherever they can"),
+      "Nodes always keep a liveness connection to the watchdog if they can."),
   JOURNAL_MEMORY_MIB(
       Task.GONE,
       "hotpair.journal.memory.mib",
       TEXT,
       "256",
-      "the system decides how much of the journal stays in memory"),
-  STAND_IN_US(Task.GONE, "hotpair.stand.in.us", TEXT, "100", "each duty cycle has one thread"),
-  CPU_STAND_IN(Task.GONE, "hotpair.cpu.stand.in", TEXT, "-1", "each duty cycle has one thread"),
+      "The operating system decides how much of the journal stays in memory."),
+  STAND_IN_US(Task.GONE, "hotpair.stand.in.us", TEXT, "100", "Each duty cycle has one thread."),
+  CPU_STAND_IN(Task.GONE, "hotpair.cpu.stand.in", TEXT, "-1", "Each duty cycle has one thread."),
   REHEARSAL_INTERVAL_MS(
       Task.GONE,
       "hotpair.rehearsal.interval.ms",
       TEXT,
       "100",
-      "failovers are rehearsed once, at the start"),
+      "The warm-up runs once, at startup."),
   REGISTER_FLUSH_MS(
       Task.GONE,
       "hotpair.register.flush.ms",
       TEXT,
       "100",
-      "a view is forced to the disk when it changes");
+      "The register is fsynced whenever the view changes.");
 
   private static final Map<String, Setting> BY_KEY =
       Arrays.stream(values())
@@ -491,16 +507,16 @@ public enum Setting {
 
   /** What a user is at who looks for a setting, as the manual's headings say it. */
   private enum Task {
-    WHO("Who takes part"),
+    WHO("Cluster membership"),
     NETWORK("Network"),
-    KEYS("Who is heard"),
+    KEYS("Authentication"),
     CLIENTS("Clients and operations"),
-    FAILOVER("Noticing a failure"),
+    FAILOVER("Failure detection"),
     DURABILITY("Durability"),
     THREADS("Threads and cores"),
     DISK("Snapshots and disk"),
-    EXPERT("For experts"),
-    GONE("Accepted, without effect");
+    EXPERT("Advanced"),
+    GONE("Retired");
 
     private final String heading;
 

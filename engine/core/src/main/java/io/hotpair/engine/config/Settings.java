@@ -218,7 +218,7 @@ public final class Settings {
   public List<String> warnings() {
     return values.keySet().stream()
         .filter(setting -> !setting.hasEffect())
-        .map(setting -> setting.key() + " has no effect: " + setting.meaning() + "; leave it out")
+        .map(setting -> setting.key() + " has no effect: remove it. " + setting.meaning())
         .toList();
   }
 

@@ -281,7 +281,7 @@ public final class ReplicaContext {
       eventLog.notices().listen(noticeListener);
     }
     if (!settings.warnings().isEmpty()) {
-      String warnings = String.join("; ", settings.warnings());
+      String warnings = String.join(" ", settings.warnings());
       eventLog.notices().raise(NoticeCode.SETTING_IGNORED, "settings", warnings);
     }
     return this;

@@ -64,7 +64,7 @@ public final class Watchdog implements AutoCloseable {
           .raise(
               NoticeCode.SETTING_IGNORED,
               "settings",
-              String.join("; ", context.settings().warnings()));
+              String.join(" ", context.settings().warnings()));
     }
     try {
       IsolatedFaults faults = new IsolatedFaults(log);

@@ -76,8 +76,8 @@ class EmbeddedStatusTest {
       PairHarness.await(
           "it is silent", () -> watchdog().nodes().get(gone).role().equals(NodeStatus.SILENT));
       String trouble = String.join("; ", watchdog().troubles());
-      assertTrue(trouble.contains("node " + gone + " was last heard "), trouble);
-      assertEquals(List.of("1 of 2 nodes serve"), node(pair, 1 - gone).troubles());
+      assertTrue(trouble.contains("node " + gone + " has sent no heartbeat for "), trouble);
+      assertEquals(List.of("1 of 2 nodes are serving"), node(pair, 1 - gone).troubles());
     }
   }
 
@@ -94,7 +94,7 @@ class EmbeddedStatusTest {
       PairHarness.await(
           "its age is seen", () -> node(pair, 0).own().role().equals(NodeStatus.SILENT));
       String trouble = String.join("; ", node(pair, 0).troubles());
-      assertTrue(trouble.contains("the process has stood still for "), trouble);
+      assertTrue(trouble.contains("the process has been stalled for "), trouble);
     }
   }
 }

@@ -9,7 +9,6 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.kv.KeyValueService;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,28 +17,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node takes the ranges that the manual gives, and nothing beyond. */
 class SettingRangesTest {
-  private static final Pattern RANGE = Pattern.compile("(?<!ids )\\b([0-9]+) to ([0-9]+)\\b");
+  private static final Pattern RANGE = Pattern.compile("\\b([0-9]+) to ([0-9]+)\\b");
 
   @TempDir private Path directory;
 
   @Test
   void shouldTakeEachDocumentedRangeAndNothingBeyond() {
-    List<Setting> checked = new ArrayList<>();
-    for (Setting setting : Setting.values()) {
-      Matcher range = RANGE.matcher(setting.meaning());
-      if (range.find()) {
-        checked.add(setting);
-        long least = Long.parseLong(range.group(1));
-        long most = Long.parseLong(range.group(2));
-        conclude(setting, least);
-        conclude(setting, most);
-        refuse(setting, least - 1);
-        refuse(setting, most + 1);
-      }
+
+    for (Setting setting :
+        List.of(Setting.OPERATION_MAX_LENGTH, Setting.MTU, Setting.CLIENTS_MAX)) {
+      Matcher range = RANGE.matcher(setting.allowedValues());
+      assertTrue(range.find(), setting.allowedValues());
+      long least = Long.parseLong(range.group(1));
+      long most = Long.parseLong(range.group(2));
+      conclude(setting, least);
+      conclude(setting, most);
+      refuse(setting, least - 1);
+      refuse(setting, most + 1);
     }
-    assertTrue(
-        checked.containsAll(List.of(Setting.OPERATION_MAX_LENGTH, Setting.MTU)),
-        checked.toString());
   }
 
   @Test

@@ -16,11 +16,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "check",
     description = {
-      "Finds what is not deterministic in a service: runs it over the same operations in processes"
-          + " with another time zone, locale, charset, number of cores, JDK, identity hash codes"
-          + " and order of Set.of, and from a snapshot half way, and names the first operation that"
-          + " leads to something else.",
-      "The exit code is 0 only if nothing made a difference."
+      "Checks that a service is deterministic. Runs the same operations in processes that differ in"
+          + " time zone, locale, charset, number of cores, JDK, identity hash codes or Set.of"
+          + " order, and in one that restarts from a snapshot. Reports the first operation whose"
+          + " result differs.",
+      "The exit code is 0 only if all runs agree."
     },
     showDefaultValues = true)
 final class CheckCommand extends Subcommand {
@@ -39,11 +39,12 @@ final class CheckCommand extends Subcommand {
       fallbackValue = "true",
       defaultValue = "true",
       description =
-          "Compare also what the service writes of its state. Bytes may stand elsewhere, but must"
-              + " be there: --no-snapshots if some are no state, as unused room in a frame.")
+          "Also compare the service's snapshots. Their bytes may be in another order, but must be"
+              + " the same. Use --no-snapshots if a snapshot has bytes that are not state, such as"
+              + " padding.")
   private boolean hasSnapshots;
 
-  @Option(names = "--seed", description = "Seed of the generator.", defaultValue = "1")
+  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
   private long seed;
 
   @Override

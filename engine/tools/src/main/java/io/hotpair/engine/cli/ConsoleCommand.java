@@ -15,10 +15,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "console",
     description = {
-      "Shows the pair in a browser, and this host's processes to Prometheus (/metrics), until it is"
-          + " told to end (SIGTERM, Ctrl-C). Start one on each host, with the settings of the"
-          + " processes there.",
-      "It only reads what 'status' reads, and nothing on it changes anything."
+      "Serves a status page and Prometheus metrics. Start one console on each host, with the"
+          + " settings of that host's processes. It runs until SIGTERM or Ctrl-C.",
+      "The console is read-only, and reads the same data as 'hotpair status'."
     })
 final class ConsoleCommand extends Subcommand {
   private static final int GREATEST_PORT = 65_535;
@@ -28,7 +27,7 @@ final class ConsoleCommand extends Subcommand {
   @Option(
       names = "--port",
       defaultValue = "8420",
-      description = "The same on all hosts (default: ${DEFAULT-VALUE}).")
+      description = "HTTP port. Use the same port on all hosts (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
@@ -36,8 +35,8 @@ final class ConsoleCommand extends Subcommand {
       paramLabel = "ADDRESS",
       defaultValue = "127.0.0.1",
       description =
-          "Address of this host (default: ${DEFAULT-VALUE}, for this host only). Whoever reaches it"
-              + " sees the pair.")
+          "Address to listen on (default: ${DEFAULT-VALUE}, local access only). There is no"
+              + " authentication.")
   private String listen;
 
   @Option(names = "--end-with-stdin", hidden = true)
@@ -46,11 +45,11 @@ final class ConsoleCommand extends Subcommand {
   @Override
   public Integer call() throws Exception {
     if (port < 0 || port > GREATEST_PORT) {
-      throw new CommandException("--port " + port + " is none: 1 to " + GREATEST_PORT);
+      throw new CommandException("--port " + port + ": must be 1 to " + GREATEST_PORT);
     }
     InetSocketAddress address = new InetSocketAddress(listen, port);
     if (address.isUnresolved()) {
-      throw new CommandException("--listen " + listen + " is no address of this host");
+      throw new CommandException("--listen " + listen + " is not an address of this host");
     }
     Lifetime lifetime = new Lifetime(isTied);
     try (ConsoleServer server = ConsoleServer.start(address, options.onThisHost(), pairs())) {

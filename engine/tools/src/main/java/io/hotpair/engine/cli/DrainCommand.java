@@ -12,15 +12,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "drain",
     description = {
-      "Has other hosts carry all components whose primary is on a host, and keeps it free until its"
-          + " node is started anew: before a reboot or an upgrade.",
-      "Run it where the watchdog runs, with --system. Nothing is lost, whatever happens meanwhile."
+      "Switches all of a system's primaries away from a host. Use it before a reboot or an upgrade."
+          + " The host gets no primary until its node is restarted.",
+      "Run it on the watchdog's host, with --system. No committed operation is lost, even if a"
+          + " process fails meanwhile."
     })
 final class DrainCommand extends WatchdogRequestCommand {
-  @Parameters(paramLabel = "HOST", description = "One of the system's hosts.")
+  @Parameters(paramLabel = "HOST", description = "The host to drain.")
   private String drained;
 
-  @Option(names = "--end", description = "The host may carry primaries again, without a new start.")
+  @Option(names = "--end", description = "End the drain without restarting the host's node.")
   private boolean isEnd;
 
   @Override
@@ -29,7 +30,7 @@ final class DrainCommand extends WatchdogRequestCommand {
     Path directory = options.watchdogDirectory();
     if (!Files.isDirectory(directory)) {
       throw new CommandException(
-          "no watchdog has run with " + directory + ": drain where the watchdog runs");
+          "no watchdog has run with " + directory + ". Run this command on the watchdog's host");
     }
     String text = isEnd ? OperatorRequests.END + drained : drained;
     return OperatorRequests.ofDrains(directory).ask("drained", text, seconds);

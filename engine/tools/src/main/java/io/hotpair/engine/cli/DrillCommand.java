@@ -30,9 +30,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "drill",
     description = {
-      "Starts a watchdog, nodes and a client on this machine, plays an order flow, kills one of"
-          + " them, restarts it, waits until it is hot again, and proves that nothing was lost.",
-      "The exit code is 0 only if the verdict holds."
+      "Kills a process under load, and verifies that nothing was lost. Starts a watchdog, nodes and"
+          + " a client on this machine, and sends an order flow. Restarts the killed process, waits"
+          + " until the cluster is fully redundant again, then checks the clients' answers against"
+          + " the journals.",
+      "The exit code is 0 only if all checks pass."
     },
     showDefaultValues = true)
 final class DrillCommand extends Subcommand {
@@ -54,70 +56,75 @@ final class DrillCommand extends Subcommand {
   @Mixin private ServiceOptions service;
   @Mixin private FlowOptions flow;
 
-  @Option(names = "--seed", description = "Seed of the generator.", defaultValue = "1")
+  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--rate",
-      description = "Operations per second. Default: 10000, and of a system 1000.")
+      description = "Operations per second. Default: 10000, or 1000 with --system.")
   private Long givenRate;
 
   @Option(
       names = "--count",
-      description = "Operations; a shorter file repeats. Default: what fits about 30 s in all.")
+      description =
+          "Number of operations. A shorter file is repeated. Default: enough for a drill of about"
+              + " 30 s.")
   private Long count;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       description =
-          "Replicas, on this machine; of a system hosts. Default: those of hotpair.nodes, which are"
+          "Number of nodes, or of hosts with --system. Default: as in hotpair.nodes, which has"
               + " two.")
   private Integer nodes;
 
   @Option(
       names = "--watchdogs",
       paramLabel = "N",
-      description = "Watchdogs, on this machine. Default: as many as hotpair.watchdogs has.")
+      description = "Number of watchdogs. Default: as in hotpair.watchdogs.")
   private Integer watchdogs;
 
   @Option(
       names = "--kill",
       description =
-          "What to kill: ${COMPLETION-CANDIDATES}. With succession each primary dies once it"
-              + " carries on, until no node is left; then all return. With watchdog,primary the"
-              + " watchdog dies that decides, and its register with it, and the primary once"
-              + " another one decides. An observer is added to the pair. Default: primary, and of a"
-              + " system host, which is all that runs there.")
+          "What to kill: ${COMPLETION-CANDIDATES}. 'succession' kills each new primary until no"
+              + " node is left, then restarts all nodes. 'watchdog,primary' kills the active"
+              + " watchdog and deletes its register, then kills the primary once the standby"
+              + " watchdog is active. 'observer' adds an observer to the cluster and kills it."
+              + " 'host' kills all processes of one host of a system. Default: primary, or host"
+              + " with --system.")
   private KillTarget target;
 
   @Option(
       names = "--fault",
       paramLabel = "ACTION:TARGET",
       description =
-          "What is done instead of a kill: kill, stop or storm (kills in quick succession) with"
-              + " processes (kill:primary+watchdog, kill:client), or cut, loss, delay, duplicate or"
-              + " reorder with a link (cut:primary-hot, one way: cut:primary>hot), a host (cut:hot)"
-              + " or all, in network namespaces (Linux, root).")
+          "A fault to inject instead of --kill, as KIND:TARGET. The kinds kill, stop and storm"
+              + " (repeated kills) take processes: kill:primary+watchdog, kill:client. The kinds"
+              + " cut, loss, delay, duplicate and reorder take a link (cut:primary-hot, or one way"
+              + " cut:primary>hot), a host (cut:hot) or all. Network faults need root.")
   private String fault;
 
   @Option(
       names = "--fault-for",
       paramLabel = "MS",
-      description = "Milliseconds for which something is stopped or a link is disturbed.",
+      description = "Duration of a stop or a network fault, in milliseconds.",
       defaultValue = "1000")
   private long faultForMs;
 
   @Option(
       names = "--clients",
-      description = "Clients that share the flow; the others play generated operations.",
+      description = "Number of clients. Clients other than the first send generated operations.",
       defaultValue = "1")
   private int clients;
 
   @Option(
       names = "--at",
       paramLabel = "FRACTION",
-      description = "When, as a fraction of the run (with --repeat: of each part of it).",
+      description =
+          "When to inject the fault, as a fraction of the run, or of each repetition with"
+              + " --repeat.",
       defaultValue = "0.5")
   private double at;
 
@@ -131,7 +138,7 @@ final class DrillCommand extends Subcommand {
   @Option(
       names = "--repeat",
       paramLabel = "N",
-      description = "Kills, one after the other, each once the pair is whole again.",
+      description = "Number of kills. Each one waits until the cluster is fully redundant again.",
       defaultValue = "1")
   private int repeat;
 
@@ -143,19 +150,23 @@ final class DrillCommand extends Subcommand {
 
   @Option(
       names = "--dir",
-      description = "Empty directory for journals and logs. Default: a new one in ./hotpair-drill.")
+      description =
+          "An empty directory for journals and logs. Default: a new directory in ./hotpair-drill.")
   private Path directory;
 
-  @Option(names = "--keep", description = "Keep the default directory after a success, too.")
+  @Option(names = "--keep", description = "Keep the default directory even if the drill passes.")
   private boolean isKept;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Write the verdict for machines.")
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the result to this file as JSON.")
   private Path json;
 
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "Draw how long operations took, above all around each kill.")
+      description = "Plot the latencies, with a close-up of each kill.")
   private Path html;
 
   @Option(
@@ -167,7 +178,7 @@ final class DrillCommand extends Subcommand {
   @Option(
       names = "--netns",
       description =
-          "Give the watchdog, the nodes and the client a network namespace each (needs root).")
+          "Run the watchdog, each node and the client in its own network namespace (needs root).")
   private boolean isNamespaced;
 
   @Override
@@ -189,10 +200,11 @@ final class DrillCommand extends Subcommand {
     }
     if (!Files.exists(Path.of(name))) {
       throw new CommandException(
-          "--system " + name + ": there is no such file, and the drill brings one system, trading");
+          "--system " + name + ": no such file. The only built-in system is 'trading'");
     }
     if (nodes != null) {
-      throw new CommandException("--nodes is for --system trading: " + name + " names its hosts");
+      throw new CommandException(
+          "--nodes works only with --system trading, because " + name + " lists its own hosts");
     }
     try {
       return SystemLayout.of(Path.of(name), options.system());
@@ -208,11 +220,14 @@ final class DrillCommand extends Subcommand {
           isOfSystem()
               ? "--kill "
                   + word
-                  + " is for one pair; of a system: host, watchdog, watchdog,primary or none"
-              : "--kill " + word + " is for a system: add --system trading, or a file of yours");
+                  + " works only with a single cluster. With --system, use host, watchdog,"
+                  + " watchdog,primary or none"
+              : "--kill " + word + " needs a system. Add --system trading, or --system FILE");
     }
     if (isOfSystem() && service.isGiven()) {
-      throw new CommandException("--service is for one pair: --system names its components'");
+      throw new CommandException(
+          "--service works only with a single cluster. A system file names each component's"
+              + " service");
     }
   }
 
@@ -232,7 +247,7 @@ final class DrillCommand extends Subcommand {
       NetworkLab.whyUnavailable()
           .ifPresent(
               why -> {
-                throw new CommandException("no network namespaces here: " + why);
+                throw new CommandException("network namespaces are not available: " + why);
               });
     }
     long operations = count == null ? defaultCount(rate, killed) : count;
@@ -283,7 +298,8 @@ final class DrillCommand extends Subcommand {
     int count = watchdogs == null ? WatchdogHosts.of(settings).size() : watchdogs;
     OptionChecks.requireIn(spec, "--watchdogs", count, 1, MAX_WATCHDOGS);
     if (target == KillTarget.WATCHDOG_PRIMARY && count == 1) {
-      throw new CommandException("--kill watchdog,primary takes another watchdog: --watchdogs 2");
+      throw new CommandException(
+          "--kill watchdog,primary needs a second watchdog. Add --watchdogs 2");
     }
     return settings.with(Setting.WATCHDOGS, String.join(",", Collections.nCopies(count, HERE)));
   }
@@ -306,7 +322,7 @@ final class DrillCommand extends Subcommand {
       return settings.with(Setting.OBSERVERS, "");
     }
     if (isNamespaced) {
-      throw new CommandException("--kill observer is not for --netns");
+      throw new CommandException("--kill observer does not work with --netns");
     }
     int free = 0;
     while (TopologySettings.nodesOf(settings).containsKey(free)) {

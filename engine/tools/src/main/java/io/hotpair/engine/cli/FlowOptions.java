@@ -13,8 +13,8 @@ final class FlowOptions extends OperationsOption {
       names = "--orders",
       paramLabel = "FILE",
       description =
-          "Orders to play: LOBSTER messages or NASDAQ ITCH 5.0, plain, .gz or .zip. Without it they"
-              + " are generated.")
+          "File of orders to send: LOBSTER messages or NASDAQ ITCH 5.0, plain, .gz or .zip."
+              + " Default: generated orders.")
   private Path orders;
 
   @Override
@@ -24,7 +24,11 @@ final class FlowOptions extends OperationsOption {
     }
     if (service.flow() == FlowKind.RECORDED) {
       throw new CommandException(
-          "--orders " + orders + " is for the order book: " + service + " plays --operations");
+          "--orders "
+              + orders
+              + " works only with the order book. For "
+              + service
+              + ", use --operations");
     }
     super.fileFor(service);
     return Optional.of(orders);

@@ -28,15 +28,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "follow",
     description = {
-      "Prints the service's outputs, live: one line for each on a stream, or for each to an"
-          + " owner. The order book has the streams trades, book and executions.",
-      "It ends with a signal (exit code 0), or with a line that says why nothing more comes (1)."
+      "Prints a service's outputs as they are committed. Subscribes to one stream or one owner, and"
+          + " prints one output per line. The order book has the streams trades, book and"
+          + " executions.",
+      "The exit code is 0 after a signal, and 1 if the subscription cannot continue."
     })
 final class FollowCommand extends Subcommand implements OutputListener {
   private static final long HEARD_TIMEOUT_S = 20;
   private static final String WHAT_TO_CHECK =
-      "none was heard; check that the watchdog and the nodes run, and that cluster, channel, group,"
-          + " ports and interface are the same in their settings and here";
+      "no node responded. Check that the watchdog and the nodes are running, and that they use the"
+          + " same cluster, channel, group, ports and interface as this command";
 
   @Mixin private SettingsOptions options;
 
@@ -47,31 +48,31 @@ final class FollowCommand extends Subcommand implements OutputListener {
       names = "--owner",
       paramLabel = "N",
       description =
-          "Follow what this owner is told instead. A client that states the same owner gets nothing"
-              + " more.")
+          "Subscribe to this owner's outputs instead. A client that uses the same owner stops"
+              + " receiving them.")
   private Long owner;
 
   @Option(
       names = "--from",
       paramLabel = "NUMBER",
-      description = "First output to print; without it, those from now on.")
+      description = "Number of the first output to print. Default: only new outputs.")
   private Long from;
 
   @Option(
       names = "--position-file",
       paramLabel = "FILE",
-      description = "Keep the position there, and go on from it the next time.")
+      description = "Store the position in this file, and resume from it on the next run.")
   private Path positionFile;
 
-  @Option(names = "--count", paramLabel = "N", description = "End after so many outputs.")
+  @Option(names = "--count", paramLabel = "N", description = "Exit after this many outputs.")
   private long count = Long.MAX_VALUE;
 
-  @Option(names = "--json", description = "Print one JSON object a line.")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean isJson;
 
   @Option(
       names = "--hex",
-      description = "Show what is said in hex, as for a service that is not one of Hotpair's.")
+      description = "Print payloads in hex. Use it for a service that is not one of the samples.")
   private boolean isHex;
 
   private final StringBuilder lines = new StringBuilder();
@@ -85,7 +86,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
   @Override
   public Integer call() {
     if (stream.isEmpty() == (owner == null)) {
-      throw new ParameterException(spec.commandLine(), "say which STREAM, or which --owner");
+      throw new ParameterException(spec.commandLine(), "give either a STREAM or --owner");
     }
     OptionChecks.require(spec, owner == null || owner >= 0, "--owner " + owner, "0 or more");
     OptionChecks.require(spec, from == null || from >= 1, "--from " + from, "1 or more");
@@ -142,7 +143,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
       }
       if (!follower.isConnected() && System.nanoTime() - deadlineNs > 0) {
         throw new CommandException(
-            "no node sends outputs within "
+            "no node sent outputs within "
                 + HEARD_TIMEOUT_S
                 + " s: "
                 + (why == null ? WHAT_TO_CHECK : why));

@@ -10,7 +10,10 @@ import picocli.CommandLine.Command;
 /** The command {@code hotpair}. */
 @Command(
     name = "hotpair",
-    description = "Keeps a trading engine alive: two hot replicas and a watchdog.",
+    description =
+        "Runs a deterministic service as a replicated state machine, with a hot standby and"
+            + " automatic failover.",
+    footer = "%nRun 'hotpair COMMAND --help' for a command's options.",
     mixinStandardHelpOptions = true,
     version = "hotpair 0.1.0",
     synopsisSubcommandLabel = "COMMAND",
@@ -64,11 +67,18 @@ public final class Hotpair {
             arguments));
   }
 
+  /** Returns the parser for all commands, from which the command reference is generated. */
+  public static CommandLine commandLine() {
+    CommandLine command = new CommandLine(new Hotpair());
+    CommandGroups.install(command);
+    return command;
+  }
+
   /** Runs a command; returns its exit code. Errors are one line each. */
   static int execute(PrintWriter out, PrintWriter err, String... arguments) {
     boolean isServing = arguments.length > 0 && SERVING.contains(arguments[0]);
     CommandLine command =
-        new CommandLine(isServing ? new Serving() : new Hotpair())
+        (isServing ? new CommandLine(new Serving()) : commandLine())
             .setOut(out)
             .setErr(err)
             .setCaseInsensitiveEnumValuesAllowed(true)

@@ -18,37 +18,42 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "key",
     description = {
-      "Makes a file with a key, for hotpair.key.file of all processes of a pair; of one that exists"
-          + " it says which keys it has.",
-      "Running processes read the file again each second. To change keys without a stop: --add,"
-          + " copy the file to all hosts, --next, copy it, --drop, copy it."
+      "Creates or rotates a cluster's key file. Set hotpair.key.file to that file on all processes."
+          + " If the file exists, the command lists its keys.",
+      "Running processes reread the file every second. To rotate the key without downtime, run"
+          + " --add, --next and --drop in this order, and copy the file to all hosts after each"
+          + " step."
     })
 final class KeyCommand extends Subcommand {
   @Parameters(
       paramLabel = "FILE",
       defaultValue = "hotpair.key",
-      description = "The file; default: ${DEFAULT-VALUE}.")
+      description = "The key file (default: ${DEFAULT-VALUE}).")
   private Path file;
 
   @Option(
       names = "--client",
       paramLabel = "NAME",
       description =
-          "Make the own key of a client, whose line the nodes have in hotpair.client.keys, too,"
-              + " with the owners that it may state behind it.")
+          "Create a key for one client. Also add its line to the nodes' hotpair.client.keys,"
+              + " followed by the owners that the client may claim.")
   private String client;
 
   @ArgGroup private Change change;
 
   /** One step of a change. */
   private static final class Change {
-    @Option(names = "--add", description = "Add a key, which is accepted and does not sign yet.")
+    @Option(
+        names = "--add",
+        description = "Add a second key. It is accepted, but not yet used for signing.")
     private boolean isAdded;
 
-    @Option(names = "--next", description = "Have the other key sign; both are accepted.")
+    @Option(
+        names = "--next",
+        description = "Sign with the other key. Both keys are still accepted.")
     private boolean isNext;
 
-    @Option(names = "--drop", description = "Remove the key that does not sign.")
+    @Option(names = "--drop", description = "Remove the key that is not used for signing.")
     private boolean isDropped;
   }
 
@@ -94,8 +99,8 @@ final class KeyCommand extends Subcommand {
     if (change.isAdded != (keys.size() == 1)) {
       throw new CommandException(
           change.isAdded
-              ? file + " has two keys already: --drop one of them first"
-              : file + " has one key only: --add another one first");
+              ? file + " already has two keys. Remove one with --drop first"
+              : file + " has only one key. Add another with --add first");
     }
     List<String> next = new ArrayList<>(keys);
     if (change.isAdded) {

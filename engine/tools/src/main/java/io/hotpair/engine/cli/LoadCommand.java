@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "load",
     description = {
-      "Offers operations to a running pair at a fixed rate (open loop) and shows the latencies,"
-          + " counted from the intended sending.",
+      "Sends operations to a running cluster, and reports latencies. The rate is fixed (open loop),"
+          + " and each latency is measured from the intended send time.",
       "The exit code is 0 only if every operation was answered."
     },
     showDefaultValues = true)
@@ -36,16 +36,16 @@ final class LoadCommand extends Subcommand {
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private FlowOptions flow;
 
-  @Option(names = "--seed", description = "Seed of the generator.", defaultValue = "1")
+  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
   private long seed;
 
   @Option(names = "--rate", description = "Operations per second.", defaultValue = "10000")
   private long rate;
 
-  @Option(names = "--count", description = "Operations at most; default: until the time is over.")
+  @Option(names = "--count", description = "Maximum number of operations. Default: no limit.")
   private Long count;
 
-  @Option(names = "--seconds", description = "Time at most.", defaultValue = "10")
+  @Option(names = "--seconds", description = "Maximum duration in seconds.", defaultValue = "10")
   private long seconds;
 
   @Option(names = "--json", description = "Print the result as one JSON object.")

@@ -16,10 +16,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "matrix",
     description = {
-      "Runs drills with every fault that the drill knows, two clients each, and prints a table."
-          + " With a service of your own, every fault is done to that one.",
-      "The exit code is 0 only if every run's verdict holds, and every history"
-          + " is linearizable. Faults of links need Linux and root."
+      "Runs a drill for every kind of fault, and prints a table. Each drill has two clients. With"
+          + " --service, all drills use your service.",
+      "The exit code is 0 only if every drill passes and every history is linearizable. Network"
+          + " faults need root."
     },
     showDefaultValues = true)
 final class MatrixCommand extends Subcommand {
@@ -30,18 +30,18 @@ final class MatrixCommand extends Subcommand {
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
 
-  @Option(names = "--runs", description = "How often each fault is done.", defaultValue = "20")
+  @Option(names = "--runs", description = "Number of runs for each fault.", defaultValue = "20")
   private int runs;
 
   @Option(
       names = "--cells",
       paramLabel = "LIST",
       description =
-          "Only cells with one of these in their names, such as kill:,cut:primary-hot/kv.",
+          "Run only the cells whose names contain one of these, such as kill:,cut:primary-hot/kv.",
       defaultValue = "")
   private String cells;
 
-  @Option(names = "--quick", description = "Only a few cells.")
+  @Option(names = "--quick", description = "Run only a few cells.")
   private boolean isQuick;
 
   @Option(names = "--rate", description = "Operations per second.", defaultValue = "2000")
@@ -52,7 +52,7 @@ final class MatrixCommand extends Subcommand {
 
   @Option(
       names = "--dir",
-      description = "Where failed runs are kept. Default: a new one in ./hotpair-drill.")
+      description = "Directory for failed runs. Default: a new directory in ./hotpair-drill.")
   private Path directory;
 
   @Override

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "node",
     description = {
-      "Runs one of the two nodes until it is told to end (SIGTERM, Ctrl-C).",
-      "With --system and --host: the host's replicas of all components, in one process."
+      "Runs a node or an observer. It runs until SIGTERM or Ctrl-C.",
+      "With --system and --host, it runs that host's replicas of all components in one process."
     })
 final class NodeCommand extends Subcommand {
   @Mixin private SettingsOptions options;

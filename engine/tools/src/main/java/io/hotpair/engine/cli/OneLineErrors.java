@@ -21,9 +21,7 @@ public final class OneLineErrors {
   /** A wrong option. */
   public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
-    print(
-        command,
-        line(error) + "; '" + command.getCommandSpec().qualifiedName() + " --help' lists all");
+    print(command, line(error) + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
     return CommandLine.ExitCode.USAGE;
   }
 
@@ -35,13 +33,13 @@ public final class OneLineErrors {
       return CommandLine.ExitCode.USAGE;
     }
     if (error instanceof InterruptedException) {
-      print(command, "interrupted; all its processes were ended");
+      print(command, "interrupted; all child processes were stopped");
       return INTERRUPTED_EXIT;
     }
     if (isForPeople(error) || outOfMemoryIn(error) != null) {
       print(command, describe(error));
     } else {
-      print(command, "unexpected: " + error);
+      print(command, "unexpected error: " + error);
       error.printStackTrace(command.getErr());
     }
     return CommandLine.ExitCode.SOFTWARE;

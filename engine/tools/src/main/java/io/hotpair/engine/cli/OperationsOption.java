@@ -13,8 +13,8 @@ class OperationsOption {
       names = "--operations",
       paramLabel = "FILE",
       description =
-          "Operations to play to a service of your own, as 'journal export --format operations'"
-              + " writes them; a shorter file repeats.")
+          "File of operations for your own service, as written by 'hotpair journal export --format"
+              + " operations'. A shorter file is repeated.")
   private Path operations;
 
   /** The file that is played to any service, as orders are to the order book; none if generated. */
@@ -27,7 +27,7 @@ class OperationsOption {
     boolean isOwn = service.flow() == FlowKind.RECORDED;
     if (!isOwn && operations != null) {
       throw new CommandException(
-          "--operations " + operations + " is for a service of your own, not " + service);
+          "--operations " + operations + " works only with your own service, not with " + service);
     }
     return isOwn ? service.recorded(operations) : Optional.empty();
   }

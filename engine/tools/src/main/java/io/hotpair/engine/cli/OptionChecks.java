@@ -30,7 +30,7 @@ final class OptionChecks {
     Path parent = file.toAbsolutePath().getParent();
     if (!Files.isDirectory(parent) || !Files.isWritable(parent) || Files.isDirectory(file)) {
       throw new CommandException(
-          option + " " + file + " cannot be written: name a file in a directory that exists");
+          option + " " + file + " cannot be written. Give a file in an existing directory");
     }
   }
 }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "plan",
     description =
-        "Calculates how reliable a system is, by three models, and says what its downtime comes"
-            + " from and what one more replica would bring. Starts nothing.",
+        "Estimates a system's availability. Uses three models, and shows the causes of downtime and"
+            + " the effect of one more replica. It starts no processes.",
     showDefaultValues = true)
 final class PlanCommand extends Subcommand {
   private static final int MAX_COMPONENTS = 1_000;
@@ -32,61 +32,64 @@ final class PlanCommand extends Subcommand {
 
   @Option(
       names = "--components",
-      description = "Components that must all work.",
+      description = "Number of components that must all be available.",
       defaultValue = "1")
   private int components;
 
   @Option(
       names = "--replicas",
       description =
-          "Replicas of each component, and so hosts: each carries one of every component.",
+          "Number of replicas per component. This is also the number of hosts, as each host runs"
+              + " one replica of every component.",
       defaultValue = "2")
   private int replicas;
 
   @Option(
       names = "--system",
       paramLabel = "FILE",
-      description = "The file of a system: components and replicas are those that it names.")
+      description = "Take the numbers of components and replicas from this system file.")
   private Path systemFile;
 
   @Option(
       names = "--probability",
-      description =
-          "That a host, and so each replica on it, fails on a given day: 0.01 is once in 100 days.",
+      description = "Probability that a host fails on a given day. 0.01 is once in 100 days.",
       defaultValue = "0.01")
   private double probability;
 
   @Option(
       names = "--repair",
       paramLabel = "MINUTES",
-      description = "From a host's failure until it runs again, or another in its place.",
+      description = "Time until a failed host is repaired or replaced.",
       defaultValue = "60")
   private double repairMinutes;
 
   @Option(
       names = "--watchdogs",
-      description = "Watchdogs, each on a host of its own: one decides, the others stand by.",
+      description =
+          "Number of watchdogs, each on its own host. One is active, and the others are standbys.",
       defaultValue = "1")
   private int watchdogs;
 
   @Option(
       names = "--watchdog-mtbf",
       paramLabel = "DAYS",
-      description = "Mean time between failures of a watchdog's host. Default: as the others.")
+      description =
+          "Mean time between failures of a watchdog's host. Default: the same as for other hosts.")
   private Double watchdogMtbfDays;
 
   @Option(
       names = "--watchdog-repair",
       paramLabel = "MINUTES",
-      description = "From a failure of a watchdog until it runs again. Default: as the others.")
+      description =
+          "Time until a failed watchdog runs again. Default: the same as for other hosts.")
   private Double watchdogRepairMinutes;
 
   @Option(
       names = "--common",
       paramLabel = "PERCENT",
       description =
-          "The part of all failures that take every host at once: power, network, an operation that"
-              + " no replica can apply. Where nothing is known, 1 to 10 are usual.",
+          "Percentage of failures that hit all hosts at once: power, network, or an operation that"
+              + " no replica can apply. Typical values are 1 to 10.",
       defaultValue = "1")
   private double commonPercent;
 
@@ -94,8 +97,8 @@ final class PlanCommand extends Subcommand {
       names = "--drill",
       paramLabel = "FILE",
       description =
-          "What 'hotpair drill --json FILE' has measured here: how long a failover takes, and a"
-              + " node until it is hot again. Default: 20 ms and 5 s.")
+          "Take the failover time and the rejoin time from the output of 'hotpair drill --json"
+              + " FILE'. Default: 20 ms and 5 s.")
   private Path drill;
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -104,7 +107,7 @@ final class PlanCommand extends Subcommand {
   @Option(
       names = "--svg",
       paramLabel = "FILE",
-      description = "Draw availability over replicas and repair time.")
+      description = "Plot availability against the number of replicas and the repair time.")
   private Path svg;
 
   @Override
@@ -159,12 +162,13 @@ final class PlanCommand extends Subcommand {
   }
 
   private double minutes(String option, double value) {
-    require(value > 0 && value <= MAX_MINUTES, option + " " + value, "above 0, a year at most");
+    require(value > 0 && value <= MAX_MINUTES, option + " " + value, "above 0, and at most a year");
     return value * MINUTE_S;
   }
 
   private double days(String option, double value) {
-    require(value > 0 && value <= MAX_DAYS, option + " " + value, "above 0, 1,000 years at most");
+    require(
+        value > 0 && value <= MAX_DAYS, option + " " + value, "above 0, and at most 1,000 years");
     return value * DAY_S;
   }
 
@@ -173,7 +177,12 @@ final class PlanCommand extends Subcommand {
       return DrillTimes.of(Files.readString(drill));
     } catch (IllegalArgumentException e) {
       throw new CommandException(
-          "--drill " + drill + ": " + e.getMessage() + ": give what 'drill --json' wrote", e);
+          "--drill "
+              + drill
+              + ": "
+              + e.getMessage()
+              + ". Give a file that 'hotpair drill --json' wrote",
+          e);
     } catch (IOException e) {
       throw new CommandException("--drill " + drill + " cannot be read: " + e, e);
     }

@@ -18,16 +18,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rules",
     description = {
-      "Puts the rules of a newer build in force without nodes that are gone for good. Run it where"
-          + " the primary runs, with its settings; the notice there names rules and nodes.",
-      "An older build is not let in any more. Once the rules are in force it does nothing."
+      "Finishes a service upgrade without permanently lost nodes. Run it on the primary's host,"
+          + " with the primary's settings. The notice SERVICE_UPGRADE_PENDING has the exact"
+          + " command.",
+      "After that, the older build can no longer join. The command does nothing if the version is"
+          + " already in effect."
     })
 final class RulesCommand extends Subcommand {
   private static final Pattern VERSIONS = Pattern.compile("([0-9]{1,6})\\.([0-9]{1,9})");
 
   @Mixin private SettingsOptions options;
 
-  @Parameters(paramLabel = "RULES", description = "As the notice names them, such as 6.2.")
+  @Parameters(paramLabel = "RULES", description = "The new version, as in the notice, such as 6.2.")
   private String rules;
 
   @Option(
@@ -35,13 +37,13 @@ final class RulesCommand extends Subcommand {
       paramLabel = "NODE",
       split = ",",
       required = true,
-      description = "Nodes that are not waited for.")
+      description = "Ids of the lost nodes.")
   private List<String> gone;
 
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "How long to wait for the node, ${DEFAULT-VALUE} by default.",
+      description = "Seconds to wait for the node (default: ${DEFAULT-VALUE}).",
       defaultValue = "10")
   private int seconds;
 
@@ -49,14 +51,15 @@ final class RulesCommand extends Subcommand {
   public Integer call() {
     Matcher versions = VERSIONS.matcher(rules);
     if (!versions.matches()) {
-      throw new CommandException("'" + rules + "' is no version of the rules, such as 6.2");
+      throw new CommandException("'" + rules + "' is not a version such as 6.2");
     }
     RuleVersions next =
         new RuleVersions(Integer.parseInt(versions.group(1)), Integer.parseInt(versions.group(2)));
     Path directory = Path.of(options.nodeSettings().get(Setting.DIR));
     if (!Files.isDirectory(directory)) {
       throw new CommandException(
-          directory + " is missing: give the settings of the primary, on its host");
+          directory
+              + " does not exist. Run this on the primary's host, with the primary's settings");
     }
     long without = 0;
     for (String node : gone) {

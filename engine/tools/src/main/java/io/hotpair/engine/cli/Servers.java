@@ -59,7 +59,7 @@ final class Servers {
       return null;
     }
     String text = server.title() + " has stopped: " + OneLineErrors.describe(failure);
-    err.println("hotpair: " + text + "; the other components go on");
+    err.println("hotpair: " + text + "; the other components keep running");
     err.flush();
     return text;
   }

@@ -15,15 +15,15 @@ final class ServiceOptions {
       names = "--service",
       paramLabel = "SERVICE",
       description =
-          "orderbook, risk, clearing, kv, or the class of your own service (hotpair.service).")
+          "orderbook, risk, clearing, kv, or your service's class name (hotpair.service).")
   private String service;
 
   @Option(
       names = "--jar",
       paramLabel = "FILE",
       description =
-          "Jar of that class, or several as in a class path (hotpair.service.jar). One that names"
-              + " its service in META-INF/services needs no --service.")
+          "Jars that contain the service class, as a class path (hotpair.service.jar). If a jar"
+              + " declares its service in META-INF/services, --service is optional.")
   private String classPath;
 
   /** Whether any of them was used. */

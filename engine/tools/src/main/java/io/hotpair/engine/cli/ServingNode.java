@@ -78,7 +78,7 @@ final class ServingNode implements Server {
     links.forEach(link -> link.accept(context));
     try (Replica replica = Replica.launch(context)) {
       log.events().event("serving", "counters", replica.driverDirectory());
-      StartLine.print(out, name, settings, "carries " + settings.get(Setting.SERVICE));
+      StartLine.print(out, name, settings, "service " + settings.get(Setting.SERVICE));
       return lifetime.await();
     }
   }

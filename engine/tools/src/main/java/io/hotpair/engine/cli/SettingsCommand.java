@@ -5,9 +5,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists settings, by task. */
-@Command(name = "settings", description = "Lists the settings that there are reasons to change.")
+@Command(name = "settings", description = "Lists the commonly changed settings.")
 final class SettingsCommand extends Subcommand {
-  @Option(names = "--all", description = "List those for experts, too.")
+  @Option(names = "--all", description = "Also list the advanced and retired settings.")
   private boolean isAll;
 
   @Option(names = "--markdown", description = "Print Markdown tables, as in the manual.")
@@ -30,22 +30,21 @@ final class SettingsCommand extends Subcommand {
   }
 
   private void printHeading(String gap, String heading) {
-    String columns = "| setting | default | meaning | change it when |\n|---|---|---|---|";
+    String columns = "| Setting | Default | Allowed values | Description |\n|---|---|---|---|";
     out().println(gap + (isMarkdown ? "## " + heading + "\n\n" + columns : "# " + heading));
   }
 
   private void print(Setting setting) {
-    String reason = setting.reason();
+    String advice = setting.reason().isEmpty() ? "" : " Change it when " + setting.reason() + ".";
+    String description = setting.meaning() + advice;
     if (isMarkdown) {
       String value = setting.defaultValue().isEmpty() ? "" : "`" + setting.defaultValue() + "`";
       String row = "| `%s` | %s | %s | %s |%n";
-      printf(row, setting.key(), value, setting.meaning(), reason);
+      printf(row, setting.key(), value, setting.allowedValues(), description);
       return;
     }
     out().println(setting.key() + " = " + setting.defaultValue());
-    out().println("    " + setting.meaning());
-    if (!reason.isEmpty()) {
-      out().println("    change it when " + reason);
-    }
+    out().println("    " + description);
+    out().println("    Allowed values: " + setting.allowedValues() + ".");
   }
 }

@@ -22,31 +22,31 @@ final class SettingsOptions {
   @Option(
       names = {"-c", "--config"},
       paramLabel = "FILE",
-      description = "A .properties file with settings; 'hotpair settings' lists them.")
+      description = "A .properties file with settings. 'hotpair settings' lists them.")
   private Path file;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "One setting, over the file's. May be repeated.")
+      description = "Override one setting. May be repeated.")
   private Map<String, String> overrides = new LinkedHashMap<>();
 
   @Option(
       names = "--system",
       paramLabel = "FILE",
-      description = "The file of a system of several components, in place of --config.")
+      description = "A system file that describes several components. Replaces --config.")
   private Path systemFile;
 
   @Option(
       names = "--component",
       paramLabel = "NAME",
-      description = "Which of the system's components is meant.")
+      description = "The component to use, with --system.")
   private String component;
 
   @Option(
       names = "--host",
       paramLabel = "NAME",
-      description = "Which of the system's hosts is meant; 'watchdog' for the watchdog's.")
+      description = "The host to use, with --system. Give 'watchdog' for the watchdog's host.")
   private String host;
 
   private Settings inForce;
@@ -71,7 +71,7 @@ final class SettingsOptions {
   /** The components that are meant, out of some of the system's. */
   List<String> chosen(List<String> components) {
     if (component != null && !components.contains(component)) {
-      throw new CommandException("component '" + component + "' is none of " + components);
+      throw new CommandException("component '" + component + "' is not one of " + components);
     }
     return component == null ? components : List.of(component);
   }
@@ -102,7 +102,7 @@ final class SettingsOptions {
   /** The system that --system names. */
   SystemSettings system() {
     if (systemFile == null) {
-      throw new CommandException("--system is missing: the file of the system");
+      throw new CommandException("--system is missing. Give the system file");
     }
     SystemSettings system = SystemSettings.load(systemFile);
     for (Map.Entry<String, String> override : overrides.entrySet()) {
@@ -145,7 +145,7 @@ final class SettingsOptions {
   /** The host that --host names. */
   String requireHost() {
     if (host == null) {
-      throw new CommandException("--host is missing: which of " + system().hosts() + " is this?");
+      throw new CommandException("--host is missing. Give one of " + system().hosts());
     }
     return host;
   }
@@ -154,7 +154,8 @@ final class SettingsOptions {
   Settings watchdogSettings(String named) {
     component = named == null ? component : named;
     if (systemFile == null && component != null) {
-      throw new CommandException("a component is one of a system: give its file with --system");
+      throw new CommandException(
+          "a component belongs to a system. Give the system file with --system");
     }
     if (systemFile != null) {
       host = SystemSettings.WATCHDOG;
@@ -183,7 +184,7 @@ final class SettingsOptions {
       return system().replica(component, node).getInt(Setting.NODE_ID);
     }
     if (!node.matches("[0-9]{1,2}")) {
-      throw new CommandException("'" + node + "' is no node's id, such as 0 or 1");
+      throw new CommandException("'" + node + "' is not a node id, such as 0 or 1");
     }
     return Integer.parseInt(node);
   }
@@ -208,7 +209,7 @@ final class SettingsOptions {
   private Settings ofComponent() {
     SystemSettings system = system();
     if (component == null) {
-      throw new CommandException("--component is missing: one of " + system.components());
+      throw new CommandException("--component is missing. Give one of " + system.components());
     }
     if (host == null) {
       return system.component(component);

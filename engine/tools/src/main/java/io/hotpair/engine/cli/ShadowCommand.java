@@ -19,11 +19,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "shadow",
     description = {
-      "Tries another build of a service on what the pair applies now: beside a node or an observer,"
-          + " both builds get each committed record, and the first operation of which they make"
-          + " something else is named. Goes on until it is told to end (SIGTERM, Ctrl-C); nobody"
-          + " waits for it.",
-      "With --from: over what a node has recorded, as fast as it goes.",
+      "Compares a new build of a service with the current build. Runs beside a node or an observer,"
+          + " applies each committed record to both builds, and reports the first operation whose"
+          + " result differs. The cluster never waits for it. It runs until SIGTERM or Ctrl-C.",
+      "With --from, it replays a node's journal at full speed instead.",
       "The exit code is 0 only if nothing differs."
     })
 final class ShadowCommand extends Subcommand {
@@ -43,31 +42,34 @@ final class ShadowCommand extends Subcommand {
       names = "--jar",
       paramLabel = "FILES",
       description =
-          "The new build: a jar, or several as in a class path (default: the pair's, for --rules).")
+          "Jars of the new build, as a class path. Default: the current build, for use with"
+              + " --rules.")
   private String jar;
 
   @Option(
       names = "--against",
       paramLabel = "FILES",
-      description = "The build that the pair has (default: hotpair.service.jar).")
+      description = "Jars of the current build. Default: hotpair.service.jar.")
   private String against;
 
   @Option(
       names = "--service",
       paramLabel = "CLASS",
-      description = "Its class in both (default: hotpair.service, or as the jars say).")
+      description =
+          "The service class in both builds. Default: hotpair.service, or the class that the jars"
+              + " declare.")
   private String service;
 
   @Option(
       names = "--rules",
       defaultValue = "-1",
-      description = "Have the new build go by this version of its rules: what differs is listed.")
+      description = "Run the new build with this service version, and list the differences.")
   private int rules;
 
   @Option(
       names = "--from",
       paramLabel = "DIR",
-      description = "A node's directory, or a copy: what it has recorded is tried, to its end.")
+      description = "Replay this node directory, or a copy of it, to its end.")
   private Path from;
 
   @Option(names = "--end-with-stdin", hidden = true)
@@ -82,10 +84,10 @@ final class ShadowCommand extends Subcommand {
         against == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, against);
     ServiceKind newBuild =
         jar == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, jar);
-    say("present build: " + presentBuild.build());
+    say("current build: " + presentBuild.build());
     say("new build: " + newBuild.build());
     if (rules < 0 && presentBuild.build().equals(newBuild.build())) {
-      say("warning: both are loaded from the same file; see --jar and --against");
+      say("warning: both builds are loaded from the same file; check --jar and --against");
     }
     Path directory = from == null ? ShownProcess.directoryOf(settings) : from;
     CommittedPosition committed = new CommittedPosition(directory);

@@ -21,23 +21,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "skip",
     description = {
-      "Has a node go on behind an operation on which its service throws, so that no replica can"
-          + " apply it. Run it with the node's settings while no node runs, on each node's host.",
-      "The operation stays in the journal, its client's answer is empty, and the event log keeps"
-          + " what was thrown, and why it was left out."
+      "Skips an operation that makes the service throw on every node. Stop all nodes, then run this"
+          + " on each node's host with that node's settings.",
+      "The operation stays in the journal, and its client gets an empty answer. The event log"
+          + " records the exception and your reason."
     })
 final class SkipCommand extends Subcommand {
 
   @Mixin private SettingsOptions options;
 
-  @Parameters(paramLabel = "SEQUENCE", description = "The record that the node's notice names.")
+  @Parameters(
+      paramLabel = "SEQUENCE",
+      description = "Sequence number from the notice OPERATION_FAILED.")
   private long sequence;
 
   @Option(
       names = "--why",
       paramLabel = "TEXT",
       required = true,
-      description = "Why it may be left out, for whoever asks later.")
+      description = "Your reason for skipping the operation, for the event log.")
   private String why;
 
   @Override
@@ -50,7 +52,7 @@ final class SkipCommand extends Subcommand {
   private int skip(Settings settings, Path directory) {
     if (!Files.isDirectory(directory)) {
       throw new CommandException(
-          directory + " is missing: give the settings of a node, on its host");
+          directory + " does not exist. Run this on a node's host, with that node's settings");
     }
     String name = "node-" + settings.get(Setting.NODE_ID);
     try (ChronicleJournal journal = open(settings, directory);
@@ -67,16 +69,16 @@ final class SkipCommand extends Subcommand {
       say(
           "record "
               + sequence
-              + " is left out on "
+              + " was skipped on "
               + name
               + "; the service threw "
               + failure
-              + ". Do the same on the other nodes, then start all");
+              + ". Run the same command for the other nodes, then start all nodes");
       return 0;
     } catch (SnapshotException | JournalException e) {
-      throw new CommandException("nothing is left out: " + e.getMessage(), e);
+      throw new CommandException("nothing was skipped: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new CommandException(directory + " cannot be written to: " + e, e);
+      throw new CommandException(directory + " is not writable: " + e, e);
     }
   }
 

@@ -14,9 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Asks a running node for a snapshot, and waits until it is there. */
-@Command(
-    name = "snapshot",
-    description = "Asks a node that runs on this host for a snapshot, and waits for it.")
+@Command(name = "snapshot", description = "Takes a snapshot on this host's node, and waits for it.")
 final class SnapshotCommand extends Subcommand {
   private static final long LOOK_MS = 50;
 
@@ -25,7 +23,7 @@ final class SnapshotCommand extends Subcommand {
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "How long to wait, ${DEFAULT-VALUE} by default.",
+      description = "Seconds to wait (default: ${DEFAULT-VALUE}).",
       defaultValue = "60")
   private int seconds;
 
@@ -34,7 +32,8 @@ final class SnapshotCommand extends Subcommand {
     SnapshotStore store = new SnapshotStore(Path.of(options.nodeSettings().get(Setting.DIR)));
     if (!Files.isDirectory(store.directory())) {
       throw new CommandException(
-          store.directory() + " is missing: give the settings of a node that runs on this host");
+          store.directory()
+              + " does not exist. Give the settings of a node that runs on this host");
     }
     SnapshotRequest request = SnapshotRequest.of(store);
     request.make();
@@ -42,9 +41,9 @@ final class SnapshotCommand extends Subcommand {
       throw new CommandException(
           "no snapshot within "
               + seconds
-              + " s: the node does not run, or is still at it; "
-              + request.file()
-              + " stays, delete it to take the request back");
+              + " s: the node is not running, or is still taking it. The request stays pending. To"
+              + " cancel it, delete "
+              + request.file());
     }
     Optional<String> failure = request.failure();
     if (failure.isPresent()) {
@@ -52,7 +51,7 @@ final class SnapshotCommand extends Subcommand {
     }
     List<SnapshotStore.Entry> entries = store.list();
     if (entries.isEmpty()) {
-      throw new CommandException("no snapshot was taken: the node's event log says why");
+      throw new CommandException("no snapshot was taken. See the node's event log for the cause");
     }
     out().println(entries.get(0).path());
     return 0;

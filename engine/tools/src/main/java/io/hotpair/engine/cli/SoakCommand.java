@@ -18,12 +18,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "soak",
     description = {
-      "Starts a watchdog and two nodes on this machine and loads them for some minutes, with"
-          + " snapshots and retention on: disk use, memory and latencies over time, and whether"
-          + " they level off.",
-      "With --windows it compares a client's latencies without and with snapshots instead, by"
-          + " turns in one run.",
-      "The exit code is 0 only if the verdict holds."
+      "Checks that disk use, memory and latency stay level under load. Runs a watchdog and two"
+          + " nodes on this machine for several minutes, with snapshots and retention on.",
+      "With --windows, it instead compares latencies with and without snapshots, in alternating"
+          + " windows.",
+      "The exit code is 0 only if all checks pass."
     },
     showDefaultValues = true)
 final class SoakCommand extends Subcommand {
@@ -41,7 +40,7 @@ final class SoakCommand extends Subcommand {
   @Mixin private ServiceOptions service;
   @Mixin private OperationsOption operations;
 
-  @Option(names = "--minutes", description = "How long the load lasts.", defaultValue = "30")
+  @Option(names = "--minutes", description = "Duration of the load.", defaultValue = "30")
   private long minutes;
 
   @Option(names = "--rate", description = "Operations per second.", defaultValue = "5000")
@@ -50,22 +49,22 @@ final class SoakCommand extends Subcommand {
   @Option(
       names = "--every",
       paramLabel = "SECONDS",
-      description = "Seconds between two looks. Default: a sixtieth of the time.")
+      description = "Seconds between samples. Default: a sixtieth of the duration.")
   private Long every;
 
   @Option(
       names = "--windows",
       paramLabel = "N",
       description =
-          "Pairs of windows, one without and one with snapshots on the hot node, in place of a"
-              + " soak.",
+          "Number of window pairs. In each pair, the hot standby takes snapshots during one window"
+              + " only.",
       defaultValue = "0")
   private int windows;
 
   @Option(
       names = "--window",
       paramLabel = "SECONDS",
-      description = "Seconds of each window.",
+      description = "Length of each window in seconds.",
       defaultValue = "15")
   private long window;
 
@@ -73,7 +72,8 @@ final class SoakCommand extends Subcommand {
       names = "--book",
       paramLabel = "ORDERS",
       description =
-          "Orders that rest in the book before it begins. Default: 0; with --windows" + " 1000000.")
+          "Number of resting orders in the book at the start. Default: 0, or 1000000 with"
+              + " --windows.")
   private Long book;
 
   @Option(
@@ -82,18 +82,22 @@ final class SoakCommand extends Subcommand {
       defaultValue = "10000")
   private long fillRate;
 
-  @Option(names = "--seed", description = "Seed of the generator.", defaultValue = "1")
+  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--dir",
-      description = "Empty directory for journals and logs. Default: a new one in ./hotpair-drill.")
+      description =
+          "An empty directory for journals and logs. Default: a new directory in ./hotpair-drill.")
   private Path directory;
 
-  @Option(names = "--keep", description = "Keep the default directory after a success, too.")
+  @Option(names = "--keep", description = "Keep the default directory even if the soak passes.")
   private boolean isKept;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Write the result for machines.")
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write the result to this file as JSON.")
   private Path json;
 
   @Override

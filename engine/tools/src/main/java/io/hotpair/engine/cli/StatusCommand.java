@@ -1,6 +1,7 @@
 package io.hotpair.engine.cli;
 
 import io.hotpair.engine.console.ShownProcess;
+import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.internal.text.JsonText;
@@ -20,31 +21,29 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows how the processes are that run on this host with the settings' hotpair.dir, whichever"
-          + " program they run in, and why the pair is not whole, if it is not.",
-      "It only reads their counters and what they note as refused or degraded; it never speaks to"
-          + " them, and waits for no disk that hangs."
+      "Shows the roles, problems and notices of this host's processes. It finds every process that"
+          + " uses the configured hotpair.dir, including embedded ones.",
+      "It reads only shared memory. It sends nothing to the processes, and works while a disk is"
+          + " stalled."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
-      "0:all is well, or --check was not given",
-      "1:nothing could be read, as no process runs with the directory",
-      "2:an option or a setting is wrong",
-      "3:with --check: the pair is not whole"
+      "0:the cluster is fully redundant, or --check was not given",
+      "1:no process is running with this hotpair.dir",
+      "2:an option or a setting is invalid",
+      "3:with --check: the cluster is not fully redundant"
     })
 final class StatusCommand extends Subcommand {
   private static final int NOT_WHOLE = 3;
   private static final double NS_PER_MS = 1e6;
-  private static final String ROW = "  %-10s %-11s %7s %5s %13s %13s %9s %10s %10s %10s  %s%n";
+  private static final String ROW = "  %-10s %-11s %9s %10s %13s %13s %9s %10s %10s %10s  %s%n";
 
   @Mixin private SettingsOptions options;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean isJson;
 
-  @Option(
-      names = "--check",
-      description = "End with 3 while the pair is not whole: for scripts and monitoring.")
+  @Option(names = "--check", description = "Exit with 3 if the cluster is not fully redundant.")
   private boolean isCheck;
 
   @Override
@@ -52,11 +51,11 @@ final class StatusCommand extends Subcommand {
     List<ShownProcess> found = ShownProcess.of(options.onThisHost());
     if (found.isEmpty()) {
       throw new CommandException(
-          "no process of Hotpair runs with "
+          "no process is running with "
               + (options.isOfSystem()
                   ? "this system's directories"
                   : "the directory " + ShownProcess.directoryOf(options.settings()))
-              + " (hotpair.dir): start one, or give the --config that it runs with");
+              + " (hotpair.dir). Start one, or give the --config of the running process");
     }
     boolean isWhole = found.stream().allMatch(each -> each.state().troubles().isEmpty());
     List<String> drained =
@@ -72,7 +71,7 @@ final class StatusCommand extends Subcommand {
     } else {
       NodeNames names = options.nodeNames();
       found.forEach(each -> print(each, names));
-      drained.forEach(host -> out().println("host " + host + " is drained: it carries no primary"));
+      drained.forEach(host -> out().println("host " + host + " is drained: it gets no primaries"));
     }
     return isCheck && !isWhole ? NOT_WHOLE : 0;
   }
@@ -81,25 +80,25 @@ final class StatusCommand extends Subcommand {
     ProcessState state = shown.state();
     out().print(shown.name() + ", pid " + state.process().pid());
     if (!state.process().isAlive()) {
-      out().println(": ended");
+      out().println(": not running");
     } else if (state.isNode()) {
       printNode(state.own());
     } else {
       printWatchdog(state, names);
     }
     shown.storageText().forEach(out()::println);
-    state.troubles().forEach(trouble -> out().println("  NOT WHOLE: " + names.in(trouble)));
-    state.process().notices().values().forEach(notice -> out().println("  NOTE: " + notice));
+    state.troubles().forEach(trouble -> out().println("  DEGRADED: " + names.in(trouble)));
+    state.process().notices().values().forEach(notice -> out().println("  NOTICE: " + notice));
   }
 
   private void printWatchdog(ProcessState state, NodeNames names) {
     NodeStatus own = state.own();
     printf(
-        ": %sview %d, epoch %d, primary %s; view changes %d, suspicions %d (false %d),"
-            + " own stalls %d, slowest register write %.1f ms; wire %s%n",
-        own.value("stands by") == 0 ? "" : "stands by, as another one decides; ",
-        own.value("version"),
-        own.value("epoch"),
+        ": %sview %s, epoch %s, primary %s; view changes %d, suspicions %d (false %d), own stalls"
+            + " %d, slowest register write %.1f ms; wire %s%n",
+        own.value("stands by") == 0 ? "" : "standby; ",
+        shortForm(own, "version"),
+        shortForm(own, "epoch"),
         own.known("primary node").isEmpty()
             ? "none"
             : "node " + names.of((int) own.value("primary node")),
@@ -115,12 +114,12 @@ final class StatusCommand extends Subcommand {
         "role",
         "version",
         "epoch",
-        "held",
+        "appended",
         "applied",
         "lag",
         "silent ms",
-        "longest",
-        "patience",
+        "longest ms",
+        "timeout ms",
         "");
     for (Map.Entry<Integer, NodeStatus> each : state.nodes().entrySet()) {
       NodeStatus node = each.getValue();
@@ -128,8 +127,8 @@ final class StatusCommand extends Subcommand {
           ROW,
           names.of(each.getKey()),
           node.role(),
-          plain(node, "version"),
-          plain(node, "epoch"),
+          shortForm(node, "version"),
+          shortForm(node, "epoch"),
           grouped(node, "held"),
           grouped(node, "applied"),
           grouped(node, "lag"),
@@ -142,11 +141,11 @@ final class StatusCommand extends Subcommand {
 
   private void printNode(NodeStatus own) {
     printf(
-        ": %s in view %d, epoch %d (%s, by rules %d of Hotpair and %d of the service);"
-            + " held %s, committed %s, applied %s, lag %s; watchdog %s%n",
+        ": %s in view %s, epoch %s (%s, Hotpair rules %d, service version %d); appended %s,"
+            + " committed %s, applied %s, lag %s; watchdog %s%n",
         own.role(),
-        own.value("version"),
-        own.value("epoch"),
+        shortForm(own, "version"),
+        shortForm(own, "epoch"),
         own.state(),
         own.value("rules of hotpair"),
         own.value("rules of the service"),
@@ -155,12 +154,16 @@ final class StatusCommand extends Subcommand {
         grouped(own, "applied"),
         grouped(own, "lag"),
         own.known("watchdog silent ns").isEmpty()
-            ? "never heard"
-            : "heard " + ms(own, "watchdog silent ns") + " ms ago");
+            ? "never seen"
+            : "seen " + ms(own, "watchdog silent ns") + " ms ago");
   }
 
   private static String plain(NodeStatus node, String name) {
     return text(node, name, Long::toString);
+  }
+
+  private static String shortForm(NodeStatus node, String name) {
+    return text(node, name, ViewNumbers::format);
   }
 
   private static String grouped(NodeStatus node, String name) {

@@ -14,7 +14,7 @@ abstract class WatchdogRequestCommand extends Subcommand {
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "How long to wait for the watchdog, ${DEFAULT-VALUE} by default.",
+      description = "Seconds to wait for the watchdog (default: ${DEFAULT-VALUE}).",
       defaultValue = "10")
   private int waitSeconds;
 
@@ -32,7 +32,8 @@ abstract class WatchdogRequestCommand extends Subcommand {
     Path directory = Path.of(options.watchdogSettings(component).get(Setting.DIR));
     if (!Files.exists(directory.resolve("register"))) {
       throw new CommandException(
-          directory + " has no register: give the settings of the watchdog, on its host");
+          directory
+              + " has no register. Run this on the watchdog's host, with the watchdog's settings");
     }
     return directory;
   }

@@ -13,23 +13,23 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "wire",
     description = {
-      "Raises the pair's version of the wire without processes that are gone for good. Run it where"
-          + " the deciding watchdog runs, with its settings; the notice there names version and"
-          + " processes.",
-      "Once the pair has that version it does nothing."
+      "Finishes a wire protocol upgrade without permanently lost processes. Run it on the active"
+          + " watchdog's host, with the watchdog's settings. The notice WIRE_UPGRADE_PENDING has"
+          + " the exact command.",
+      "The command does nothing if the cluster already uses that version."
     })
 final class WireCommand extends WatchdogRequestCommand {
   @Parameters(
       index = "0",
       paramLabel = "VERSION",
-      description = "As the notice names it, such as 5.")
+      description = "The new version, as in the notice, such as 5.")
   private int version;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "COMPONENT",
-      description = "Which component is meant, with --system.")
+      description = "The component to use, with --system.")
   private String component;
 
   @Option(
@@ -37,7 +37,7 @@ final class WireCommand extends WatchdogRequestCommand {
       paramLabel = "PROCESS",
       split = ",",
       required = true,
-      description = "Who is not waited for: ids of nodes and observers, watchdogs as watchdog-1.")
+      description = "The lost processes: ids of nodes and observers, and watchdogs as watchdog-1.")
   private List<String> gone;
 
   @Override
@@ -57,7 +57,7 @@ final class WireCommand extends WatchdogRequestCommand {
       throw new CommandException(
           "'"
               + process
-              + "' is no process: give a node's id, such as 1, or a watchdog, such as watchdog-1");
+              + "' is not a process. Give a node id, such as 1, or a watchdog, such as watchdog-1");
     }
     return id;
   }

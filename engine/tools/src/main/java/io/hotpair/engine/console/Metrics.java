@@ -22,43 +22,68 @@ final class Metrics {
   private final Map<String, HistogramSnapshot.Builder> histograms = new TreeMap<>();
   private final Map<String, SummarySnapshot.Builder> summaries = new TreeMap<>();
 
-  void gauge(String name, String help, Labels labels, double value) {
+  /** Adds the value of a gauge or a counter. */
+  void add(Metric metric, Labels labels, double value) {
+    if (metric.type() == Metric.Type.COUNTER) {
+      counter(metric, labels, value);
+    } else {
+      gauge(metric, labels, value);
+    }
+  }
+
+  private void gauge(Metric metric, Labels labels, double value) {
     gauges
-        .computeIfAbsent(name, it -> GaugeSnapshot.builder().name(it).help(help))
+        .computeIfAbsent(
+            metric.baseName(), it -> GaugeSnapshot.builder().name(it).help(metric.help()))
         .dataPoint(
-            GaugeSnapshot.GaugeDataPointSnapshot.builder().labels(labels).value(value).build());
+            GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .labels(checked(metric, labels))
+                .value(value)
+                .build());
   }
 
-  /** The name without the ending _total, which it gets when it is written. */
-  void counter(String name, String help, Labels labels, double value) {
+  private void counter(Metric metric, Labels labels, double value) {
     counters
-        .computeIfAbsent(name, it -> CounterSnapshot.builder().name(it).help(help))
+        .computeIfAbsent(
+            metric.baseName(), it -> CounterSnapshot.builder().name(it).help(metric.help()))
         .dataPoint(
-            CounterSnapshot.CounterDataPointSnapshot.builder().labels(labels).value(value).build());
+            CounterSnapshot.CounterDataPointSnapshot.builder()
+                .labels(checked(metric, labels))
+                .value(value)
+                .build());
   }
 
-  void histogram(
-      String name, String help, Labels labels, double[] bounds, long[] counts, double sum) {
+  void histogram(Metric metric, Labels labels, double[] bounds, long[] counts, double sum) {
     histograms
-        .computeIfAbsent(name, it -> HistogramSnapshot.builder().name(it).help(help))
+        .computeIfAbsent(
+            metric.baseName(), it -> HistogramSnapshot.builder().name(it).help(metric.help()))
         .dataPoint(
             HistogramSnapshot.HistogramDataPointSnapshot.builder()
-                .labels(labels)
+                .labels(checked(metric, labels))
                 .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, counts))
                 .sum(sum)
                 .build());
   }
 
   /** Only how many there were, and their sum. */
-  void summary(String name, String help, Labels labels, long count, double sum) {
+  void summary(Metric metric, Labels labels, long count, double sum) {
     summaries
-        .computeIfAbsent(name, it -> SummarySnapshot.builder().name(it).help(help))
+        .computeIfAbsent(
+            metric.baseName(), it -> SummarySnapshot.builder().name(it).help(metric.help()))
         .dataPoint(
             SummarySnapshot.SummaryDataPointSnapshot.builder()
-                .labels(labels)
+                .labels(checked(metric, labels))
                 .count(count)
                 .sum(sum)
                 .build());
+  }
+
+  /** The reference lists each metric's labels, so they must be the declared ones. */
+  private static Labels checked(Metric metric, Labels labels) {
+    assert labels.size() == metric.labelNames().size()
+            && metric.labelNames().stream().allMatch(labels::contains)
+        : metric + " has the labels " + labels;
+    return labels;
   }
 
   byte[] text() {

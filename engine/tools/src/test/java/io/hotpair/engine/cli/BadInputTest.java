@@ -78,11 +78,12 @@ class BadInputTest {
     assertRefused(2, drill("--restart-after", "-1"), "--restart-after");
     assertRefused(2, drill("--kill", "everyone"), "--kill", "everyone");
     assertRefused(2, drill("--nodes", "1"), "--nodes 1", "2 to");
-    assertRefused(1, drill("--kill", "host"), "--kill host", "add --system trading");
+    assertRefused(1, drill("--kill", "host"), "--kill host", "Add --system trading");
     assertRefused(1, drill("--kill", "watchdog,primary"), "watchdog,primary", "--watchdogs 2");
     assertRefused(1, drill("--system", "weather"), "--system weather", "trading");
     assertRefused(1, drill("--system", "trading", "--kill", "hot"), "--kill hot", "host, watchdog");
-    assertRefused(1, drill("--system", "trading", "--service", "kv"), "--service", "one pair");
+    assertRefused(
+        1, drill("--system", "trading", "--service", "kv"), "--service", "a single cluster");
     assertRefused(2, drill("--service", "chess"), "--service", "chess");
     assertRefused(2, drill("--nonsense"), "--nonsense");
     assertRefused(2, CommandRun.of("nonsense"), "nonsense");

@@ -37,7 +37,7 @@ class KeyCommandTest {
     String last = key("--drop");
     assertEquals(next.substring(0, next.indexOf(',')), last);
     assertFalse(last.contains(old), last);
-    assertTrue(key("--drop").contains("one key only"));
+    assertTrue(key("--drop").contains("only one key"));
     assertEquals(1, directory.toFile().list().length);
   }
 

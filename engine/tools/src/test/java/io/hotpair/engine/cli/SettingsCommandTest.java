@@ -5,14 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class SettingsCommandTest {
-  private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
+
   private static final int MOST_OF_A_MANUAL = 32;
 
   private static String settings(String... options) {
@@ -39,14 +36,6 @@ class SettingsCommandTest {
     for (Setting setting : Setting.values()) {
       assertTrue(listed.contains(setting.key() + " = " + setting.defaultValue()), setting.key());
     }
-  }
-
-  @Test
-  void shouldPrintTheTablesOfTheManual() throws IOException {
-    Path manual = HOME.resolve("docs/settings.md");
-    assertTrue(
-        Files.readString(manual).contains(settings("--markdown")),
-        manual + " must have what './hotpair settings --markdown' prints");
   }
 
   @Test

@@ -30,7 +30,7 @@ class SnapshotCommandTest {
   @Test
   void shouldSayWhatIsMissingWhenThereIsNoNode() {
     assertEquals(1, run());
-    assertTrue(err.toString().contains("snapshots is missing"), err.toString());
+    assertTrue(err.toString().contains("snapshots does not exist"), err.toString());
   }
 
   @Test
@@ -38,7 +38,7 @@ class SnapshotCommandTest {
     Files.createDirectory(directory.resolve("snapshots"));
     assertEquals(1, run("--wait", "0"));
     assertTrue(Files.exists(directory.resolve("snapshots/REQUEST")));
-    assertTrue(err.toString().contains("REQUEST stays"), err.toString());
+    assertTrue(err.toString().matches("(?s).*stays pending.*delete .*REQUEST\\s*"), err.toString());
   }
 
   @Test

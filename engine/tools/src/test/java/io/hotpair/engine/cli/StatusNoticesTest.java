@@ -82,13 +82,13 @@ class StatusNoticesTest {
     Notices notices = log.events().notices();
     notices.raise("watchdog", TEXT);
     awaitNotices(Map.of("watchdog", TEXT));
-    assertTrue(status().out().contains("  NOTE: " + TEXT + "\n"), status().toString());
+    assertTrue(status().out().contains("  NOTICE: " + TEXT + "\n"), status().toString());
     assertEquals(Map.of("watchdog", TEXT), process().get("notices"));
     assertEquals(Map.of("watchdog", "WATCHDOG_UNREACHABLE"), process().get("noticeCodes"));
 
     notices.clear("watchdog");
     awaitNotices(Map.of());
-    assertTrue(!status().out().contains("NOTE"), status().toString());
+    assertTrue(!status().out().contains("NOTICE"), status().toString());
     log.close(); // all is said
     assertEquals(
         List.of("hotpair node-0: " + TEXT, "hotpair node-0: over: " + TEXT),
@@ -97,7 +97,7 @@ class StatusNoticesTest {
 
   @Test
   void shouldShowAWatchdogThatWasNeverHeard() {
-    assertTrue(status().out().contains("; watchdog never heard\n"), status().toString());
+    assertTrue(status().out().contains("; watchdog never seen\n"), status().toString());
     assertTrue(process().containsKey("watchdogSilentNs"));
     assertEquals(null, process().get("watchdogSilentNs"));
   }
@@ -113,7 +113,8 @@ class StatusNoticesTest {
     try {
       assertEquals(3, status("--check").exitCode(), status().toString());
       assertEquals(0, status().exitCode(), "only --check says so by its exit code");
-      assertTrue(status().out().contains("  NOT WHOLE: 1 of 2 nodes serve\n"), status().toString());
+      assertTrue(
+          status().out().contains("  DEGRADED: 1 of 2 nodes are serving\n"), status().toString());
       assertEquals(false, JsonReader.object(status("--json").out()).get("whole"));
 
       view.set(new View(2, 1, 0, both));

@@ -20,9 +20,9 @@ class WireCommandTest {
 
   @Test
   void shouldSayWhatCannotBeMeant() {
-    assertRefused("1,b", "'b' is no process");
-    assertRefused("32", "'32' is no process");
-    assertRefused("watchdog-10", "'watchdog-10' is no process");
-    assertRefused("1,watchdog-1", "has no register: give the settings of the watchdog");
+    assertRefused("1,b", "'b' is not a process");
+    assertRefused("32", "'32' is not a process");
+    assertRefused("watchdog-10", "'watchdog-10' is not a process");
+    assertRefused("1,watchdog-1", "has no register. Run this on the watchdog's host");
   }
 }

@@ -61,30 +61,30 @@ class ConsolePageIT {
 
   @Test
   void shouldSayWhatIsSoWhateverHasDied() throws Exception {
-    String whole = "matching: a is primary, b is hot: either host may die now.";
+    String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 
     system.kill("console on a");
     assertEquals(whole, headline(ShownSystem.WATCHDOG), "the watchdog has heard a");
-    assertTrue(page("b").contains(system.address("a") + ": cannot be reached"), "it says so");
+    assertTrue(page("b").contains(system.address("a") + ": unreachable"), "it says so");
 
     system.kill(ShownSystem.WATCHDOG);
     system.startConsole("a");
     awaitHeadline(
-        "matching: a is primary, b hot, but no watchdog is heard: if the primary dies, nobody"
-            + " takes its place.",
+        "matching: a is primary with hot standby b, but no watchdog is reachable: there is no"
+            + " failover.",
         "b");
 
     system.start(ShownSystem.WATCHDOG, ShownSystem.WATCHDOG);
     awaitHeadline(whole, "b");
 
     system.kill("a");
-    String alone = "matching: b carries on alone: if it dies, clients wait. a has ended.";
+    String alone = "matching: b has no hot standby: if it fails, clients wait. a is not running.";
     awaitHeadline(alone, ShownSystem.WATCHDOG);
     assertTrue(page("b").contains("first answer"), "the failover is drawn");
 
     system.start("a", "node");
-    awaitHeadline("matching: b is primary, a is hot: either host may die now.", "a");
+    awaitHeadline("matching: b is primary, a is a hot standby: either host can fail safely.", "a");
 
     system.kill("a"); // the hot one
     awaitHeadline(alone, "b");

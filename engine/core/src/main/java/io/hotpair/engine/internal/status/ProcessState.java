@@ -171,21 +171,21 @@ public record ProcessState(
   public List<String> troubles() {
     List<String> troubles = new ArrayList<>();
     if (!process.isAlive()) {
-      troubles.add("the process has ended without a word, killed or crashed: start it again");
+      troubles.add("the process crashed or was killed. Start it again");
       return troubles;
     }
     if (diskWaitNs() > 0) {
       troubles.add(
-          "the disk hangs: no write to "
+          "the disk is stalled: a write to "
               + process.directory()
-              + " has returned for "
+              + " has not returned for "
               + seconds(diskWaitNs()));
     }
     if (NodeStatus.isSilent(own.counters())) {
       troubles.add(
-          "the process has stood still for "
+          "the process has been stalled for "
               + seconds(own.value(SILENT_NS))
-              + ": it is stopped, has no core, or waits for its disk");
+              + ": it is suspended, gets no CPU time, or waits for its disk");
     }
     if (isNode()) {
       addOfNode(troubles);
@@ -200,19 +200,19 @@ public record ProcessState(
       return; // what it knew of others is old
     }
     if (own.value(WATCHDOG_SILENT_NS) >= NodeStatus.SILENT_NS) {
-      troubles.add("the watchdog is not heard: there is no failover");
+      troubles.add("the watchdog is unreachable, so there is no failover");
     }
     if (own.value("disk low") != 0) {
-      troubles.add("the disk is nearly full: nothing is taken from clients");
+      troubles.add("the disk is nearly full, so intake is paused");
     }
     if (own.isServing()) {
       long members = own.value("members of the view");
       long wanted = own.value("nodes of the pair");
       if (members < wanted) {
-        troubles.add(members + " of " + wanted + " nodes serve");
+        troubles.add(members + " of " + wanted + " nodes are serving");
       }
     } else if (!own.role().equals("observer")) {
-      troubles.add("this node does not serve: it is " + own.role());
+      troubles.add("this node is not serving: it is " + own.role());
     }
   }
 
@@ -223,9 +223,9 @@ public record ProcessState(
               + id
               + switch (node.role()) {
                 case NodeStatus.SILENT ->
-                    " was last heard " + seconds(node.value(SILENT_NS)) + " ago";
-                case NodeStatus.UNKNOWN -> " was not heard yet";
-                default -> " does not serve: it is " + node.role();
+                    " has sent no heartbeat for " + seconds(node.value(SILENT_NS));
+                case NodeStatus.UNKNOWN -> " has sent no heartbeat yet";
+                default -> " is not serving: it is " + node.role();
               });
     }
   }

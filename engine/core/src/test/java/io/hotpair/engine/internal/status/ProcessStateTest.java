@@ -47,9 +47,9 @@ class ProcessStateTest {
         watchdog.nodes().values().stream().map(NodeStatus::role).toList());
     assertEquals(
         List.of(
-            "node 0 does not serve: it is dropped",
-            "node 2 was last heard 7.0 s ago",
-            "node 3 was not heard yet"),
+            "node 0 is not serving: it is dropped",
+            "node 2 has sent no heartbeat for 7.0 s",
+            "node 3 has sent no heartbeat yet"),
         watchdog.troubles());
   }
 
@@ -59,7 +59,7 @@ class ProcessStateTest {
     node(0, 4, 1, 0);
     ProcessState watchdog = state("watchdog");
     assertEquals("silent", watchdog.nodes().get(0).role());
-    assertTrue(watchdog.troubles().get(0).startsWith("the process has stood still for 5.0 s"));
+    assertTrue(watchdog.troubles().get(0).startsWith("the process has been stalled for 5.0 s"));
   }
 
   @Test
@@ -70,7 +70,7 @@ class ProcessStateTest {
     ProcessState node = state("node-0");
     assertEquals("silent", node.own().role());
     assertEquals(
-        "the disk hangs: no write to /var/lib/hotpair has returned for 3.0 s",
+        "the disk is stalled: a write to /var/lib/hotpair has not returned for 3.0 s",
         node.troubles().get(0));
   }
 
@@ -130,7 +130,7 @@ class ProcessStateTest {
   void shouldSayThatAProcessWasKilled() {
     ProcessState killed = ProcessState.of(process("node-0", false), Map.of(), 0);
     assertEquals(1, killed.troubles().size());
-    assertTrue(killed.troubles().get(0).contains("ended without a word"));
+    assertTrue(killed.troubles().get(0).contains("crashed or was killed"));
     assertEquals(false, killed.toJson().get("alive"));
   }
 }
