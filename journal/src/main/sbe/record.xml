@@ -36,6 +36,20 @@
       <validValue name="RULES" description="from here on records are applied by other rules; payload Rules">8</validValue>
       <validValue name="OUTPUT" description="what a service said unasked; only in an output log, see Output">9</validValue>
       <validValue name="QUERY" description="a question that changes nothing, whose clientSequence is its number; payload Query">10</validValue>
+      <validValue name="SESSION_NAME" description="a session opens, resumes or releases its durable name; payload NameRequest; clientSequence is the request's lastApplied">11</validValue>
+    </enum>
+    <enum name="NameAction" encodingType="uint8">
+      <validValue name="OPEN" description="replace the given generation of the name">1</validValue>
+      <validValue name="RESUME" description="the session's next operation is lastApplied + 1">2</validValue>
+      <validValue name="RELEASE" description="forget the name">3</validValue>
+    </enum>
+    <enum name="NameResult" encodingType="uint8">
+      <validValue name="OPENED">1</validValue>
+      <validValue name="RESUMED">2</validValue>
+      <validValue name="RELEASED">3</validValue>
+      <validValue name="OTHER_GENERATION" description="nothing changed; the reply has the current generation">4</validValue>
+      <validValue name="FENCED" description="another session has opened the name">5</validValue>
+      <validValue name="REFUSED" description="nothing changed; the reply has the reason">6</validValue>
     </enum>
   </types>
 
@@ -88,5 +102,21 @@
   <sbe:message name="Query" id="7" description="payload of QUERY, before the question">
     <field name="atLeast" id="1" type="int64" description="sequence that the state must have reached; 0 in a journal"/>
     <field name="isAgain" id="2" type="uint8" description="1 if nobody has answered in time, so that any node is to"/>
+  </sbe:message>
+
+  <sbe:message name="NameRequest" id="8" description="payload of SESSION_NAME, and of the wire's SessionName">
+    <field name="generation" id="1" type="int64" description="that OPEN replaces; 0 if the name should not exist"/>
+    <field name="holderId" id="2" type="int64" description="identifies the client process across its sessions"/>
+    <field name="lastApplied" id="3" type="int64" description="0 unless the action is RESUME"/>
+    <field name="action" id="4" type="NameAction"/>
+    <data name="name" id="10" type="asciiBytes"/>
+  </sbe:message>
+
+  <sbe:message name="NameReply" id="9" description="payload of an Answer with the status SESSION_NAME; never journaled">
+    <field name="generation" id="1" type="int64" description="the sequence of the record that last opened the name; 0 if there is no such name"/>
+    <field name="holderId" id="2" type="int64"/>
+    <field name="lastApplied" id="3" type="int64"/>
+    <field name="result" id="4" type="NameResult"/>
+    <data name="reason" id="10" type="asciiBytes"/>
   </sbe:message>
 </sbe:messageSchema>

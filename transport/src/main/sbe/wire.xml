@@ -58,6 +58,7 @@
       <validValue name="OUTPUTS_REFUSED" description="to a follower: nothing comes; the payload says why, in UTF-8">12</validValue>
       <validValue name="QUERY_ANSWERED" description="to a question: clientSequence is its number, sequence that of the state that it was answered from">13</validValue>
       <validValue name="QUERY_REFUSED" description="to a question: the payload says why there is no answer, in UTF-8">14</validValue>
+      <validValue name="SESSION_NAME" sinceVersion="5" description="to a SessionName, or to a fenced session: the payload is a NameReply (record.xml)">15</validValue>
     </enum>
   </types>
 
@@ -341,6 +342,11 @@
     <field name="atLeast" id="3" type="int64" description="sequence that the state must have reached; the greatest int64: the question is to be sequenced"/>
     <field name="again" id="4" type="uint8" description="1: nobody has answered in time, so that any node is to"/>
     <data name="query" id="5" type="bytes"/>
+  </sbe:message>
+
+  <sbe:message name="SessionName" id="6939" sinceVersion="5" description="client to all nodes: it opens, resumes or releases the durable name of its session">
+    <field name="sessionId" id="1" type="int64"/>
+    <data name="request" id="2" type="bytes" description="a NameRequest (record.xml)"/>
   </sbe:message>
 
   <sbe:message name="Answer" id="7710" description="node to client">

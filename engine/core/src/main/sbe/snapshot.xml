@@ -3,7 +3,7 @@
   A snapshot file: the replicated state after one sequence. It is a row of frames, each
     length (int32) | kind (int32) | CRC-32C of length, kind and body (int32) | body
   of kind 1 (SnapshotHeader, the first), 2 (state: SessionState, each with its ReplyStates, TimerStates,
-  ClosedSessions, OutputStreams, StateEnd, then whatever the service wrote) and 3 (SnapshotEnd, the last; nothing may follow).
+  ClosedSessions, NameStates, each with its ReplyStates, LostNames, OutputStreams, StateEnd, then whatever the service wrote) and 3 (SnapshotEnd, the last; nothing may follow).
   Equal states give equal bytes: nothing in it depends on the node or the clock.
   The version is that of this schema: a file of a newer one is refused, one of an older one is read.
 -->
@@ -94,5 +94,21 @@
       <field name="position" id="24" type="int64" description="in the output log"/>
       <field name="mark" id="25" type="int64" description="position of the last number that is a multiple of 1024; 0 for none"/>
     </group>
+  </sbe:message>
+
+  <!-- The next two occur only under Hotpair's rules 6 and later, so a mixed pair can exchange its snapshots. -->
+  <sbe:message name="NameState" id="9" description="a session name; in ascending order of names">
+    <field name="generation" id="1" type="int64"/>
+    <field name="holderId" id="2" type="int64"/>
+    <field name="sessionId" id="3" type="int64" description="of its open session; 0 if there is none"/>
+    <field name="lastClientSequence" id="4" type="int64"/>
+    <field name="replies" id="5" type="int32" description="how many ReplyStates follow"/>
+    <data name="name" id="10" type="text"/>
+    <data name="clientKey" id="11" type="text" description="name of the key that owns it; empty for the cluster's key"/>
+  </sbe:message>
+
+  <sbe:message name="LostName" id="10" description="an open session that was fenced or has released its name; in ascending order of ids">
+    <field name="sessionId" id="1" type="int64"/>
+    <field name="isReleased" id="2" type="uint8"/>
   </sbe:message>
 </sbe:messageSchema>

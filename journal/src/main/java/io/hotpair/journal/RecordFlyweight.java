@@ -81,7 +81,7 @@ public final class RecordFlyweight {
       return RecordCheck.BAD_CHECKSUM;
     }
     short kind = record.kindRaw();
-    return kind < RecordKind.OPERATION.value() || kind > RecordKind.QUERY.value()
+    return kind < RecordKind.OPERATION.value() || kind > RecordKind.SESSION_NAME.value()
         ? RecordCheck.WRONG_SCHEMA
         : RecordCheck.OK;
   }

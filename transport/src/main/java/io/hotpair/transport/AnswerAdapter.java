@@ -93,7 +93,7 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
     short status = answer.statusRaw();
     if (!check.node(answer.nodeId())
         || !check.field(
-            status >= AnswerStatus.OK.value() && status <= AnswerStatus.QUERY_REFUSED.value())) {
+            status >= AnswerStatus.OK.value() && status <= AnswerStatus.SESSION_NAME.value())) {
       return;
     }
     handler.onAnswer(

@@ -11,6 +11,7 @@ import io.hotpair.transport.sbe.KeepAliveDecoder;
 import io.hotpair.transport.sbe.OfferDecoder;
 import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.SessionCloseDecoder;
+import io.hotpair.transport.sbe.SessionNameDecoder;
 import io.hotpair.transport.sbe.SessionOpenDecoder;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
   private final AnsweredDecoder answered = new AnsweredDecoder();
   private final FollowDecoder follow = new FollowDecoder();
+  private final SessionNameDecoder sessionName = new SessionNameDecoder();
   private final SessionCloseDecoder sessionClose = new SessionCloseDecoder();
 
   /**
@@ -157,6 +159,7 @@ public final class IngressAdapter implements ControlledFragmentHandler {
           case AnsweredDecoder.TEMPLATE_ID -> onAnswered(buffer, offset, length);
           case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(buffer, offset, length);
           case SessionOpenDecoder.TEMPLATE_ID -> onSessionOpen(buffer, offset, length);
+          case SessionNameDecoder.TEMPLATE_ID -> onSessionName(buffer, offset, length);
           case SessionCloseDecoder.TEMPLATE_ID -> onSessionClose(buffer, offset, length);
           case FollowDecoder.TEMPLATE_ID -> onFollow(buffer, offset, length);
           default -> {
@@ -241,6 +244,19 @@ public final class IngressAdapter implements ControlledFragmentHandler {
         sessionOpen.responseStreamId(),
         channel + signature(),
         sessionOpen.clusterName());
+  }
+
+  private boolean onSessionName(DirectBuffer buffer, int offset, int length) {
+    if (!isPayload(buffer, offset, length, SessionNameDecoder.BLOCK_LENGTH)) {
+      return true;
+    }
+    int body = offset + FrameCheck.HEADER_LENGTH;
+    sessionName.wrap(buffer, body, check.blockLength(), check.version());
+    return handler.onSessionName(
+        sessionName.sessionId(),
+        buffer,
+        check.dataOffset(offset),
+        check.dataLength(buffer, offset));
   }
 
   private boolean onSessionClose(DirectBuffer buffer, int offset, int length) {

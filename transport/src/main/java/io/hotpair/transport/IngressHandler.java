@@ -77,6 +77,20 @@ public interface IngressHandler {
   }
 
   /**
+   * A client opens, resumes or releases the durable name of its session. It repeats the request
+   * until it gets a reply.
+   *
+   * @param sessionId of the session.
+   * @param buffer that holds the request, which the handler must validate; valid during the call.
+   * @param offset where it begins.
+   * @param length in bytes.
+   * @return whether it was taken. By default it is ignored.
+   */
+  default boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    return true;
+  }
+
+  /**
    * A client is still there.
    *
    * @param sessionId of the session.

@@ -8,6 +8,7 @@ import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
+import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -36,6 +37,7 @@ public final class IngressPublisher implements AutoCloseable {
   private final AnsweredEncoder answered = new AnsweredEncoder();
   private final SessionOpenEncoder sessionOpen = new SessionOpenEncoder();
   private final FollowEncoder follow = new FollowEncoder();
+  private final SessionNameEncoder sessionName = new SessionNameEncoder();
   private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
 
   /**
@@ -87,6 +89,21 @@ public final class IngressPublisher implements AutoCloseable {
         .responseChannel(responseChannel)
         .clusterName(clusterName);
     return send(sessionOpen.encodedLength());
+  }
+
+  /**
+   * Sends a request about the durable name of a session to all nodes.
+   *
+   * @param sessionId of an open session.
+   * @param request a buffer that the encoded request fills exactly.
+   * @return whether it was sent.
+   */
+  public SendResult sessionName(long sessionId, DirectBuffer request) {
+    sessionName
+        .wrapAndApplyHeader(scratch, 0, header)
+        .sessionId(sessionId)
+        .putRequest(request, 0, request.capacity());
+    return send(sessionName.encodedLength());
   }
 
   /**

@@ -196,7 +196,7 @@ class FrameRefusalTest {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[frame.length + 2 * MARGIN]);
     buffer.putBytes(MARGIN, frame);
     switch (stream) {
-      case "SessionOpen", "Offer", "KeepAlive", "Answered", "SessionClose" ->
+      case "SessionOpen", "Offer", "KeepAlive", "Answered", "SessionName", "SessionClose" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer" -> answers.onFrame(buffer, MARGIN, frame.length);
       case "CatchUp", "SnapshotChunk" -> catchUp.onFrame(buffer, MARGIN, frame.length);
@@ -325,6 +325,12 @@ class FrameRefusalTest {
 
     @Override
     public boolean onSessionClose(long sessionId) {
+      hear(sessionId);
+      return true;
+    }
+
+    @Override
+    public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
       hear(sessionId);
       return true;
     }

@@ -17,6 +17,7 @@ import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
+import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import io.hotpair.transport.sbe.SnapshotRequestEncoder;
@@ -224,6 +225,8 @@ final class FrameSamples {
     keep("KeepAlive", buffer, keepAlive.sessionId(1).encodedLength());
     AnsweredEncoder answered = new AnsweredEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("Answered", buffer, answered.sessionId(1).clientSequence(2).nodeId(1).encodedLength());
+    SessionNameEncoder name = new SessionNameEncoder().wrapAndApplyHeader(buffer, 0, header);
+    keep("SessionName", buffer, name.sessionId(1).putRequest(new byte[] {6}, 0, 1).encodedLength());
     SessionCloseEncoder close = new SessionCloseEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("SessionClose", buffer, close.sessionId(1).encodedLength());
     AnswerEncoder answer = new AnswerEncoder().wrapAndApplyHeader(buffer, 0, header);

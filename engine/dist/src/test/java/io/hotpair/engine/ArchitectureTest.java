@@ -32,6 +32,7 @@ class ArchitectureTest {
               "io.hotpair.engine.replay",
               "io.hotpair.engine.replica",
               "io.hotpair.engine.service",
+              "io.hotpair.engine.session",
               "io.hotpair.engine.watchdog",
               "io.hotpair.kit")
           .should(new ShowOnlyUserTypes());

@@ -10,6 +10,8 @@ import io.hotpair.engine.internal.protocol.identity.Promise;
 import io.hotpair.engine.internal.protocol.identity.Seat;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.session.NameReply;
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.watchdog.WatchdogTargets;
 import io.hotpair.engine.internal.wire.ClaimFrame;
 import io.hotpair.engine.internal.wire.PeerFrame;
@@ -23,6 +25,8 @@ import io.hotpair.journal.RecordCheck;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.RecordLayout;
 import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.sbe.NameAction;
+import io.hotpair.journal.sbe.NameResult;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.AnswerAdapter;
 import io.hotpair.transport.AnswerHandler;
@@ -54,6 +58,7 @@ import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
+import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import io.hotpair.transport.sbe.SpeaksDecoder;
@@ -87,6 +92,10 @@ public final class MessageTargets {
   private static final int ROOM = 1_024;
   private static final String CHANNEL = "aeron:udp?endpoint=127.0.0.1:20000";
   private static final byte[] PAYLOAD = {1, 2, 3};
+  private static final DirectBuffer NAME_REQUEST =
+      new NameRequest(NameAction.OPEN, "gateway", 7, 1, 0).encode();
+  private static final DirectBuffer NAME_REPLY =
+      new NameReply(NameResult.REFUSED, 7, 1, 3, "why").encode();
   private static final ClusterId CLUSTER = new ClusterId((clusterId, source) -> {});
 
   private MessageTargets() {}
@@ -119,7 +128,13 @@ public final class MessageTargets {
                 encode(
                     new AnswerEncoder()::wrapAndApplyHeader,
                     AnswerEncoder::limit,
-                    e -> e.status(AnswerStatus.OK).putPayload(PAYLOAD, 0, 3)))),
+                    e -> e.status(AnswerStatus.OK).putPayload(PAYLOAD, 0, 3)),
+                encode(
+                    new AnswerEncoder()::wrapAndApplyHeader,
+                    AnswerEncoder::limit,
+                    e ->
+                        e.status(AnswerStatus.SESSION_NAME)
+                            .putPayload(NAME_REPLY, 0, NAME_REPLY.capacity())))),
         ofAdapter(
             "catch-up",
             (message, receiver, rejections) ->
@@ -273,6 +288,10 @@ public final class MessageTargets {
                     .streamName("")
                     .clusterName("pair")),
         encode(
+            new SessionNameEncoder()::wrapAndApplyHeader,
+            SessionNameEncoder::limit,
+            e -> e.sessionId(1).putRequest(NAME_REQUEST, 0, NAME_REQUEST.capacity())),
+        encode(
             new SessionCloseEncoder()::wrapAndApplyHeader,
             SessionCloseEncoder::limit,
             e -> e.sessionId(1)));
@@ -387,6 +406,11 @@ public final class MessageTargets {
     }
 
     @Override
+    public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+      return take(NameRequest.decode(buffer, offset, length));
+    }
+
+    @Override
     public boolean onSessionClose(long sessionId) {
       return take();
     }
@@ -415,7 +439,9 @@ public final class MessageTargets {
         DirectBuffer payload,
         int offset,
         int length) {
-      take(Target.copy(payload, offset, length));
+      take(
+          Target.copy(payload, offset, length),
+          status == AnswerStatus.SESSION_NAME ? NameReply.decode(payload, offset, length) : null);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.session.NamedSessionListener;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -9,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>If a method throws, {@code poll} throws the same exception, and the next {@code poll} repeats
  * the call before it delivers anything newer. To skip an answer, return normally.
  */
-public interface AnswerListener {
+public interface AnswerListener extends NamedSessionListener {
   /**
    * The first answer to an operation; it comes once for each, in the order of the operations.
    *
@@ -65,9 +66,12 @@ public interface AnswerListener {
 
   /**
    * The session is over: closed, timed out, or no node has answered for longer than the session
-   * timeout. Operations without an answer may or may not have been applied.
+   * timeout. The outcome of each operation without an answer is unknown: it may have been applied,
+   * and it may still be applied long after this call. Offering it again in a new session can apply
+   * it twice. A named session ({@link ClientContext#sessionName}) settles these outcomes.
    *
    * @param reason for people.
    */
+  @Override
   void onSessionLost(String reason);
 }

@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.host.TopologySettings;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.transport.ClientTransport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
@@ -17,6 +18,7 @@ public final class ClientContext {
   Settings settings = Settings.defaults();
   ClientDriver driver;
   AnswerListener listener;
+  SessionName sessionName;
   long sendAgainAfterNs = TimeUnit.MILLISECONDS.toNanos(200);
   private long owner = NO_OWNER;
   private OutputListener outputListener;
@@ -76,6 +78,19 @@ public final class ClientContext {
    */
   public ClientContext listener(AnswerListener value) {
     listener = value;
+    return this;
+  }
+
+  /**
+   * Gives the session a durable name, so that a later session can learn which operations were
+   * applied. The client is open once the name is, and its client sequences continue those of the
+   * name's earlier sessions.
+   *
+   * @param value the name; null, the default, for an anonymous session.
+   * @return this.
+   */
+  public ClientContext sessionName(SessionName value) {
+    sessionName = value;
     return this;
   }
 

@@ -28,6 +28,7 @@ final class Deliveries {
     ANSWER,
     QUERY_ANSWER,
     OUTPUT,
+    SESSION,
     END
   }
 

@@ -7,6 +7,8 @@ import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.UseGuard;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.NamedSessionListener;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.transport.ClientTransport;
 import io.hotpair.transport.ClusterId;
@@ -23,6 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of a pair: one session. Operations get numbers 1, 2, 3, ...; each is applied once, in
@@ -61,7 +64,11 @@ public final class HotpairClient implements AutoCloseable {
 
   private enum State {
     OPENING,
+    /** The session exists, and its durable name is being opened. */
+    NAMING,
     OPEN,
+    /** The name is being released. */
+    RELEASING,
     OVER
   }
 
@@ -98,6 +105,8 @@ public final class HotpairClient implements AutoCloseable {
   private Outbox outbox;
   private Following outputs;
   private AskedObserver observer;
+  private NameExchange naming;
+  private NamedSession namedSession;
   private final Queries queries;
 
   /** The latest record that this client has seen the effect of. */
@@ -211,9 +220,13 @@ public final class HotpairClient implements AutoCloseable {
     }
   }
 
+  private boolean isOpening() {
+    return state == State.OPENING || state == State.NAMING;
+  }
+
   private long send(DirectBuffer buffer, int offset, int length) {
     if (state != State.OPEN) {
-      return state == State.OPENING ? NOT_OPEN : CLOSED;
+      return isOpening() ? NOT_OPEN : CLOSED;
     }
     if (length > terms.maxOperationLength()) {
       throw new IllegalArgumentException(
@@ -273,7 +286,7 @@ public final class HotpairClient implements AutoCloseable {
 
   private long sendQuery(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
     if (state != State.OPEN) {
-      return state == State.OPENING ? NOT_OPEN : CLOSED;
+      return isOpening() ? NOT_OPEN : CLOSED;
     }
     int most = terms.maxOperationLength() - QueryEncoder.BLOCK_LENGTH;
     if (length > most) {
@@ -329,6 +342,7 @@ public final class HotpairClient implements AutoCloseable {
   private void onTime(long nowNs) {
     switch (state) {
       case OPENING -> open(nowNs);
+      case NAMING, RELEASING -> awaitNameReply(nowNs);
       case OPEN -> {
         keepAlive(nowNs);
         queries.onTime(nowNs);
@@ -364,11 +378,27 @@ public final class HotpairClient implements AutoCloseable {
     }
     if (nowNs - nextOpenNs >= 0) {
       nextOpenNs = nowNs + OPEN_INTERVAL_NS;
-      transport
-          .ingress()
-          .sessionOpen(
-              sessionId, transport.responseStreamId(), transport.responseChannel(), clusterName);
+      sendOpen();
     }
+  }
+
+  private void sendOpen() {
+    transport
+        .ingress()
+        .sessionOpen(
+            sessionId, transport.responseStreamId(), transport.responseChannel(), clusterName);
+  }
+
+  private void awaitNameReply(long nowNs) {
+    if (nowNs - lastAnswerNs > timeoutNs) {
+      loseToSilence();
+    } else {
+      naming.onTime(nowNs);
+    }
+  }
+
+  private void loseToSilence() {
+    lose("no answer for " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
   }
 
   /** What is sent from now on carries the pair's id. Until then all pairs hear it. */
@@ -383,7 +413,19 @@ public final class HotpairClient implements AutoCloseable {
       outputs = context.following(sessionId, transport, deliveries);
       observer = context.observer(transport, terms.maxOperationLength());
       standstill = null; // what was said while nobody served
-      state = State.OPEN;
+      if (context.sessionName == null) {
+        state = State.OPEN;
+      } else {
+        naming =
+            new NameExchange(
+                context.sessionName,
+                sessionId,
+                terms,
+                transport.ingress(),
+                this::sendOpen,
+                new NameEvents());
+        state = State.NAMING;
+      }
     }
   }
 
@@ -397,8 +439,10 @@ public final class HotpairClient implements AutoCloseable {
     if (state == State.OPENING) {
       terms = PairTerms.read(told, offset, length);
       openUntilNs = lastAnswerNs + timeoutNs;
-    } else if (state == State.OPEN && finder.isAmbiguous()) {
+    } else if (state != State.OVER && finder.isAmbiguous()) {
       leaveAll(); // the second one was late
+    } else if (state == State.NAMING) {
+      naming.onTerms(PairTerms.read(told, offset, length));
     }
   }
 
@@ -420,7 +464,7 @@ public final class HotpairClient implements AutoCloseable {
     if (outbox.isEmpty() && queries.open() == 0) {
       lastAnswerNs = nowNs;
     } else if (nowNs - lastAnswerNs > timeoutNs) {
-      lose("no answer for " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
+      loseToSilence();
     } else {
       outbox.onTime(nowNs);
     }
@@ -499,6 +543,11 @@ public final class HotpairClient implements AutoCloseable {
           onOpened(payload, offset, length);
         }
       }
+      case SESSION_NAME -> {
+        if (naming != null && state != State.OVER) {
+          naming.onReply(payload, offset, length);
+        }
+      }
       case SESSION_REFUSED -> lose(payload.getStringWithoutLengthUtf8(offset, length));
       case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> lose("the nodes closed it");
     }
@@ -531,6 +580,9 @@ public final class HotpairClient implements AutoCloseable {
    */
   public String standstill() {
     boolean isTold = standstill != null && clock.nanoTime() - standstillToldNs < STANDSTILL_NS;
+    if (!isTold && state == State.NAMING) {
+      return naming.obstacle();
+    }
     return isTold ? standstill : state == State.OPENING ? driver.unheard() : null;
   }
 
@@ -572,6 +624,35 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
+   * Returns the session's name and what was applied under it before this session.
+   *
+   * @return null for an anonymous session, and until the name is open.
+   */
+  public @Nullable NamedSession namedSession() {
+    return namedSession;
+  }
+
+  /**
+   * Asks the cluster to forget the session's name and its cached answers, which ends the session.
+   * Keep polling until {@link AnswerListener#onNameReleased} is called. {@link #close} alone keeps
+   * the name.
+   *
+   * @return false if nothing was done, because the session is not open or awaits an answer.
+   * @throws IllegalStateException if the session is anonymous.
+   */
+  public boolean releaseName() {
+    if (context.sessionName == null) {
+      throw new IllegalStateException(
+          "This session has no name to release. Use close() to end an anonymous session.");
+    }
+    if (isOpen() && unanswered() == 0 && openQueries() == 0) {
+      state = State.RELEASING;
+      naming.release();
+    }
+    return state == State.RELEASING;
+  }
+
+  /**
    * Ends the session, if the nodes can be reached, and closes the network. Any thread may call it,
    * more than once. It waits up to 10 seconds for a poll on another thread. Called from a listener,
    * it returns at once, and the client closes when that poll returns.
@@ -593,6 +674,42 @@ public final class HotpairClient implements AutoCloseable {
     } finally {
       CloseHelper.quietClose(transport);
       usedDriver.remove(this);
+    }
+  }
+
+  /** Updates this client before the application learns of a change of the name. */
+  private final class NameEvents implements NamedSessionListener {
+    @Override
+    public void onNameOpened(NamedSession session) {
+      namedSession = session;
+      outbox.continueAfter(session.firstRedelivered(), session.lastApplied(), clock.nanoTime());
+      seen = Math.max(seen, session.generation()); // queries must reflect the earlier sessions
+      state = State.OPEN;
+      listener.onNameOpened(session);
+    }
+
+    @Override
+    public void onFenced(long lastApplied, String reason) {
+      end(reason);
+      listener.onFenced(lastApplied, reason);
+    }
+
+    @Override
+    public void onNameRefused(String reason) {
+      end(reason);
+      listener.onNameRefused(reason);
+    }
+
+    @Override
+    public void onNameReleased() {
+      end("its name was released");
+      listener.onNameReleased();
+    }
+
+    private void end(String reason) {
+      state = State.OVER;
+      lostBecause = reason;
+      transport.ingress().sessionClose(sessionId);
     }
   }
 }

@@ -59,6 +59,20 @@ final class Outbox {
     return entries[index];
   }
 
+  /**
+   * Continues the numbers of a name's earlier sessions; this outbox must be new. The operations
+   * from {@code first} to {@code lastApplied} count as unanswered and are offered again without
+   * their bytes, to which the nodes respond with the cached answers.
+   */
+  void continueAfter(long first, long lastApplied, long nowNs) {
+    oldest = first;
+    next = lastApplied + 1;
+    for (long at = oldest; at < next; at++) {
+      entry(at).position = sender.position();
+    }
+    policy.begin(oldest, next, nowNs);
+  }
+
   /** Sends the next operation: its client sequence, or {@link HotpairClient#BACK_PRESSURED}. */
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
     long position = sender.position();

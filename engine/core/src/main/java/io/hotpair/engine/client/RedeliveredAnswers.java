@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.Deliveries.Kind;
+import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;
 
 /** Passes answers to the application's listener, and keeps those that it has not accepted. */
@@ -54,6 +55,26 @@ final class RedeliveredAnswers implements AnswerListener {
   @Override
   public void onQueryRefused(long query, String reason) {
     deliveries.deliver(Kind.QUERY_ANSWER, () -> listener.onQueryRefused(query, reason));
+  }
+
+  @Override
+  public void onNameOpened(NamedSession session) {
+    deliveries.deliver(Kind.SESSION, () -> listener.onNameOpened(session));
+  }
+
+  @Override
+  public void onFenced(long lastApplied, String reason) {
+    deliveries.deliver(Kind.END, () -> listener.onFenced(lastApplied, reason));
+  }
+
+  @Override
+  public void onNameRefused(String reason) {
+    deliveries.deliver(Kind.END, () -> listener.onNameRefused(reason));
+  }
+
+  @Override
+  public void onNameReleased() {
+    deliveries.deliver(Kind.END, listener::onNameReleased);
   }
 
   @Override

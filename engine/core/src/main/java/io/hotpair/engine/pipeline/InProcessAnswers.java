@@ -1,5 +1,6 @@
 package io.hotpair.engine.pipeline;
 
+import io.hotpair.engine.session.NamedSessionListener;
 import org.agrona.DirectBuffer;
 
 /**
@@ -7,9 +8,10 @@ import org.agrona.DirectBuffer;
  * block. Each committed operation gets exactly one of the three calls. Once the replica has
  * stopped, the remaining calls may come from another thread.
  *
- * <p>If a method throws, Hotpair raises a notice and keeps serving; the call is not repeated.
+ * <p>If a method throws, Hotpair raises a notice and keeps serving; the call is not repeated. The
+ * methods of {@link NamedSessionListener} are called only for a {@link NamedIngress}.
  */
-public interface InProcessAnswers {
+public interface InProcessAnswers extends NamedSessionListener {
   /**
    * An operation was applied.
    *
@@ -23,8 +25,8 @@ public interface InProcessAnswers {
 
   /**
    * An operation was not sequenced, or was cut before it was committed: this node stopped or lost
-   * the primary role in between. It has no effect anywhere and may be offered again, here or on the
-   * new primary.
+   * the primary role in between, or its named session was fenced. It has no effect anywhere, never
+   * will, and may be offered again, here or on the new primary.
    *
    * @param clientSequence that {@link InProcessIngress} gave it.
    */
@@ -39,4 +41,13 @@ public interface InProcessAnswers {
    * @param clientSequence that {@link InProcessIngress} gave it.
    */
   default void onUnknown(long clientSequence) {}
+
+  /**
+   * Replaces {@link #onAnswer} for an operation of an earlier session of this name: it was applied,
+   * but its answer is no longer cached, or was too long for the cache. By default nothing happens.
+   *
+   * @param clientSequence of the operation.
+   * @param reason for people.
+   */
+  default void onNoAnswer(long clientSequence, String reason) {}
 }

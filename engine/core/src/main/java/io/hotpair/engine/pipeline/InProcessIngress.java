@@ -45,6 +45,18 @@ public interface InProcessIngress extends AutoCloseable {
   int offset();
 
   /**
+   * Returns the client sequence that the next {@link #commit} will return. The answer can arrive on
+   * the apply thread before {@code commit} returns, so register whatever awaits the answer under
+   * this number first. An {@link #abort} uses no number.
+   *
+   * @return the client sequence of the claimed operation, or of the next one.
+   * @throws IllegalStateException if this is a {@link NamedIngress} that is not open yet.
+   */
+  default long nextClientSequence() {
+    throw new UnsupportedOperationException(getClass().getName() + " does not implement this");
+  }
+
+  /**
    * Has the claimed operation sequenced. If the replica has stopped since the claim, this method
    * calls {@link InProcessAnswers#onDropped} itself.
    *

@@ -4,6 +4,7 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;
 
 /**
@@ -44,6 +45,48 @@ record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProce
       answers.onUnknown(clientSequence);
     } catch (Throwable e) {
       report("onUnknown", "The outcome of operation " + clientSequence + " is unknown", e);
+    }
+  }
+
+  @Override
+  public void onNoAnswer(long clientSequence, String reason) {
+    guard(
+        "onNoAnswer",
+        "Operation " + clientSequence + " was applied",
+        () -> answers.onNoAnswer(clientSequence, reason));
+  }
+
+  @Override
+  public void onNameOpened(NamedSession session) {
+    guard("onNameOpened", "The name is open", () -> answers.onNameOpened(session));
+  }
+
+  @Override
+  public void onFenced(long lastApplied, String reason) {
+    guard("onFenced", "The session is fenced", () -> answers.onFenced(lastApplied, reason));
+  }
+
+  @Override
+  public void onNameRefused(String reason) {
+    guard("onNameRefused", "The name was not opened", () -> answers.onNameRefused(reason));
+  }
+
+  @Override
+  public void onNameReleased() {
+    guard("onNameReleased", "The name was released", answers::onNameReleased);
+  }
+
+  @Override
+  public void onSessionLost(String reason) {
+    guard("onSessionLost", "The session has ended", () -> answers.onSessionLost(reason));
+  }
+
+  /** For the infrequent calls, which may allocate. */
+  private void guard(String method, String outcome, Runnable call) {
+    try {
+      call.run();
+    } catch (Throwable e) {
+      report(method, outcome, e);
     }
   }
 

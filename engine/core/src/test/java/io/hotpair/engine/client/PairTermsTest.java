@@ -21,12 +21,12 @@ class PairTermsTest {
   @ParameterizedTest
   @CsvSource({"30000, 500000000", "100, 25000000"})
   void shouldSayThatItIsThereOftenEnoughForThePairsTimeout(int timeoutMs, long intervalNs) {
-    assertEquals(new PairTerms(16, 600, intervalNs, 2_000_000), read(timeoutMs, 16));
+    assertEquals(new PairTerms(16, 600, intervalNs, 2_000_000, 0), read(timeoutMs, 16));
   }
 
   @Test
   void shouldUnderstandNodesOfEarlierReleasesWhichTellLess() {
-    assertEquals(new PairTerms(16, 600, 500_000_000, 0), read(1, 8));
-    assertEquals(new PairTerms(16, 600, 500_000_000, 0), read(30_000, 12));
+    assertEquals(new PairTerms(16, 600, 500_000_000, 0, 0), read(1, 8));
+    assertEquals(new PairTerms(16, 600, 500_000_000, 0, 0), read(30_000, 12));
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.internal.text.ServiceCodec;
 import io.hotpair.engine.process.HexCodec;
@@ -102,10 +103,15 @@ final class RecordText {
             && record.buffer().getInt(at, ByteOrder.LITTLE_ENDIAN)
                 == length - fixed - Integer.BYTES;
       }
+      case SESSION_NAME -> nameRequest(record) != null;
       case OUTPUT -> length >= OutputDecoder.BLOCK_LENGTH;
       case QUERY -> length >= QueryDecoder.BLOCK_LENGTH;
       case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> length == 0;
     };
+  }
+
+  private static NameRequest nameRequest(RecordFlyweight record) {
+    return NameRequest.decode(record.buffer(), record.payloadOffset(), record.payloadLength());
   }
 
   private void ownPayload(RecordFlyweight record, Json json) {
@@ -135,6 +141,13 @@ final class RecordText {
             buffer, at, SessionOpenedDecoder.BLOCK_LENGTH, SessionOpenedDecoder.SCHEMA_VERSION);
         json.put("responseStreamId", opened.responseStreamId())
             .put("responseChannel", opened.responseChannel());
+      }
+      case SESSION_NAME -> {
+        NameRequest request = nameRequest(record);
+        json.put("action", request.action().name())
+            .put("name", request.name())
+            .put("generation", request.generation())
+            .put("holderId", request.holderId());
       }
       case RULES -> {
         RuleVersions next = RulesRecord.next(buffer, at);

@@ -65,6 +65,11 @@ final class ClientAdapter implements IngressHandler {
   }
 
   @Override
+  public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    return isIgnored(sessionId) || node.ingress().onSessionName(sessionId, buffer, offset, length);
+  }
+
+  @Override
   public boolean onKeepAlive(long sessionId) {
     if (!unserved.isWaiting()) {
       node.ingress().onKeepAlive(sessionId);

@@ -144,6 +144,7 @@ public final class TransportPeerOutput implements PeerOutput {
         case NO_ANSWER -> AnswerStatus.NO_ANSWER;
         case QUERY_ANSWERED -> AnswerStatus.QUERY_ANSWERED;
         case QUERY_REFUSED -> AnswerStatus.QUERY_REFUSED;
+        case SESSION_NAME -> AnswerStatus.SESSION_NAME;
         case OUTPUT -> AnswerStatus.OUTPUT;
         case OUTPUTS_UP_TO -> AnswerStatus.OUTPUTS_UP_TO;
         case OUTPUTS_GONE -> AnswerStatus.OUTPUTS_GONE;

@@ -31,10 +31,15 @@ public final class SendAgainPolicy {
   /** Begins to send again, if that is due. */
   public void onTime(long oldest, long next, long nowNs) {
     if (oldest < next && nowNs - quietSinceNs > afterNs) {
-      quietSinceNs = nowNs;
-      from = oldest;
-      end = next;
+      begin(oldest, next, nowNs);
     }
+  }
+
+  /** Begins to send again at once. */
+  public void begin(long oldest, long next, long nowNs) {
+    quietSinceNs = nowNs;
+    from = oldest;
+    end = next;
   }
 
   /** Whether some are still to be sent again. Nothing new may be sent meanwhile. */

@@ -98,7 +98,9 @@ final class ApplyStage {
       }
       case DROPPED -> {
         if (slot.kind() == RecordKind.OPERATION) {
-          egress.onDropped(slot.sessionId(), slot.clientSequence());
+          egress.onDropped(slot.sessionId(), slot.clientSequence(), slot.epoch());
+        } else if (slot.kind() == RecordKind.SESSION_NAME) {
+          egress.onNameRequestDropped(slot.sessionId());
         } else if (slot.kind() == RecordKind.QUERY) {
           queries.onDropped(slot, applied());
         }
@@ -147,6 +149,8 @@ final class ApplyStage {
       observer.on(StageObserver.Stage.ANSWERED, slot.sessionId(), slot.clientSequence(), sequence);
     } else if (slot.kind() == RecordKind.QUERY) {
       queries.onQuery(slot, sequence);
+    } else if (slot.kind() == RecordKind.EPOCH_START) {
+      egress.onEpochCommitted(slot.epoch());
     }
     if (digests.isDue(sequence)) {
       digests.put(sequence, state.digest());

@@ -91,11 +91,26 @@ public final class ClientSequences {
       if (!lastOf.containsKey(sessionId)) {
         lastOf.put(sessionId, 0);
       }
+    } else if (kind == RecordKind.SESSION_NAME) {
+      skipTo(sessionId, clientSequence);
     } else if (kind == RecordKind.SESSION_CLOSE) {
       if (lastOf.remove(sessionId) != UNKNOWN) {
         closed.add(sessionId);
       }
       seenOf.remove(sessionId);
+    }
+  }
+
+  /**
+   * A named session continues after the operations of its predecessors. They are committed, so this
+   * stays true even if the record that says it is truncated. An offer of one of them is a request
+   * for its cached answer.
+   */
+  private void skipTo(long sessionId, long lastApplied) {
+    long last = lastOf.get(sessionId);
+    if (last != UNKNOWN && lastApplied > last) {
+      lastOf.put(sessionId, lastApplied);
+      onSeen(sessionId, lastApplied);
     }
   }
 

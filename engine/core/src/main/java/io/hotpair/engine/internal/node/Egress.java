@@ -5,6 +5,8 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.query.QueryDesk;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.NameReply;
+import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.session.Session;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
@@ -19,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Egress implements AnswerOutput, QueryDesk.Clients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
-  private final UnsafeBuffer terms = new UnsafeBuffer(new byte[4 * Integer.BYTES]);
+  private final UnsafeBuffer terms = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
   private final Standstill standstill;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
   private final InProcessClients inProcess;
@@ -123,6 +125,44 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   }
 
   @Override
+  public void onRejected(Session session, long clientSequence) {
+    if (session.isRemote()) {
+      onNameLost(session); // again, in case the client has missed it
+    } else {
+      onDropped(session.id(), clientSequence, 0);
+    }
+  }
+
+  @Override
+  public void onNameLost(Session session) {
+    if (session.hasLostName()) {
+      onNameReply(session, NameReply.ended(session));
+    }
+  }
+
+  @Override
+  public void onNameReply(Session session, NameReply reply) {
+    if (!session.isRemote()) {
+      InProcessClient client = inProcess.client(session.id());
+      if (client != null) {
+        client.onNameReply(reply, session.replies());
+      }
+    } else if (isAnswering()) {
+      SessionEgress egress = egresses.get(session.id());
+      if (egress != null) {
+        egress.sendNameReply(reply);
+        hasBacklog |= egress.hasBacklog();
+      }
+    }
+  }
+
+  @Override
+  public void onRules(int hotpairRules) {
+    terms.putInt(4 * Integer.BYTES, hotpairRules);
+    inProcess.supportNames(hotpairRules >= ReplicatedState.SESSIONS_HAVE_NAMES);
+  }
+
+  @Override
   public void onOpened(Session session) {
     boolean isToBeTold = isAnswering();
     if (session.id() > 0 && isActive) {
@@ -153,6 +193,8 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     }
     if (clientSequence == 0) {
       onOpened(session);
+    } else if (session.hasLostName()) {
+      onNameLost(session);
     } else if (clientSequence <= session.lastClientSequence()) {
       onRepeat(session, clientSequence);
     }
@@ -204,12 +246,26 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     hasBacklog = false;
   }
 
-  void onDropped(long sessionId, long clientSequence) {
-    if (sessionId < 0) {
-      InProcessClient client = inProcess.client(sessionId);
-      if (client != null) {
-        client.onDropped(clientSequence);
-      }
+  /** An operation was truncated from the journal, or, with epoch 0, has had no effect at all. */
+  void onDropped(long sessionId, long clientSequence, long epoch) {
+    InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
+    if (client != null && epoch == 0) {
+      client.onDropped(clientSequence);
+    } else if (client != null) {
+      inProcess.onTruncated(client, clientSequence, epoch);
+    }
+  }
+
+  /** The first record of an epoch was applied. */
+  void onEpochCommitted(long epoch) {
+    inProcess.onEpochCommitted(epoch);
+  }
+
+  /** A remote client repeats its request by itself; one in this process has to be told. */
+  void onNameRequestDropped(long sessionId) {
+    InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
+    if (client != null) {
+      client.onNameRequestDropped();
     }
   }
 

@@ -1,5 +1,7 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.session.NameReply;
+import io.hotpair.engine.internal.session.ReplyCache;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
@@ -29,8 +31,23 @@ final class InProcessClient {
 
   private long highestSettled;
 
+  /** Null for an anonymous session. */
+  private volatile InProcessName name;
+
   InProcessClient(InProcessAnswers answers) {
     this.answers = answers;
+  }
+
+  /** Makes this a named session, before it is used. */
+  void name(InProcessName value) {
+    name = value;
+  }
+
+  /** The name was opened; nothing has been accepted yet. */
+  void continueAfter(long lastApplied) {
+    highestSettled = lastApplied;
+    settledCount.set(lastApplied);
+    accepted.compareAndSet(0, lastApplied);
   }
 
   /** Accepts the next operation. Returns false if the node has stopped. */
@@ -45,7 +62,12 @@ final class InProcessClient {
 
   /** Whether an accepted operation still waits for its callback. Any thread. */
   boolean hasPending() {
-    return settledCount.get() < accepted.get();
+    return pending() > 0;
+  }
+
+  /** How many accepted operations wait for their callback; 0 or less if none does. Any thread. */
+  long pending() {
+    return accepted.get() - settledCount.get();
   }
 
   void onAnswer(long clientSequence, long sequence, DirectBuffer buffer, int length) {
@@ -57,12 +79,33 @@ final class InProcessClient {
   void onDropped(long clientSequence) {
     if (settle(clientSequence)) {
       answers.onDropped(clientSequence);
+      loseName("An operation was dropped, because this node lost the primary role.");
+    }
+  }
+
+  void onNameReply(NameReply reply, ReplyCache replies) {
+    if (name != null) {
+      name.onReply(reply, replies);
+    }
+  }
+
+  void onNameRequestDropped() {
+    if (name != null) {
+      name.onRequestDropped();
+    }
+  }
+
+  /** Ends a named session that has begun to open. An anonymous session continues. */
+  void loseName(String cause) {
+    if (name != null) {
+      name.lose(cause + " The session has ended. Open its name again to continue.");
     }
   }
 
   /** Gives up on every pending operation: this node will never apply it. */
   void abandonPending() {
     settleRest(accepted.get(), clientSequence -> false);
+    loseName("This node has replaced its state with a snapshot.");
   }
 
   /** Accepts nothing more, and returns the last operation that was accepted. */

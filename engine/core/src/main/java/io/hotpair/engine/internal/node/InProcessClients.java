@@ -4,7 +4,9 @@ import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
 import io.hotpair.journal.sbe.RecordKind;
 import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -20,6 +22,13 @@ final class InProcessClients {
 
   /** Apply thread only: a look at the others would allocate. */
   private final Long2ObjectHashMap<InProcessClient> cached = new Long2ObjectHashMap<>();
+
+  /** Apply thread only. At most as many as the ring has slots, for each epoch without a commit. */
+  private final Queue<Truncated> truncated = new ArrayDeque<>();
+
+  private volatile boolean areNamesSupported;
+
+  private record Truncated(InProcessClient client, long clientSequence, long epoch) {}
 
   InProcessClient register(long sessionId, InProcessIngress ingress, InProcessAnswers answers) {
     InProcessClient client = new InProcessClient(answers);
@@ -64,8 +73,41 @@ final class InProcessClients {
     return client;
   }
 
-  /** A session ended; that of a live client begins again with its next operation. Apply thread. */
+  /** Whether the rules in force allow named sessions. */
+  boolean areNamesSupported() {
+    return areNamesSupported;
+  }
+
+  void supportNames(boolean isSupported) {
+    areNamesSupported = isSupported;
+  }
+
+  /**
+   * An operation was truncated from this node's journal. That does not yet make it "not applied"
+   * (C1): a third node may still have it, and become the primary. Apply thread.
+   */
+  void onTruncated(InProcessClient client, long clientSequence, long epoch) {
+    truncated.add(new Truncated(client, clientSequence, epoch));
+  }
+
+  /** No operation of an earlier epoch can be applied after this point. Apply thread. */
+  void onEpochCommitted(long epoch) {
+    for (int left = truncated.size(); left > 0; left--) {
+      Truncated next = truncated.remove();
+      if (next.epoch() < epoch) {
+        next.client().onDropped(next.clientSequence());
+      } else {
+        truncated.add(next);
+      }
+    }
+  }
+
+  /** A session ended; a live anonymous one begins again with its next operation. Apply thread. */
   void onClosed(long sessionId) {
+    InProcessClient client = client(sessionId);
+    if (client != null) {
+      client.loseName("The session timed out while another node was the primary.");
+    }
     if (!isLive(sessionId)) {
       ingresses.remove(sessionId);
       cached.remove(sessionId);
@@ -79,6 +121,7 @@ final class InProcessClients {
 
   /** A snapshot replaced the records of all pending operations, and may contain them. */
   void onStateReplaced() {
+    truncated.clear();
     registered.values().forEach(InProcessClient::abandonPending);
   }
 
@@ -92,6 +135,7 @@ final class InProcessClients {
           (sessionId, client) -> {
             long last = client.end();
             client.settleRest(last, withoutEffect(ring, sessionId)::contains);
+            client.loseName("The replica has stopped.");
           });
     }
   }
@@ -105,7 +149,7 @@ final class InProcessClients {
       if (ring.isPublished(position)
           && slot.kind() == RecordKind.OPERATION
           && slot.sessionId() == sessionId
-          && (slot.state() == SlotState.DROPPED || slot.sequence() == 0)) {
+          && slot.sequence() == 0) {
         found.add(slot.clientSequence());
       }
     }

@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.link.LinkIngress;
 import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
@@ -218,6 +219,18 @@ public final class IngressFeed implements LinkIngress {
   /** Whether there is a session for it, and room in a record. */
   private boolean hearQuery(long sessionId, int queryLength) {
     return onKeepAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
+  }
+
+  /**
+   * A client opens, resumes or releases the name of its session. Only the primary acts on that, and
+   * the client repeats the request until it gets a reply.
+   */
+  public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    if (!onKeepAlive(sessionId) || !protocol.isSequencing() || standstill != null) {
+      return true;
+    }
+    NameRequest request = NameRequest.decode(buffer, offset, length);
+    return request == null || publisher.sessionName(sessionId, request);
   }
 
   /** A client is alive; returns whether it has a session. */

@@ -105,10 +105,13 @@ final class JournalStage {
     if (slot.kind() == RecordKind.QUERY && !rules.areQueriesSequenced()) {
       return false;
     }
+    if (slot.kind() == RecordKind.SESSION_NAME && !rules.areNamesSupported()) {
+      return false;
+    }
     // An in-process client may offer while its session ends, as another node is the primary for a
     // moment: it is told, and offers again.
     boolean isLate =
-        slot.kind() == RecordKind.OPERATION
+        (slot.kind() == RecordKind.OPERATION || slot.kind() == RecordKind.SESSION_NAME)
             && slot.sessionId() < 0
             && clientSequences.last(slot.sessionId()) == ClientSequences.UNKNOWN;
     return protocol.isSequencing() && !isLate;

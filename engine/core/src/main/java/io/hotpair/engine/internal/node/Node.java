@@ -18,9 +18,11 @@ import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.RecordFlyweight;
 import java.util.function.IntUnaryOperator;
@@ -355,6 +357,13 @@ public final class Node implements AutoCloseable {
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
     return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake);
+  }
+
+  /** Like {@link #inProcessIngress}, for a session with a durable name. */
+  public NamedIngress namedIngress(
+      long sessionId, SessionName name, InProcessAnswers answers, Runnable wake) {
+    return new RingIngress(parts.ring, sharedRole, parts.inProcess, sessionId, answers, wake)
+        .named(name, parts.settings.terms().sessionWindow(), answers);
   }
 
   /** Whether an in-process operation still waits for its callback. Any thread. */

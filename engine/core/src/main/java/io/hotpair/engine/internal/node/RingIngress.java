@@ -1,7 +1,10 @@
 package io.hotpair.engine.internal.node;
 
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.MutableDirectBuffer;
@@ -22,6 +25,7 @@ final class RingIngress implements InProcessIngress {
   private int claimedLength;
   private long clientSequence;
   private boolean isClosed;
+  private boolean isNameOpen;
 
   /** The session id is a negative number that no other client has; the apply thread answers. */
   RingIngress(
@@ -40,8 +44,36 @@ final class RingIngress implements InProcessIngress {
     client = clients.register(sessionId, this, answers);
   }
 
-  @Override
-  public int tryClaim(int length) {
+  /** Makes this new session a named one. Only the result may be used afterwards. */
+  NamedIngress named(SessionName name, int window, InProcessAnswers answers) {
+    InProcessName state =
+        new InProcessName(name, sessionId, window, client, answers, clients::areNamesSupported);
+    client.name(state);
+    return new NamedRingIngress(this, state);
+  }
+
+  /** A named session is open, and its next operation gets the next number. */
+  void continueAfter(long lastApplied) {
+    clientSequence = lastApplied;
+    isNameOpen = true;
+  }
+
+  /** Returns false if the ring is full. */
+  boolean publish(NameRequest request) {
+    boolean isPublished = publisher.sessionName(sessionId, request);
+    wake.run();
+    return isPublished;
+  }
+
+  /** Whether this node is the primary, and no operation is claimed or unanswered. */
+  boolean isIdlePrimary() {
+    return position == NOTHING
+        && !client.hasPending()
+        && sharedRole.sequencingEpoch() != 0
+        && !sharedRole.isStopped();
+  }
+
+  void requireClaimable(int length) {
     if (length < 0 || length > ring.maxPayloadLength()) {
       throw new IllegalArgumentException(
           "operation of " + length + " bytes: 0 to " + ring.maxPayloadLength());
@@ -50,9 +82,17 @@ final class RingIngress implements InProcessIngress {
       throw new IllegalStateException(
           "the operation claimed before is neither committed nor aborted");
     }
+    requireNotClosed();
+  }
+
+  void requireNotClosed() {
     if (isClosed) {
       throw new IllegalStateException("this ingress was closed");
     }
+  }
+
+  /** Returns {@link #CLAIMED} if the session can publish now, and otherwise the reason. */
+  int openSession() {
     long epoch = sharedRole.sequencingEpoch();
     if (epoch == 0 || sharedRole.isStopped()) {
       return NOT_PRIMARY;
@@ -61,11 +101,22 @@ final class RingIngress implements InProcessIngress {
       return BACK_PRESSURED;
     }
     // Opened again in each epoch: the record of an earlier opening may have been cut.
+    // Not so an open name: its opening is committed, and it must not come back as anonymous.
     if (openedInEpoch != epoch) {
-      if (!publisher.sessionOpen(sessionId, 0, "")) {
+      if (!isNameOpen && !publisher.sessionOpen(sessionId, 0, "")) {
         return BACK_PRESSURED;
       }
       openedInEpoch = epoch;
+    }
+    return CLAIMED;
+  }
+
+  @Override
+  public int tryClaim(int length) {
+    requireClaimable(length);
+    int readiness = openSession();
+    if (readiness != CLAIMED) {
+      return readiness;
     }
     position = ring.tryClaimForClient();
     if (position == NOTHING) {
@@ -90,6 +141,11 @@ final class RingIngress implements InProcessIngress {
   @Override
   public int offset() {
     return RecordLayout.PAYLOAD_OFFSET;
+  }
+
+  @Override
+  public long nextClientSequence() {
+    return clientSequence + 1;
   }
 
   @Override

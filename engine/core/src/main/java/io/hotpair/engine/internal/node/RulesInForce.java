@@ -106,6 +106,11 @@ final class RulesInForce {
     return journaled.hotpair() >= ReplicatedState.QUERIES_ARE_SEQUENCED;
   }
 
+  /** Whether every node can apply a SESSION_NAME record. */
+  boolean areNamesSupported() {
+    return journaled.hotpair() >= ReplicatedState.SESSIONS_HAVE_NAMES;
+  }
+
   /** A RULES record is in the journal. */
   void onJournaled(RingSlot slot) {
     set(RulesRecord.next(slot.buffer(), slot.offset()));

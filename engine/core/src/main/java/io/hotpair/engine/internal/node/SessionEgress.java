@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import io.hotpair.engine.internal.session.AnswerChannel.Result;
 import io.hotpair.engine.internal.session.AnswerChannel.Status;
+import io.hotpair.engine.internal.session.NameReply;
 import io.hotpair.engine.internal.session.ReplyCache;
 import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.service.ReplicatedService;
@@ -17,15 +18,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SessionEgress {
   private static final UnsafeBuffer NO_LONGER_KEPT =
-      new UnsafeBuffer(
-          "the answer is no longer kept: later ones took its room"
-              .getBytes(StandardCharsets.US_ASCII));
+      new UnsafeBuffer(ReplyCache.EVICTED.getBytes(StandardCharsets.US_ASCII));
 
   private final Session session;
   private final AnswerChannel channel;
   private final DirectBuffer terms;
   private boolean isOpenedDue;
   private boolean isEverConnected;
+
+  /** The latest reply about the session's name, until it is sent; else null. */
+  private DirectBuffer nameReplyDue;
 
   /** From here on nothing was sent; 0: all was. */
   private long firstUnsent;
@@ -47,7 +49,7 @@ final class SessionEgress {
   }
 
   boolean hasBacklog() {
-    return isOpenedDue || (firstUnsent != 0 && firstUnsent <= lastDue);
+    return isOpenedDue || nameReplyDue != null || (firstUnsent != 0 && firstUnsent <= lastDue);
   }
 
   /** The client has all answers up to one, and last of all this node's first, or another's. */
@@ -90,6 +92,11 @@ final class SessionEgress {
 
   void sendOpened() {
     isOpenedDue = true;
+    sendBacklog();
+  }
+
+  void sendNameReply(NameReply reply) {
+    nameReplyDue = reply.encode();
     sendBacklog();
   }
 
@@ -142,6 +149,13 @@ final class SessionEgress {
         return count;
       }
       isOpenedDue = false;
+      count++;
+    }
+    if (nameReplyDue != null) {
+      if (isLeft(send(Status.SESSION_NAME, 0, 0, nameReplyDue, nameReplyDue.capacity()))) {
+        return count;
+      }
+      nameReplyDue = null;
       count++;
     }
     ReplyCache replies = session.replies();

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.RecordFlyweight;
@@ -34,11 +35,28 @@ final class SlotPublisher {
   /** Puts a client's operation in, to be sequenced. */
   boolean operation(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return copy(RecordKind.OPERATION, sessionId, clientSequence, buffer, offset, length);
+  }
+
+  /** Puts a session's request about its name in, to be sequenced. */
+  boolean sessionName(long sessionId, NameRequest request) {
+    DirectBuffer bytes = request.encode();
+    return copy(
+        RecordKind.SESSION_NAME, sessionId, request.lastApplied(), bytes, 0, bytes.capacity());
+  }
+
+  private boolean copy(
+      RecordKind kind,
+      long sessionId,
+      long clientSequence,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
     long position = ring.tryClaimForClient();
     if (position == OperationRing.FULL) {
       return false;
     }
-    RingSlot slot = claimed(position, RecordKind.OPERATION, sessionId, clientSequence, length);
+    RingSlot slot = claimed(position, kind, sessionId, clientSequence, length);
     slot.buffer().putBytes(RecordLayout.PAYLOAD_OFFSET, buffer, offset, length);
     ring.publish(position);
     return true;

@@ -25,6 +25,8 @@ public interface AnswerChannel extends AutoCloseable {
     QUERY_ANSWERED,
     /** There is no answer to a question; the reason comes with it. */
     QUERY_REFUSED,
+    /** Carries a {@link NameReply}. */
+    SESSION_NAME,
     /** Not an answer, but something said unasked: a record of the output log. */
     OUTPUT,
     /** The last number of a stream, in place of the client sequence. */

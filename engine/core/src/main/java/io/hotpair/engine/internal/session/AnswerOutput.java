@@ -23,6 +23,18 @@ public interface AnswerOutput {
   /** A session began, or was opened again by its client. */
   default void onOpened(Session session) {}
 
+  /** An operation of a named session was not applied, and never will be. */
+  default void onRejected(Session session, long clientSequence) {}
+
+  /** A session's request about its name was applied. */
+  default void onNameReply(Session session, NameReply reply) {}
+
+  /** Another session has opened this session's name. This session may already be closed. */
+  default void onNameLost(Session session) {}
+
+  /** This version of Hotpair's rules is in force from now on. */
+  default void onRules(int hotpairRules) {}
+
   /** A session ended. */
   default void onClosed(Session session) {}
 

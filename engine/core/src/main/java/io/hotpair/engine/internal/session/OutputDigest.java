@@ -31,6 +31,11 @@ final class OutputDigest {
     add(length, record, RecordLayout.PAYLOAD_OFFSET);
   }
 
+  /** Adds the result of a request about a session name. */
+  void add(long sequence, long result, long lastApplied) {
+    value = mix(mix(mix(value ^ sequence) ^ result) ^ lastApplied);
+  }
+
   long with(long stateDigest) {
     return mix(value ^ mix(stateDigest));
   }

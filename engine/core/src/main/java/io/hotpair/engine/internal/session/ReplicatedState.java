@@ -21,7 +21,10 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
-  public static final int RULES = 5;
+  public static final int RULES = 6;
+
+  /** From this version of the rules on, a session can have a durable name. */
+  public static final int SESSIONS_HAVE_NAMES = 6;
 
   /** From this version of the rules on other components feed this one. */
   public static final int LINKS_ARE_CARRIED = 4;
@@ -44,6 +47,7 @@ public final class ReplicatedState implements ServiceContext {
   private final TimerTable timers = new TimerTable();
   private final OutputDigest digest = new OutputDigest();
   private final ClosedSessions closed = new ClosedSessions();
+  private final SessionNames names;
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_ANSWER_CAPACITY);
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
@@ -63,6 +67,7 @@ public final class ReplicatedState implements ServiceContext {
     this.service = service;
     this.output = output;
     this.window = window;
+    names = new SessionNames(output, window);
     service.onStart(this);
   }
 
@@ -82,6 +87,7 @@ public final class ReplicatedState implements ServiceContext {
         onSessionOpen(record.sessionId(), streamId, channel, record.timestampNs());
       }
       case SESSION_CLOSE -> onSessionClose(record.sessionId(), record.timestampNs());
+      case SESSION_NAME -> onSessionName(record);
       case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
       case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
       case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
@@ -121,11 +127,22 @@ public final class ReplicatedState implements ServiceContext {
     Session session = sessions.get(operation.sessionId());
     if (session == null) {
       ignored++;
+    } else if (isRejected(session, operation.clientSequence())) {
+      ignored++;
+      output.onRejected(session, operation.clientSequence());
+      return null;
     } else if (operation.clientSequence() <= session.lastClientSequence()) {
       output.onRepeat(session, operation.clientSequence());
       return null;
     }
     return session;
+  }
+
+  /** One number must settle all operations of a name, so a named session has no gaps (C2). */
+  private static boolean isRejected(Session session, long clientSequence) {
+    return session.naming() == Session.Naming.NAMED
+        ? clientSequence > session.lastClientSequence() + 1
+        : session.hasLostName();
   }
 
   private int answerTo(Operation operation) {
@@ -144,7 +161,7 @@ public final class ReplicatedState implements ServiceContext {
   private void onAnswered(Session session, Operation operation, int length) {
     long clientSequence = operation.clientSequence();
     long sequence = operation.sequence();
-    if (session.isRemote()) {
+    if (session.cachesReplies()) {
       session.replies().put(clientSequence, sequence, answer, length);
     }
     session.onApplied(clientSequence);
@@ -187,6 +204,17 @@ public final class ReplicatedState implements ServiceContext {
     output.onOpened(session);
   }
 
+  private void onSessionName(Operation record) {
+    Session session = sessions.get(record.sessionId());
+    NameRequest request = NameRequest.decode(record.buffer(), record.offset(), record.length());
+    if (session != null && request != null) {
+      NameReply reply = names.apply(session, request, record.sequence());
+      // Not the reason, whose wording may differ between builds.
+      digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
+      output.onNameReply(session, reply);
+    }
+  }
+
   public void onSessionClose(long sessionId, long timestampNs) {
     Session session = sessions.remove(sessionId);
     if (session != null) {
@@ -219,6 +247,7 @@ public final class ReplicatedState implements ServiceContext {
       isServiceRunning = false;
     }
     rules = next;
+    output.onRules(next.hotpair());
     carryOutputs();
   }
 
@@ -257,7 +286,7 @@ public final class ReplicatedState implements ServiceContext {
    * bytes, if that holds for the service.
    */
   public void writeSnapshot(SnapshotOutput out) {
-    new StateSnapshotWriter(out).write(sessions, timers, digest, closed, outputs, rules);
+    new StateSnapshotWriter(out).write(sessions, names, timers, digest, closed, outputs, rules);
     service.writeSnapshot(out);
   }
 
@@ -270,13 +299,14 @@ public final class ReplicatedState implements ServiceContext {
    */
   public void readSnapshot(SnapshotInput input) {
     sessions.clear();
+    names.clear();
     timers.clear();
     closed.clear();
     if (outputs != null) {
       outputs.clear();
     }
     StateSnapshotReader reader =
-        new StateSnapshotReader(window, sessions, timers, digest, closed, outputs);
+        new StateSnapshotReader(window, sessions, names, timers, digest, closed, outputs);
     onRules(reader.read(input));
     service.readSnapshot(input);
   }
@@ -311,7 +341,7 @@ public final class ReplicatedState implements ServiceContext {
     return timers;
   }
 
-  /** Operations that were ignored because their session was over. */
+  /** Operations that were ignored because their session was over, fenced or had a gap. */
   public long ignored() {
     return ignored;
   }

@@ -16,6 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * allocates only until its buffers suffice.
  */
 public final class ReplyCache {
+  /** What a client is told in place of an answer that has left the cache. */
+  public static final String EVICTED = "the answer is no longer kept: later ones took its room";
+
   /** How much a session keeps of its answers, but for the last one, which is always kept. */
   static final int MAX_BYTES = 16 << 20;
 

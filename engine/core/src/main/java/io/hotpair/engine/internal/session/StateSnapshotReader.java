@@ -2,7 +2,9 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsDecoder;
+import io.hotpair.engine.internal.state.sbe.LostNameDecoder;
 import io.hotpair.engine.internal.state.sbe.MessageHeaderDecoder;
+import io.hotpair.engine.internal.state.sbe.NameStateDecoder;
 import io.hotpair.engine.internal.state.sbe.OutputStreamsDecoder;
 import io.hotpair.engine.internal.state.sbe.ReplyStateDecoder;
 import io.hotpair.engine.internal.state.sbe.SessionStateDecoder;
@@ -18,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class StateSnapshotReader {
   private final int window;
   private final Long2ObjectHashMap<Session> sessions;
+  private final SessionNames names;
   private final TimerTable timers;
   private final OutputDigest outputs;
   private final ClosedSessions closed;
@@ -28,6 +31,8 @@ final class StateSnapshotReader {
   private final TimerStateDecoder timerState = new TimerStateDecoder();
   private final ClosedSessionsDecoder closedSessions = new ClosedSessionsDecoder();
   private final OutputStreamsDecoder outputStreams = new OutputStreamsDecoder();
+  private final NameStateDecoder nameState = new NameStateDecoder();
+  private final LostNameDecoder lostName = new LostNameDecoder();
   private final StateEndDecoder stateEnd = new StateEndDecoder();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private Session session;
@@ -37,12 +42,14 @@ final class StateSnapshotReader {
   StateSnapshotReader(
       int window,
       Long2ObjectHashMap<Session> sessions,
+      SessionNames names,
       TimerTable timers,
       OutputDigest outputs,
       ClosedSessions closed,
       OutputStreams streams) {
     this.window = window;
     this.sessions = sessions;
+    this.names = names;
     this.timers = timers;
     this.outputs = outputs;
     this.closed = closed;
@@ -74,6 +81,8 @@ final class StateSnapshotReader {
     switch (template) {
       case SessionStateDecoder.TEMPLATE_ID -> onSession(buffer, body, length);
       case ReplyStateDecoder.TEMPLATE_ID -> onReply(buffer, body);
+      case NameStateDecoder.TEMPLATE_ID -> onName(buffer, body, length);
+      case LostNameDecoder.TEMPLATE_ID -> onLostName(buffer, body);
       case TimerStateDecoder.TEMPLATE_ID -> onTimer(buffer, body);
       case ClosedSessionsDecoder.TEMPLATE_ID -> onClosedSessions(buffer, body);
       case OutputStreamsDecoder.TEMPLATE_ID -> onOutputStreams(buffer, body);
@@ -88,11 +97,7 @@ final class StateSnapshotReader {
     long last = sessionState.lastClientSequence();
     repliesLeft = sessionState.replies();
     int streamId = sessionState.responseStreamId();
-    // SBE allocates a text of the stated length before it checks any bound.
-    int channelLength = sessionState.responseChannelLength();
-    if (channelLength < 0 || channelLength > frameLength) {
-      throw new IllegalArgumentException("the channel of a session is longer than its frame");
-    }
+    requireText("the channel of a session", sessionState.responseChannelLength(), frameLength);
     String channel = sessionState.responseChannel();
     if (LinkSession.isLink(id)) {
       int end = channel.lastIndexOf(StateSnapshotWriter.LINK_EPOCH);
@@ -105,6 +110,41 @@ final class StateSnapshotReader {
     sessions.put(id, session);
   }
 
+  /** SBE allocates a text of the stated length before it checks any bound. */
+  private static void requireText(String what, int length, int frameLength) {
+    if (length < 0 || length > frameLength) {
+      throw new IllegalArgumentException(what + " is longer than its frame");
+    }
+  }
+
+  private void onName(DirectBuffer buffer, int body, int frameLength) {
+    nameState.wrap(buffer, body, header.blockLength(), header.version());
+    repliesLeft = nameState.replies();
+    long id = nameState.sessionId();
+    session = id == 0 ? new Session(0, 0, "", window) : openSession(id);
+    session.name(nameState.lastClientSequence(), new ReplyCache(window));
+    requireText("a session name", nameState.nameLength(), frameLength);
+    String name = nameState.name();
+    requireText("the key of a session name", nameState.clientKeyLength(), frameLength);
+    names.restore(
+        new SessionNames.Entry(
+            name, nameState.clientKey(), nameState.generation(), nameState.holderId(), session));
+  }
+
+  private void onLostName(DirectBuffer buffer, int body) {
+    lostName.wrap(buffer, body, header.blockLength(), header.version());
+    openSession(lostName.sessionId())
+        .loseName(lostName.isReleased() == 1 ? Session.Naming.RELEASED : Session.Naming.FENCED);
+  }
+
+  private Session openSession(long id) {
+    Session found = sessions.get(id);
+    if (found == null) {
+      throw new IllegalArgumentException("a session name refers to the unknown session " + id);
+    }
+    return found;
+  }
+
   private void onReply(DirectBuffer buffer, int body) {
     replyState.wrap(buffer, body, header.blockLength(), header.version());
     long clientSequence = replyState.clientSequence();
@@ -113,7 +153,7 @@ final class StateSnapshotReader {
     replyState.wrapAnswer(answer);
     if (isRefusal) {
       session.replies().keep(clientSequence, sequence, answer, answer.capacity(), true);
-    } else if (session.isRemote()) {
+    } else if (session.cachesReplies()) {
       session.replies().put(clientSequence, sequence, answer, answer.capacity());
     }
     repliesLeft--;

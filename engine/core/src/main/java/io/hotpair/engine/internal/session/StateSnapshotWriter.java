@@ -2,7 +2,9 @@ package io.hotpair.engine.internal.session;
 
 import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.state.sbe.ClosedSessionsEncoder;
+import io.hotpair.engine.internal.state.sbe.LostNameEncoder;
 import io.hotpair.engine.internal.state.sbe.MessageHeaderEncoder;
+import io.hotpair.engine.internal.state.sbe.NameStateEncoder;
 import io.hotpair.engine.internal.state.sbe.OutputStreamsEncoder;
 import io.hotpair.engine.internal.state.sbe.ReplyStateEncoder;
 import io.hotpair.engine.internal.state.sbe.SessionStateEncoder;
@@ -10,6 +12,7 @@ import io.hotpair.engine.internal.state.sbe.StateEndEncoder;
 import io.hotpair.engine.internal.state.sbe.TimerStateEncoder;
 import io.hotpair.engine.service.SnapshotOutput;
 import java.util.Comparator;
+import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
@@ -29,6 +32,8 @@ final class StateSnapshotWriter {
   private final TimerStateEncoder timerState = new TimerStateEncoder();
   private final ClosedSessionsEncoder closedSessions = new ClosedSessionsEncoder();
   private final OutputStreamsEncoder outputStreams = new OutputStreamsEncoder();
+  private final NameStateEncoder nameState = new NameStateEncoder();
+  private final LostNameEncoder lostName = new LostNameEncoder();
   private final StateEndEncoder stateEnd = new StateEndEncoder();
 
   StateSnapshotWriter(SnapshotOutput output) {
@@ -37,14 +42,21 @@ final class StateSnapshotWriter {
 
   void write(
       Long2ObjectHashMap<Session> sessions,
+      SessionNames names,
       TimerTable timers,
       OutputDigest outputs,
       ClosedSessions closed,
       OutputStreams streams,
       RuleVersions rules) {
-    sessions.values().stream().sorted(Comparator.comparingLong(Session::id)).forEach(this::session);
+    List<Session> sorted =
+        sessions.values().stream().sorted(Comparator.comparingLong(Session::id)).toList();
+    sorted.forEach(this::session);
     timers.forEachSorted(this::timer);
     closedSessions(closed);
+    for (SessionNames.Entry entry : names.entries()) {
+      name(entry, sessions.get(entry.session().id()) == entry.session());
+    }
+    sorted.stream().filter(Session::hasLostName).forEach(this::lostName);
     if (streams != null) {
       outputStreams(streams);
     }
@@ -60,7 +72,8 @@ final class StateSnapshotWriter {
 
   private void session(Session session) {
     ReplyCache replies = session.replies();
-    long[] kept = replies.keptSorted();
+    // The answers of a named session are written with its name.
+    long[] kept = session.naming() == Session.Naming.NAMED ? new long[0] : replies.keptSorted();
     sessionState
         .wrapAndApplyHeader(frame, 0, header)
         .sessionId(session.id())
@@ -72,6 +85,34 @@ final class StateSnapshotWriter {
                 ? session.responseChannel() + LINK_EPOCH + session.linkEpoch()
                 : session.responseChannel());
     output.frame(frame, 0, sessionState.limit());
+    replies(replies, kept);
+  }
+
+  private void name(SessionNames.Entry entry, boolean isOpen) {
+    Session session = entry.session();
+    long[] kept = session.replies().keptSorted();
+    nameState
+        .wrapAndApplyHeader(frame, 0, header)
+        .generation(entry.generation())
+        .holderId(entry.holderId())
+        .sessionId(isOpen ? session.id() : 0)
+        .lastClientSequence(session.lastClientSequence())
+        .replies(kept.length)
+        .name(entry.name())
+        .clientKey(entry.clientKey());
+    output.frame(frame, 0, nameState.limit());
+    replies(session.replies(), kept);
+  }
+
+  private void lostName(Session session) {
+    lostName
+        .wrapAndApplyHeader(frame, 0, header)
+        .sessionId(session.id())
+        .isReleased((short) (session.naming() == Session.Naming.RELEASED ? 1 : 0));
+    output.frame(frame, 0, lostName.limit());
+  }
+
+  private void replies(ReplyCache replies, long[] kept) {
     for (long clientSequence : kept) {
       replyState
           .wrapAndApplyHeader(frame, 0, header)

@@ -1,0 +1,85 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.internal.session.NameClaim;
+import io.hotpair.engine.internal.session.NameReply;
+import io.hotpair.engine.internal.session.NameRequest;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.session.NamedSessionListener;
+import io.hotpair.engine.session.SessionName;
+import io.hotpair.transport.IngressPublisher;
+import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
+
+/** Sends a remote session's requests about its name, and repeats them. The polling thread only. */
+final class NameExchange {
+  /** Each repetition becomes a record, so this is longer than a failover usually takes. */
+  private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final NameClaim claim;
+  private final long sessionId;
+  private final IngressPublisher ingress;
+  private final Runnable askForTerms;
+
+  /** A request also keeps the session alive. */
+  private final long intervalNs;
+
+  private boolean areNamesSupported;
+  private boolean isDue = true;
+  private long sentNs;
+
+  /** {@code askForTerms} makes the nodes send the terms again, for {@link #onTerms}. */
+  NameExchange(
+      SessionName name,
+      long sessionId,
+      PairTerms terms,
+      IngressPublisher ingress,
+      Runnable askForTerms,
+      NamedSessionListener listener) {
+    claim = new NameClaim(name, sessionId, terms.window(), listener);
+    this.sessionId = sessionId;
+    this.ingress = ingress;
+    this.askForTerms = askForTerms;
+    intervalNs = Math.min(REPEAT_NS, terms.keepAliveIntervalNs());
+    onTerms(terms);
+  }
+
+  void onTerms(PairTerms terms) {
+    areNamesSupported |= terms.rules() >= ReplicatedState.SESSIONS_HAVE_NAMES;
+  }
+
+  void onTime(long nowNs) {
+    if (!isDue && nowNs - sentNs < intervalNs) {
+      return;
+    }
+    isDue = false;
+    sentNs = nowNs;
+    NameRequest request = claim.request();
+    if (!areNamesSupported) {
+      askForTerms.run();
+    } else if (request != null) {
+      ingress.sessionName(sessionId, request.encode());
+    }
+  }
+
+  void onReply(DirectBuffer buffer, int offset, int length) {
+    NameReply reply = NameReply.decode(buffer, offset, length);
+    if (reply != null && claim.onReply(reply)) {
+      isDue = true;
+    }
+  }
+
+  void release() {
+    isDue = claim.release();
+  }
+
+  /** Why the name cannot be opened yet, or null. */
+  String obstacle() {
+    return areNamesSupported
+        ? null
+        : "Named sessions need version "
+            + ReplicatedState.SESSIONS_HAVE_NAMES
+            + " of Hotpair's rules, and the cluster still uses an older one. This client waits."
+            + " Finish the upgrade of every node; 'hotpair status' on the primary's host shows"
+            + " which node is awaited.";
+  }
+}

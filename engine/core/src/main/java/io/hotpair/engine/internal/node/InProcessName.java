@@ -1,0 +1,173 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.session.NameClaim;
+import io.hotpair.engine.internal.session.NameReply;
+import io.hotpair.engine.internal.session.NameRequest;
+import io.hotpair.engine.internal.session.ReplyCache;
+import io.hotpair.engine.pipeline.InProcessAnswers;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.NamedSessionListener;
+import io.hotpair.engine.session.SessionName;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The name of one in-process session. The producer takes requests from here, and the apply thread
+ * delivers the replies. They share a lock only while the name is opened or released, and the
+ * application is never called with that lock held.
+ */
+final class InProcessName {
+  private final InProcessAnswers answers;
+  private final InProcessClient client;
+  private final int window;
+  private final BooleanSupplier areNamesSupported;
+  private final NameClaim claim;
+  private boolean isRequestUnderWay;
+  private boolean hasSentRequest;
+
+  /** The call to the application that the claim's last transition has made due. */
+  private Runnable dueCall;
+
+  private ReplyCache replies;
+  private volatile NamedSession session;
+  private volatile boolean isReleasing;
+  private volatile boolean isEnded;
+  private volatile boolean isIngressClosed;
+
+  InProcessName(
+      SessionName name,
+      long sessionId,
+      int window,
+      InProcessClient client,
+      InProcessAnswers answers,
+      BooleanSupplier areNamesSupported) {
+    this.answers = answers;
+    this.client = client;
+    this.window = window;
+    this.areNamesSupported = areNamesSupported;
+    claim = new NameClaim(name, sessionId, window, new Transitions());
+  }
+
+  /** The request to publish now, or null if none is due. */
+  synchronized NameRequest takeRequest() {
+    if (isRequestUnderWay || !areNamesSupported.getAsBoolean()) {
+      return null;
+    }
+    NameRequest request = claim.request();
+    isRequestUnderWay = request != null;
+    hasSentRequest |= isRequestUnderWay;
+    return request;
+  }
+
+  /** The request will get no reply, and has to be published again. */
+  synchronized void onRequestDropped() {
+    isRequestUnderWay = false;
+  }
+
+  /** Starts to release the name, if it is open. Returns whether a release is under way. */
+  synchronized boolean release() {
+    isReleasing = session != null && claim.release();
+    return isReleasing;
+  }
+
+  /** The cache is that of the session. Apply thread. */
+  void onReply(NameReply reply, ReplyCache cache) {
+    replies = cache;
+    transition(
+        () -> {
+          isRequestUnderWay = false;
+          claim.onReply(reply);
+        });
+  }
+
+  /** Ends the session. Before its first request there is nothing to lose. */
+  void lose(String reason) {
+    transition(
+        () -> {
+          if (hasSentRequest) {
+            claim.lose(reason);
+          }
+        });
+  }
+
+  private void transition(Runnable step) {
+    Runnable call;
+    synchronized (this) {
+      step.run();
+      call = dueCall;
+      dueCall = null;
+    }
+    if (call != null && !isIngressClosed) {
+      call.run();
+    }
+  }
+
+  private void redeliver(NamedSession opened) {
+    for (long at = opened.firstRedelivered(); at <= opened.lastApplied(); at++) {
+      if (!replies.contains(at)) {
+        answers.onNoAnswer(at, ReplyCache.EVICTED);
+      } else if (replies.isRefusal(at)) {
+        answers.onNoAnswer(
+            at, replies.buffer(at).getStringWithoutLengthUtf8(0, replies.length(at)));
+      } else {
+        answers.onAnswer(at, replies.sequence(at), replies.buffer(at), 0, replies.length(at));
+      }
+    }
+  }
+
+  /** The window guarantees that the cache has the answer to every operation in flight. */
+  boolean acceptsOperation() {
+    return !isReleasing && client.pending() < window;
+  }
+
+  /** The application has ended the session itself, and needs no notice of that. */
+  void onIngressClosed() {
+    isIngressClosed = true;
+  }
+
+  /** Null until the name is open and the cached answers are delivered. */
+  NamedSession session() {
+    return session;
+  }
+
+  boolean isEnded() {
+    return isEnded;
+  }
+
+  private final class Transitions implements NamedSessionListener {
+    @Override
+    public void onNameOpened(NamedSession opened) {
+      client.continueAfter(opened.lastApplied());
+      dueCall =
+          () -> {
+            answers.onNameOpened(opened);
+            redeliver(opened);
+            session = opened;
+          };
+    }
+
+    @Override
+    public void onFenced(long lastApplied, String reason) {
+      end(() -> answers.onFenced(lastApplied, reason));
+    }
+
+    @Override
+    public void onNameRefused(String reason) {
+      end(() -> answers.onNameRefused(reason));
+    }
+
+    @Override
+    public void onNameReleased() {
+      end(answers::onNameReleased);
+    }
+
+    @Override
+    public void onSessionLost(String reason) {
+      end(() -> answers.onSessionLost(reason));
+    }
+
+    private void end(Runnable call) {
+      isEnded = true;
+      dueCall = call;
+    }
+  }
+}

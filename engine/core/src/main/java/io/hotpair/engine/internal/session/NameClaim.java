@@ -1,0 +1,145 @@
+package io.hotpair.engine.internal.session;
+
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.NamedSessionListener;
+import io.hotpair.engine.session.SessionName;
+import io.hotpair.journal.sbe.NameAction;
+
+/**
+ * The client's side of a named session, shared by remote and in-process clients and the simulator.
+ * It has no network and no clock: the caller sends {@link #request} until a reply changes it. One
+ * thread at a time.
+ *
+ * <p>A new process does not know the current generation. It learns it from the refusal of its first
+ * request, and asks again. Only a live process can do that, so a dead one evicts nobody (C2).
+ */
+public final class NameClaim {
+  private final SessionName name;
+  private final long holderId;
+  private final int window;
+  private final NamedSessionListener listener;
+  private State state = State.OPENING;
+  private long generation;
+  private NamedSession session;
+
+  private enum State {
+    /** Asks to replace a generation. */
+    OPENING,
+    /** Has the name, and tells the primary which client sequence to expect next. */
+    RESUMING,
+    OPEN,
+    RELEASING,
+    ENDED
+  }
+
+  /** The session must be new. The window is the cluster's {@code hotpair.session.window}. */
+  public NameClaim(SessionName name, long sessionId, int window, NamedSessionListener listener) {
+    this.name = name;
+    this.window = window;
+    this.listener = listener;
+    NamedSession previous = name.previous();
+    holderId = previous == null ? sessionId : previous.holderId();
+    generation = previous == null ? 0 : previous.generation();
+  }
+
+  /** The request that awaits a reply, or null. */
+  public NameRequest request() {
+    return switch (state) {
+      case OPENING -> request(NameAction.OPEN, 0);
+      case RESUMING -> request(NameAction.RESUME, session.lastApplied());
+      case RELEASING -> request(NameAction.RELEASE, 0);
+      case OPEN, ENDED -> null;
+    };
+  }
+
+  private NameRequest request(NameAction action, long lastApplied) {
+    return new NameRequest(action, name.name(), generation, holderId, lastApplied);
+  }
+
+  /** Handles a reply, which may be a duplicate. Returns true if a new request is due at once. */
+  public boolean onReply(NameReply reply) {
+    if (state == State.ENDED) {
+      return false;
+    }
+    switch (reply.result()) {
+      case OTHER_GENERATION -> {
+        return state == State.OPENING && onOtherGeneration(reply);
+      }
+      case OPENED -> {
+        return state == State.OPENING && onOpened(reply);
+      }
+      case RESUMED -> {
+        if (state == State.RESUMING) {
+          open();
+        }
+      }
+      case FENCED -> fence(reply.lastApplied(), "opened");
+      case RELEASED -> {
+        state = State.ENDED;
+        listener.onNameReleased();
+      }
+      case REFUSED, NULL_VAL -> {
+        state = State.ENDED;
+        listener.onNameRefused(reply.reason());
+      }
+    }
+    return false;
+  }
+
+  private boolean onOtherGeneration(NameReply reply) {
+    // With the same holder, it was an earlier attempt of this process whose reply was lost.
+    if (name.previous() != null && reply.holderId() != holderId) {
+      fence(NamedSession.UNKNOWN, reply.generation() == 0 ? "released" : "opened");
+      return false;
+    }
+    boolean isNew = reply.generation() != generation;
+    generation = reply.generation();
+    return isNew;
+  }
+
+  private boolean onOpened(NameReply reply) {
+    long last = reply.lastApplied();
+    long firstRedelivered = Math.max(Math.min(name.answersAfter(), last), last - window) + 1;
+    generation = reply.generation();
+    session = new NamedSession(name.name(), generation, holderId, last, firstRedelivered);
+    if (last == 0) {
+      open();
+      return false;
+    }
+    state = State.RESUMING;
+    return true;
+  }
+
+  private void open() {
+    state = State.OPEN;
+    listener.onNameOpened(session);
+  }
+
+  private void fence(long lastApplied, String whatHappened) {
+    state = State.ENDED;
+    listener.onFenced(
+        lastApplied,
+        "Another process has "
+            + whatHappened
+            + " the session name '"
+            + name.name()
+            + "'. This process is fenced: none of its operations is applied from now on. Stop it,"
+            + " or give each process its own name.");
+  }
+
+  /** Starts to release the name, if it is open. Returns whether a release is under way. */
+  public boolean release() {
+    if (state == State.OPEN) {
+      state = State.RELEASING;
+    }
+    return state == State.RELEASING;
+  }
+
+  /** Ends the session for a reason other than a reply, unless it has already ended. */
+  public void lose(String reason) {
+    if (state != State.ENDED) {
+      state = State.ENDED;
+      listener.onSessionLost(reason);
+    }
+  }
+}

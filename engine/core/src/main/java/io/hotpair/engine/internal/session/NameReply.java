@@ -1,0 +1,65 @@
+package io.hotpair.engine.internal.session;
+
+import io.hotpair.journal.sbe.NameReplyDecoder;
+import io.hotpair.journal.sbe.NameReplyEncoder;
+import io.hotpair.journal.sbe.NameResult;
+import java.nio.charset.StandardCharsets;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The result of a {@link NameRequest}, or the notice that a session was fenced.
+ *
+ * @param generation the name's current generation; 0 if there is no such name.
+ * @param holderId the process that has the name; 0 if there is no such name.
+ * @param lastApplied the last client sequence that was applied for the receiving session.
+ * @param reason why the request was REFUSED; else empty.
+ */
+public record NameReply(
+    NameResult result, long generation, long holderId, long lastApplied, String reason) {
+  private static final int FIXED_LENGTH =
+      NameReplyEncoder.BLOCK_LENGTH + NameReplyEncoder.reasonHeaderLength();
+
+  static NameReply refused(String reason) {
+    return new NameReply(NameResult.REFUSED, 0, 0, 0, reason);
+  }
+
+  /** The reply to anything that a session sends after it has lost or released its name. */
+  public static NameReply ended(Session session) {
+    NameResult result =
+        session.naming() == Session.Naming.RELEASED ? NameResult.RELEASED : NameResult.FENCED;
+    return new NameReply(result, 0, 0, session.lastClientSequence(), "");
+  }
+
+  /** Returns null if the bytes are not a valid reply. */
+  public static NameReply decode(DirectBuffer buffer, int offset, int length) {
+    if (length < FIXED_LENGTH) {
+      return null;
+    }
+    NameReplyDecoder in =
+        new NameReplyDecoder()
+            .wrap(buffer, offset, NameReplyDecoder.BLOCK_LENGTH, NameReplyDecoder.SCHEMA_VERSION);
+    boolean isValid =
+        in.resultRaw() >= NameResult.OPENED.value()
+            && in.resultRaw() <= NameResult.REFUSED.value()
+            && in.lastApplied() >= 0
+            && in.reasonLength() == length - FIXED_LENGTH;
+    return isValid
+        ? new NameReply(in.result(), in.generation(), in.holderId(), in.lastApplied(), in.reason())
+        : null;
+  }
+
+  /** Returns a buffer that the reply fills exactly. */
+  public DirectBuffer encode() {
+    byte[] text = reason.getBytes(StandardCharsets.US_ASCII);
+    UnsafeBuffer buffer = new UnsafeBuffer(new byte[FIXED_LENGTH + text.length]);
+    new NameReplyEncoder()
+        .wrap(buffer, 0)
+        .generation(generation)
+        .holderId(holderId)
+        .lastApplied(lastApplied)
+        .result(result)
+        .putReason(text, 0, text.length);
+    return buffer;
+  }
+}
