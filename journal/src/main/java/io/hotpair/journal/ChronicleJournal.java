@@ -28,6 +28,7 @@ public final class ChronicleJournal implements Journal {
   private final boolean gaveUpRecords;
   private final boolean hasLostWrites;
   private final AtomicLong lastSequence;
+  private final CorruptRecord corrupt = new CorruptRecord();
   private final AtomicLong appendedBytes = new AtomicLong();
   private final AtomicLong appendedRecords = new AtomicLong();
 
@@ -215,6 +216,7 @@ public final class ChronicleJournal implements Journal {
     // First, so that a cursor which sees the new segments never looks for more than they hold.
     lastSequence.setRelease(sequence);
     epochs.cut(sequence);
+    corrupt.onTruncated(sequence);
     publishedEpochs = epochs.copy();
     failures.shield("cut to " + sequence, () -> segments.cut(epochs, sequence));
     rollPlan.onSegment(sequence + 1);
@@ -362,7 +364,12 @@ public final class ChronicleJournal implements Journal {
 
   @Override
   public JournalCursor cursor(long fromSequence) {
-    return new SegmentCursor(segments.view(this::lastSequence), fromSequence);
+    return new SegmentCursor(segments.view(this::lastSequence), fromSequence, corrupt::add);
+  }
+
+  @Override
+  public JournalException corruption() {
+    return corrupt.within(this);
   }
 
   /**

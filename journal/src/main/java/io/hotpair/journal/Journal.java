@@ -104,6 +104,16 @@ public interface Journal extends AutoCloseable {
    */
   JournalCursor cursor(long fromSequence);
 
+  /**
+   * Returns the corruption that a cursor has found in a record that the journal still has. Any
+   * thread.
+   *
+   * @return what the cursor threw, or null.
+   */
+  default JournalException corruption() {
+    return null;
+  }
+
   @Override
   void close();
 }

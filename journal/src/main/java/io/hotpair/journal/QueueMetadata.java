@@ -50,10 +50,11 @@ final class QueueMetadata {
             && Arrays.equals(
                 start, Integer.BYTES, START_LENGTH, FIRST_FIELD, 0, FIRST_FIELD.length);
     if (!isValid && !(isWritable && header == 0)) {
-      throw new JournalException(
+      throw JournalException.ofCorruption(
           file
               + " is corrupt, so the segment cannot be opened. The file holds no records: stop the"
-              + " node, and replace the file with a copy from another segment.");
+              + " node, and replace the file with a copy from another segment.",
+          null);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.journal;
 
+import java.util.function.ObjLongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -10,6 +11,7 @@ final class SegmentCursor implements JournalCursor {
   private final SegmentView view;
   private final RecordFlyweight record = new RecordFlyweight();
   private final UnsafeBuffer frame = new UnsafeBuffer(new byte[INITIAL_FRAME_BYTES]);
+  private final ObjLongConsumer<JournalException> onCorruption;
   private SegmentMap map;
   private SegmentId segment;
   private long segmentEnd;
@@ -19,7 +21,14 @@ final class SegmentCursor implements JournalCursor {
   private int length;
 
   SegmentCursor(SegmentView view, long fromSequence) {
+    this(view, fromSequence, (corruption, sequence) -> {});
+  }
+
+  /** {@code onCorruption} receives each corrupt record before {@link #next} throws for it. */
+  SegmentCursor(
+      SegmentView view, long fromSequence, ObjLongConsumer<JournalException> onCorruption) {
     this.view = view;
+    this.onCorruption = onCorruption;
     long last = view.lastSequence();
     map = view.segments();
     if (!isIn(map, last, fromSequence)) {
@@ -39,6 +48,17 @@ final class SegmentCursor implements JournalCursor {
 
   @Override
   public boolean next() {
+    try {
+      return advance();
+    } catch (JournalException e) {
+      if (e.isCorruption()) {
+        onCorruption.accept(e, nextSequence);
+      }
+      throw e;
+    }
+  }
+
+  private boolean advance() {
     long last = view.lastSequence();
     SegmentMap now = view.segments();
     if (now != map) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * What a segment knows of itself: the file SEGMENT, written before the segment gets its name.
@@ -29,8 +30,21 @@ record SegmentHeader(int blockBytes, String bootId, EpochTable epochs) {
 
   static SegmentHeader read(Path segment) {
     Path path = segment.resolve(FILE_NAME);
-    KeyValueFile file = KeyValueFile.read(path);
-    file.requireFormat(FORMAT);
+    KeyValueFile file = asCorruption(() -> KeyValueFile.read(path));
+    asCorruption(() -> file.number("format"));
+    file.requireFormat(FORMAT); // another format is no corruption: a newer build wrote it
+    return asCorruption(() -> parse(path, file));
+  }
+
+  private static <T> T asCorruption(Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (JournalException e) {
+      throw JournalException.ofCorruption(e.getMessage(), e);
+    }
+  }
+
+  private static SegmentHeader parse(Path path, KeyValueFile file) {
     EpochTable epochs = new EpochTable();
     String text = file.text("epochs");
     try {

@@ -75,8 +75,9 @@ final class SegmentQueues {
       List<Path> data =
           files.filter(f -> f.toString().endsWith(SingleChronicleQueue.SUFFIX)).toList();
       if (data.size() != 1) {
-        throw new JournalException(
-            segment + " has " + data.size() + " data files instead of one: restore it from a copy");
+        throw JournalException.ofCorruption(
+            segment + " has " + data.size() + " data files instead of one: restore it from a copy",
+            null);
       }
       return data.get(0);
     }

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a node had and may not go on from, kept beside its journal: {@code given-up/1}, {@code
@@ -42,6 +44,33 @@ public final class SetAside {
       return target(directory, number);
     } catch (IOException e) {
       throw new JournalException("cannot give up the journal " + directory + ": " + e, e);
+    }
+  }
+
+  /**
+   * Orders the same for a journal that is not open, if a condition holds. The directory is locked
+   * while the condition is evaluated, so no process of this node can use it meanwhile.
+   *
+   * @param directory of the node.
+   * @param clusterName of the cluster that the directory must belong to.
+   * @param nodeId of the node that the directory must belong to.
+   * @param besides names of what goes with the journal; they need not exist.
+   * @param condition decides; it may block.
+   * @return where the files will be, or empty if the condition did not hold.
+   * @throws JournalException if the directory is in use or another node's, or the disk fails.
+   */
+  @SuppressWarnings("try") // the lock is only held
+  public static Optional<Path> orderIf(
+      Path directory,
+      String clusterName,
+      int nodeId,
+      List<String> besides,
+      BooleanSupplier condition) {
+    try (LockFile lock = DirectoryLock.acquire(directory)) {
+      new NodeIdentity(clusterName, nodeId).claim(directory, true);
+      return condition.getAsBoolean() ? Optional.of(order(directory, besides)) : Optional.empty();
+    } catch (IOException e) {
+      throw new JournalException("cannot lock " + directory + ": " + e, e);
     }
   }
 

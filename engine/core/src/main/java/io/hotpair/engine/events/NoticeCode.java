@@ -170,6 +170,18 @@ public enum NoticeCode {
       "The node keeps serving and retries. It stops if this still fails when the"
           + " current segment is full.",
       "Check `hotpair.dir` and the limit on open files (`ulimit -n`)."),
+  STORAGE_CORRUPT(
+      "The node's journal, output log or only usable snapshot is corrupt.",
+      "If another node serves, this node restarts and copies that node's data. Otherwise this"
+          + " node may have the only copy: it keeps serving if it can, and stops if it cannot.",
+      "Start the watchdog and the other node. If the other node does not become primary, follow"
+          + " the watchdog's notice. Then start this node again. If no node has sound files,"
+          + " restore a backup: operations committed after the backup are LOST."),
+  STORAGE_REPAIRED(
+      "This node has set corrupt files aside, and has re-initialized itself from the primary.",
+      "Nothing is lost. The cluster is not fully redundant until this node has caught up.",
+      "Check this node's disk and memory. Delete the old files from `given-up` in"
+          + " `hotpair.dir` when you have examined them."),
   RECORD_UNREADABLE(
       "The primary could not read an old record for a joining replica.",
       "The primary keeps serving. The joining replica needs a snapshot instead.",

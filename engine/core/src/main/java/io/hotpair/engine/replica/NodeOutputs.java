@@ -5,17 +5,13 @@ import io.hotpair.engine.internal.output.LateFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
 import io.hotpair.journal.ChronicleJournal;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 
 /**
  * What a node has of what its service says unasked: the log, and the thread that serves followers
  * out of it and lets old outputs go.
  */
-final class NodeOutputs implements Agent, AutoCloseable {
-  /** Directory of the log in that of the node: a journal, which the tools read. */
-  private static final String DIRECTORY_NAME = "outputs";
-
+final class NodeOutputs implements Agent {
   private static final long UPKEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** What was not forced is verified at the next start, which waits for that. */
@@ -46,15 +42,11 @@ final class NodeOutputs implements Agent, AutoCloseable {
   }
 
   /** Opens the log, if the service has any use for it, and ties it to the node. */
-  static NodeOutputs open(ReplicaContext context, Node node, Runnable wake, StorageHealth health) {
+  static NodeOutputs open(
+      ReplicaContext context, NodeStorage files, Node node, Runnable wake, StorageHealth health) {
     ReplicaSettings settings = context.checked;
     OutputRetention retention = new OutputRetention(settings.all);
-    ChronicleJournal log = null;
-    if (node.replicated().outputStreams() != null) {
-      ChronicleJournal.Context place =
-          settings.journalIn(settings.directory.resolve(DIRECTORY_NAME));
-      log = ChronicleJournal.open(retention.configure(place));
-    }
+    ChronicleJournal log = node.replicated().outputStreams() == null ? null : files.outputLog();
     LateFeeds late =
         new LateFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
     // Nobody takes anything from an observer, so it keeps nothing for anybody either.
@@ -111,10 +103,5 @@ final class NodeOutputs implements Agent, AutoCloseable {
   @Override
   public String roleName() {
     return "hotpair-outputs";
-  }
-
-  @Override
-  public void close() {
-    CloseHelper.close(log);
   }
 }

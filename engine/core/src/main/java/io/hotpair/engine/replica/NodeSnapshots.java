@@ -43,6 +43,7 @@ final class NodeSnapshots implements AutoCloseable {
   /** Null if the node takes no snapshots. */
   private SnapshotKeeper keeper;
 
+  private volatile Snapshotter snapshotter;
   private volatile long installed;
   private long nextNs = System.nanoTime();
 
@@ -80,6 +81,11 @@ final class NodeSnapshots implements AutoCloseable {
         events::onSkipped);
   }
 
+  /** Returns why the node could not restart from its snapshots, or null. Any thread. */
+  RuntimeException corruption() {
+    return snapshotter == null ? null : snapshotter.corruption();
+  }
+
   /** Sequence of the newest snapshot, 0 for none. Any thread. */
   long newest() {
     return store.newest().sequence();
@@ -92,7 +98,7 @@ final class NodeSnapshots implements AutoCloseable {
     }
     Terms terms = context.checked.pipeline.terms();
     JournalSource source = new LiveJournal(journal, node);
-    Snapshotter snapshotter =
+    snapshotter =
         new Snapshotter(
             store,
             source,

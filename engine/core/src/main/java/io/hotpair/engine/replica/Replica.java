@@ -1,6 +1,5 @@
 package io.hotpair.engine.replica;
 
-import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
@@ -71,6 +70,8 @@ public final class Replica implements AutoCloseable {
   private final EventLog log;
   private final FailureLatch failure;
   private final RoleAgent roles;
+  private final StorageRepair repair;
+  private final NodeStorage files;
   private final ChronicleJournal journal;
   private final StorageHealth storage;
   private final NodeSnapshots snapshots;
@@ -88,15 +89,17 @@ public final class Replica implements AutoCloseable {
     settings = context.checked;
     log = context.isOwnEventLog ? opened(context.eventLog) : context.eventLog;
     storage = new StorageHealth(log);
+    repair = new StorageRepair(context);
     failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
     closer = new CloseOnce(this::release, failure::fail);
     roles = context.roleListener == null ? null : newRoleAgent();
     try {
-      journal = opened(openJournal());
+      files = repair.open(() -> new NodeStorage(context, storage, resources));
+      journal = files.journal;
       log.event(
           "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
-      snapshots = opened(new NodeSnapshots(context, journal, storage));
-      SnapshotFile base = snapshots.base();
+      snapshots = files.snapshots;
+      SnapshotFile base = files.base;
       driver = openDriver();
       output = new TransportPeerOutput(settings.nodeId, driver::invoke);
       clocks = new HostClocks(settings.nodeId);
@@ -106,7 +109,7 @@ public final class Replica implements AutoCloseable {
       if (settings.isObserver) {
         node.observe();
       }
-      outputs = opened(NodeOutputs.open(context, node, driver::wake, storage));
+      outputs = NodeOutputs.open(context, files, node, driver::wake, storage);
       if (base != null) {
         node.startFrom(base);
         log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
@@ -263,7 +266,8 @@ public final class Replica implements AutoCloseable {
     } catch (RuntimeException e) {
       error.addSuppressed(e);
     }
-    new FailureHandlerThread(context.failureHandler, new IsolatedFaults(log)).accept(error);
+    new FailureHandlerThread(context.failureHandler, new IsolatedFaults(log))
+        .accept(repair.onFailure(error));
   }
 
   /**
@@ -295,14 +299,6 @@ public final class Replica implements AutoCloseable {
     LongSupplier heldByPrimary = () -> node.sharedRole().heldByPrimary();
     return new RoleAgent(
         context.roleListener, this::applied, heldByPrimary, failure, log, SystemNanoClock.INSTANCE);
-  }
-
-  private ChronicleJournal openJournal() {
-    return ChronicleJournal.open(
-        settings
-            .journalIn(settings.directory)
-            .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS, 1, 1L << 34))
-            .archiveDirectory(settings.snapshots.archive()));
   }
 
   private MediaDriverLauncher openDriver() {
@@ -351,6 +347,7 @@ public final class Replica implements AutoCloseable {
             new ClockNotices(log.notices(), clocks, topology),
             counters,
             () -> upkeep.show(counters, snapshots.newest()),
+            repair.trigger(node, files),
             new RoleNotices(log.notices(), topology.watchdogs()),
             failure);
     // Closed once no thread touches the state any more, and before anything else is closed.

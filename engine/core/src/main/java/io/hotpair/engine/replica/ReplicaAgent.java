@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.repair.RepairTrigger;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import io.hotpair.transport.MediaDriverLauncher;
@@ -52,6 +53,7 @@ final class ReplicaAgent implements Agent {
   private final ClockNotices clockNotices;
   private final NodeCounters counters;
   private final Runnable showStorage;
+  private final RepairTrigger repair;
   private final RoleNotices notices;
   private final FailureLatch failure;
   private boolean isHearingClients = true;
@@ -66,6 +68,7 @@ final class ReplicaAgent implements Agent {
       ClockNotices clockNotices,
       NodeCounters counters,
       Runnable showStorage,
+      RepairTrigger repair,
       RoleNotices notices,
       FailureLatch failure) {
     this.driver = driver;
@@ -81,6 +84,7 @@ final class ReplicaAgent implements Agent {
     this.clockNotices = clockNotices;
     this.counters = counters;
     this.showStorage = showStorage;
+    this.repair = repair;
     this.notices = notices;
     this.failure = failure;
   }
@@ -168,6 +172,7 @@ final class ReplicaAgent implements Agent {
     counters.role(protocol.role(), protocol.view());
     counters.state(node);
     showStorage.run();
+    repair.onDuty(nowNs);
     if (registration.isPassed()) {
       clockNotices.onDuty(nowNs);
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class StorageHealth {
   static final String SNAPSHOT_NOTICE = "snapshot";
+  private static final String CORRUPTION_NOTICE = "corrupt";
 
   /** Background work other than snapshots. */
   enum Task {
@@ -106,6 +107,22 @@ final class StorageHealth {
     } else {
       onFailed(preallocation, failure.toString());
     }
+  }
+
+  /** Reports corrupt files that the node can serve without. Null means that they are gone. */
+  void onCorruption(RuntimeException corruption) {
+    if (corruption == null) {
+      log.notices().clear(CORRUPTION_NOTICE);
+      return;
+    }
+    log.notices()
+        .raise(
+            NoticeCode.STORAGE_CORRUPT,
+            CORRUPTION_NOTICE,
+            "A file of this node is corrupt, and a restart may fail. The node keeps serving until"
+                + " another node can take over, and then stops for repair. Make sure that the"
+                + " other node is running. Cause: "
+                + corruption.getMessage());
   }
 
   /** Publishes the counters. Allocates nothing. */

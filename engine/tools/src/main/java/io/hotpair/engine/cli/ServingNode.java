@@ -5,6 +5,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.node.OtherHistoryException;
 import io.hotpair.engine.internal.node.ReplacedProcessException;
+import io.hotpair.engine.internal.repair.RepairNeededException;
 import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.process.ProcessLog;
 import io.hotpair.engine.process.ServiceKind;
@@ -61,6 +62,7 @@ final class ServingNode implements Server {
       do {
         failure = serveOnce(log);
       } while (failure instanceof OtherHistoryException
+          || failure instanceof RepairNeededException
           || failure instanceof ReplacedProcessException);
       log.end(failure == null ? null : OneLineErrors.describe(failure));
       return failure;

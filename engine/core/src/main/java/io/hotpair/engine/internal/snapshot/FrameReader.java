@@ -127,7 +127,7 @@ final class FrameReader implements AutoCloseable {
   }
 
   SnapshotException damaged(String how, Throwable cause) {
-    return new SnapshotException(
+    return new CorruptSnapshotException(
         "snapshot "
             + path
             + " is damaged at byte "

@@ -153,13 +153,13 @@ public final class SnapshotStore {
       }
     }
     if (firstSequence > 1) {
-      throw new SnapshotException(
-          "the journal begins with record "
+      throw new CorruptSnapshotException(
+          "the journal begins at record "
               + firstSequence
               + ", and "
               + directory
-              + " has no whole snapshot from which to go on there: restore one, or let the node"
-              + " begin anew with an empty directory");
+              + " has no whole snapshot of the records before it",
+          null);
     }
     return null;
   }

@@ -29,6 +29,7 @@ public final class Snapshotter {
    */
   private SoftReference<ShadowState> retained;
 
+  private volatile CorruptSnapshotException corruption;
   private long replayed;
   private long replayNs;
 
@@ -185,18 +186,30 @@ public final class Snapshotter {
     return shadow;
   }
 
+  /** Returns the snapshot from which the journal leads to a sequence, or null. */
   private SnapshotFile newestUpTo(long sequence) {
+    CorruptSnapshotException corrupt = null;
     for (SnapshotStore.Entry entry : store.list()) {
       if (entry.sequence() <= sequence
           && entry.sequence() + 1 >= source.journal().firstSequence()) {
         try {
-          return SnapshotFile.verify(entry.path(), pacer);
+          SnapshotFile file = SnapshotFile.verify(entry.path(), pacer);
+          corruption = null;
+          return file;
+        } catch (CorruptSnapshotException e) {
+          corrupt = e; // an older snapshot serves as well
         } catch (SnapshotException e) {
-          // named when the node started, or when it was found; an older one does it too
+          // The failure may be temporary. An older snapshot serves as well.
         }
       }
     }
+    corruption = source.journal().firstSequence() > 1 ? corrupt : null;
     return null;
+  }
+
+  /** Returns why the node could not restart from its snapshots, or null. Any thread. */
+  public CorruptSnapshotException corruption() {
+    return corruption;
   }
 
   private static void check(ShadowState shadow, long liveDigest) {

@@ -1,0 +1,27 @@
+package io.hotpair.engine.internal.repair;
+
+import io.hotpair.engine.events.NoticeCode;
+
+/** A running node has stopped because its files are corrupt. Its next launch repairs them. */
+public final class RepairNeededException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean isFatal;
+
+  /**
+   * @param isFatal whether the node cannot run without the corrupt data.
+   */
+  public RepairNeededException(Throwable corruption, boolean isFatal) {
+    super(
+        NoticeCode.STORAGE_CORRUPT.message(
+            "This node has stopped because its files are corrupt. Launch it again: if another node"
+                + " serves, this node copies that node's data and nothing is lost. Cause: "
+                + corruption.getMessage()),
+        corruption);
+    this.isFatal = isFatal;
+  }
+
+  public boolean isFatal() {
+    return isFatal;
+  }
+}

@@ -1,0 +1,74 @@
+package io.hotpair.engine.internal.repair;
+
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.ControlHandler;
+import io.hotpair.transport.sbe.HeartbeatDecoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.WireRole;
+
+/**
+ * Finds out whether the cluster serves without this node, so that the node may give up its corrupt
+ * files. The probe only listens. If the node registered with a shortened journal, a cold start
+ * could pass over the only copy of committed records (I2).
+ *
+ * <p>The proof is a view without this node, and a heartbeat that shows its primary sequencing under
+ * that view and register. The primary then has all committed records (P7). Nothing has superseded
+ * the view: a later register would have needed the primary's promise (W3).
+ */
+public final class RepairProbe implements ControlHandler {
+  /** What the probe has learned. */
+  public enum Finding {
+    /** Nothing yet. The watchdog may still have to drop this node's previous process. */
+    NONE,
+    PEER_SERVES,
+    /** This node is the only member of the view. */
+    SOLE_MEMBER
+  }
+
+  private final int nodeId;
+  private long registerId;
+  private long version;
+  private View view = View.NONE;
+  private boolean isServed;
+
+  /**
+   * @param registerId the register that this node's directory follows.
+   * @param version the last view that its directory has stored. Older views prove nothing.
+   */
+  public RepairProbe(int nodeId, long registerId, long version) {
+    this.nodeId = nodeId;
+    this.registerId = registerId;
+    this.version = version;
+  }
+
+  @Override
+  public void onView(ViewDecoder frame) {
+    if (frame.edition() != ViewFrame.PASSED_ON
+        && frame.registerId() >= registerId
+        && frame.version() >= version
+        && frame.version() > view.version()) {
+      registerId = frame.registerId();
+      version = frame.version();
+      view = ViewFrame.decode(frame);
+      isServed = false;
+    }
+  }
+
+  @Override
+  public void onHeartbeat(HeartbeatDecoder heartbeat) {
+    isServed |=
+        heartbeat.role() == WireRole.PRIMARY
+            && view.names(heartbeat.nodeId(), heartbeat.incarnation())
+            && heartbeat.registerId() == registerId
+            && heartbeat.version() == view.version()
+            && heartbeat.epoch() == view.epoch();
+  }
+
+  public Finding finding() {
+    if (view.incarnationOf(nodeId) == 0) {
+      return isServed ? Finding.PEER_SERVES : Finding.NONE;
+    }
+    return view.members().size() == 1 ? Finding.SOLE_MEMBER : Finding.NONE;
+  }
+}

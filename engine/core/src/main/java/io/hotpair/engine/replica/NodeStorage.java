@@ -1,0 +1,107 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.JournalException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.agrona.CloseHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's journal, snapshots and output log. They are opened together before the service is
+ * touched, so that the opening can be repeated after a repair.
+ */
+final class NodeStorage {
+  static final String OUTPUTS_NAME = "outputs";
+
+  final ChronicleJournal journal;
+  final NodeSnapshots snapshots;
+
+  /** The snapshot to start from. */
+  final @Nullable SnapshotFile base;
+
+  private final ReplicaSettings settings;
+  private final StorageHealth health;
+  private @Nullable ChronicleJournal outputLog;
+  private @Nullable RuntimeException missingOutputs;
+  private @Nullable RuntimeException reported;
+
+  /** Opens everything or nothing. After success, {@code resources} closes the files. */
+  NodeStorage(ReplicaContext context, StorageHealth health, ReplicaResources resources) {
+    settings = context.checked;
+    this.health = health;
+    journal =
+        ChronicleJournal.open(
+            settings
+                .journalIn(settings.directory)
+                .segmentMaxRecords(settings.all.getLong(Setting.JOURNAL_SEGMENT_RECORDS))
+                .archiveDirectory(settings.snapshots.archive()));
+    NodeSnapshots opened = null;
+    try {
+      opened = new NodeSnapshots(context, journal, health);
+      base = opened.base();
+      if (Files.isDirectory(outputDirectory())) {
+        outputLog = openOutputLog();
+      }
+    } catch (RuntimeException | Error e) {
+      CloseHelper.quietCloseAll(opened, journal);
+      throw e;
+    }
+    snapshots = opened;
+    resources.add(journal);
+    resources.add(snapshots);
+    resources.add(() -> CloseHelper.close(outputLog));
+    checkOutputsReachSnapshot();
+  }
+
+  /** No replay produces the outputs before the snapshot again, so only a peer can supply them. */
+  private void checkOutputsReachSnapshot() {
+    long last = outputLog == null ? 0 : outputLog.lastSequence();
+    if (base != null && base.outputs() > last) {
+      missingOutputs =
+          new JournalException(
+              outputDirectory()
+                  + " ends at output "
+                  + last
+                  + ", but the snapshot "
+                  + base.path()
+                  + " was taken after output "
+                  + base.outputs());
+    }
+  }
+
+  /** Returns the output log, which is created on the first call if it does not exist. */
+  ChronicleJournal outputLog() {
+    if (outputLog == null) {
+      outputLog = openOutputLog();
+    }
+    return outputLog;
+  }
+
+  private ChronicleJournal openOutputLog() {
+    return ChronicleJournal.open(
+        new OutputRetention(settings.all).configure(settings.journalIn(outputDirectory())));
+  }
+
+  private Path outputDirectory() {
+    return settings.directory.resolve(OUTPUTS_NAME);
+  }
+
+  /**
+   * Returns what any reader has found corrupt in the current files, or null, and keeps the notice
+   * about it up to date. Sequencing thread.
+   */
+  @Nullable RuntimeException corruption() {
+    RuntimeException found = journal.corruption();
+    found = found != null || outputLog == null ? found : outputLog.corruption();
+    found = found != null ? found : snapshots.corruption();
+    found = found != null ? found : missingOutputs;
+    if ((found == null) != (reported == null)) {
+      reported = found;
+      health.onCorruption(found);
+    }
+    return found;
+  }
+}

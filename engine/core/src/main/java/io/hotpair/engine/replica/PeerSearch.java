@@ -1,0 +1,79 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.internal.host.NetworkWarnings;
+import io.hotpair.engine.internal.host.OtherClusters;
+import io.hotpair.engine.internal.repair.RepairProbe;
+import io.hotpair.journal.Membership;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.ControlListener;
+import io.hotpair.transport.MediaDriverLauncher;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Runs a {@link RepairProbe} on the network, on the thread that launches the replica. */
+final class PeerSearch {
+  /** Longer than a watchdog that has just started waits for a member that it has never heard. */
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private final ReplicaContext context;
+  private final ReplicaSettings settings;
+
+  PeerSearch(ReplicaContext context) {
+    this.context = context;
+    settings = context.checked;
+  }
+
+  /** Returns whether the cluster serves without this node. The directory must be locked. */
+  boolean isPeerServing() {
+    Membership membership = Membership.open(settings.directory);
+    if (membership.clusterId() == ClusterId.UNKNOWN) {
+      return false; // any cluster on the network could pass for this directory's
+    }
+    ClusterId cluster = new ClusterId(new OtherClusters(context.eventLog));
+    cluster.set(membership.clusterId());
+    RepairProbe probe =
+        new RepairProbe(settings.nodeId, membership.registerId(), membership.version());
+    if (context.process != null) {
+      MediaDriverLauncher driver = context.process.driver();
+      ControlListener listener = context.process.call(() -> listen(driver, probe, cluster));
+      try {
+        return await(probe, listener::poll);
+      } finally {
+        context.process.call(
+            () -> {
+              listener.close();
+              return null;
+            });
+      }
+    }
+    NetworkWarnings warnings = new NetworkWarnings(context.eventLog);
+    try (MediaDriverLauncher driver =
+            settings.host.driver().forNode(settings.nodeId, warnings::add);
+        ControlListener listener = listen(driver, probe, cluster)) {
+      return await(
+          probe,
+          () -> {
+            driver.invoke();
+            listener.poll();
+          });
+    }
+  }
+
+  private ControlListener listen(MediaDriverLauncher driver, RepairProbe probe, ClusterId cluster) {
+    return new ControlListener(
+        driver.aeron(), settings.host.topology(), settings.nodeId, probe, cluster);
+  }
+
+  private static boolean await(RepairProbe probe, Runnable poll) {
+    long startNs = System.nanoTime();
+    while (probe.finding() == RepairProbe.Finding.NONE
+        && System.nanoTime() - startNs < TIMEOUT_NS
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(IDLE_NS);
+      poll.run();
+    }
+    return probe.finding() == RepairProbe.Finding.PEER_SERVES;
+  }
+}

@@ -1,0 +1,158 @@
+package io.hotpair.engine.replica;
+
+import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
+import io.hotpair.engine.internal.node.Node;
+import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.repair.RepairTrigger;
+import io.hotpair.engine.internal.snapshot.CorruptSnapshotException;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.SetAside;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Replaces corrupt files with the peer's data (B3). Files are set aside only during a launch, and
+ * only after {@link PeerSearch} has found the cluster serving without this node. A running node
+ * that finds corruption leaves the file {@value #REQUEST_NAME} for its next launch.
+ */
+final class StorageRepair {
+  static final String REQUEST_NAME = "REPAIR";
+
+  /** The first line of a request from a node that cannot run without the corrupt data. */
+  private static final String FATAL = "fatal\n";
+
+  private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final String NOTICE = "repaired";
+  private static final long NOTICE_NS = TimeUnit.HOURS.toNanos(1);
+
+  private final ReplicaContext context;
+  private final ReplicaSettings settings;
+  private final EventLog log;
+  private final Path request;
+
+  StorageRepair(ReplicaContext context) {
+    this.context = context;
+    settings = context.checked;
+    log = context.eventLog;
+    request = settings.directory.resolve(REQUEST_NAME);
+  }
+
+  /**
+   * Opens the node's files, after setting them aside if they are corrupt and a peer serves.
+   *
+   * @throws JournalException if they are corrupt and may be the only copy.
+   */
+  <T> T open(Supplier<T> opening) {
+    readRequest().ifPresent(this::serveRequest);
+    try {
+      return opening.get();
+    } catch (RuntimeException e) {
+      if (!isCorruption(e)) {
+        throw e;
+      }
+      if (!setAside(e.getMessage())) {
+        throw onlyCopy(e.getMessage(), e);
+      }
+    }
+    return opening.get();
+  }
+
+  /** Returns the rule that stops the running node when its files need a repair. */
+  RepairTrigger trigger(Node node, NodeStorage files) {
+    return new RepairTrigger(node.protocol(), files::corruption, PRIMARY_DELAY_NS);
+  }
+
+  /** Returns the failure to report. If it is corruption, asks the next launch for a repair. */
+  Throwable onFailure(Throwable error) {
+    Throwable failure = isCorruption(error) ? new RepairNeededException(error, true) : error;
+    if (failure instanceof RepairNeededException needed) {
+      String cause = needed.getCause().getMessage();
+      log.event("repairNeeded", "message", cause);
+      try {
+        // Not fsynced: if the request is lost, the corruption is found again.
+        Files.writeString(request, (needed.isFatal() ? FATAL : "") + cause);
+      } catch (IOException e) {
+        // Reported as an ordinary failure: a relaunch without the request would only fail again.
+        return new JournalException(cause + ". Also, " + request + " cannot be written: " + e, e);
+      }
+    }
+    return failure;
+  }
+
+  private static boolean isCorruption(Throwable error) {
+    return error instanceof CorruptSnapshotException
+        || (error instanceof JournalException journal && journal.isCorruption());
+  }
+
+  private Optional<String> readRequest() {
+    if (!Files.exists(request)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(new String(Files.readAllBytes(request), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new JournalException(request + " cannot be read: " + e, e);
+    }
+  }
+
+  /** A request counts once, so that a node starts normally after an operator has restored it. */
+  private void serveRequest(String text) {
+    boolean isFatal = text.startsWith(FATAL);
+    String cause = isFatal ? text.substring(FATAL.length()) : text;
+    boolean isSetAside = setAside(cause);
+    try {
+      Files.deleteIfExists(request);
+    } catch (IOException e) {
+      throw new JournalException(request + " cannot be deleted: " + e, e);
+    }
+    if (isFatal && !isSetAside) {
+      throw onlyCopy(cause, null);
+    }
+  }
+
+  private boolean setAside(String cause) {
+    Optional<Path> kept =
+        SetAside.orderIf(
+            settings.directory,
+            settings.clusterName,
+            settings.nodeId,
+            List.of(SnapshotStore.DIRECTORY_NAME, NodeStorage.OUTPUTS_NAME),
+            new PeerSearch(context)::isPeerServing);
+    kept.ifPresent(
+        path -> {
+          log.event("repairing", "keptIn", path.toString(), "message", cause);
+          log.notices()
+              .raise(
+                  NoticeCode.STORAGE_REPAIRED,
+                  NOTICE,
+                  "This node's files were corrupt, so it copies the primary's data. Nothing is"
+                      + " lost. Check its disk. The old files are in "
+                      + path
+                      + ". Cause: "
+                      + cause,
+                  NOTICE_NS);
+        });
+    return kept.isPresent();
+  }
+
+  private JournalException onlyCopy(String cause, Throwable source) {
+    return new JournalException(
+        NoticeCode.STORAGE_CORRUPT.message(
+            "The files in "
+                + settings.directory
+                + " are corrupt, and may be the only copy of committed operations: no other node"
+                + " was found serving. This node has stopped, and no data was changed. Start the"
+                + " watchdog and the other node. When that node serves, start this node again and"
+                + " it repairs itself. Cause: "
+                + cause),
+        source);
+  }
+}

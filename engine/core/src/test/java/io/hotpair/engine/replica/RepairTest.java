@@ -1,0 +1,246 @@
+package io.hotpair.engine.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.client.FollowerContext;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.client.Output;
+import io.hotpair.engine.client.StreamFollower;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.journal.DurableFiles;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.SetAside;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Repair from the peer (B3), with real files and a real network. */
+@Tag("slow")
+class RepairTest {
+  /** Makes the values of operations and outputs easy to find in a file. */
+  private static final long MARK = 0x5EED_0000_0000_0000L;
+
+  /** More outputs than a node verifies at its start or keeps in memory. */
+  private static final int MANY = 35_000;
+
+  private static final int FEW = 1_000;
+
+  @TempDir private Path directory;
+  private PairHarness pair;
+  private long offered;
+  private long received;
+
+  @BeforeEach
+  void startPair() {
+    pair =
+        new PairHarness(
+                directory,
+                "multicast",
+                2,
+                CrierService::new,
+                1_000_000_000,
+                settings ->
+                    settings
+                        .with(Setting.SNAPSHOT_CPU_PERCENT, 100)
+                        .with(Setting.SNAPSHOT_KEEP, 1)
+                        .with(Setting.JOURNAL_SEGMENT_RECORDS, 3 * FEW)
+                        .with(Setting.DIGEST_INTERVAL, 1))
+            .startAll();
+    PairHarness.await("a hot standby", pair::isWhole);
+  }
+
+  @AfterEach
+  void stopPair() {
+    pair.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"segments", "outputs"})
+  void shouldRepairWhatItFindsAtItsStart(String part) throws IOException {
+    offer(FEW);
+    int node = stopStandby();
+    flipValue(pair.journal(node).resolve(part), 100);
+
+    pair.start(node);
+
+    assertRepaired(node, part);
+  }
+
+  @Test
+  void shouldRepairItsOnlySnapshot() throws IOException {
+    offer(FEW);
+    int node = 1 - pair.primary();
+    for (int round = 0; round < 100 && pair.firstSequence(node) == 1; round++) {
+      offer(FEW);
+      takeSnapshot(node);
+    }
+    stopStandby();
+    for (Path file : DurableFiles.list(pair.journal(node).resolve("snapshots"))) {
+      flip(file, Files.size(file) / 2);
+    }
+
+    pair.start(node);
+
+    assertRepaired(node, "snapshots");
+  }
+
+  @Test
+  void shouldFetchOutputsThatAreOlderThanItsSnapshot() throws IOException {
+    offer(FEW);
+    takeSnapshot(1 - pair.primary());
+    int node = stopStandby();
+    Files.move(pair.journal(node).resolve("outputs"), directory.resolve("lost"));
+
+    pair.start(node);
+    relaunchAfterFailure(node);
+
+    assertRepaired(node, "snapshots");
+  }
+
+  @Test
+  void shouldStopOnlyOneNodeIfBothFindCorruptionWhileTheyServe() throws IOException {
+    offer(MANY);
+    for (int node = 0; node < 2; node++) {
+      flipValue(pair.journal(node).resolve("outputs"), 100 + node);
+    }
+
+    followUntil("a stop", () -> pair.failure(0) != null || pair.failure(1) != null);
+
+    int stopped = pair.failure(0) != null ? 0 : 1;
+    assertInstanceOf(RepairNeededException.class, pair.failure(stopped));
+    pair.stop(stopped);
+    offer(FEW);
+    assertNull(pair.failure(1 - stopped));
+  }
+
+  @Test
+  void shouldStopAndKeepItsFilesIfTheyMayBeTheOnlyCopy() throws IOException {
+    int other = stopStandby();
+    int node = 1 - other;
+    offer(FEW);
+    pair.stop(node);
+    flipValue(pair.journal(node).resolve("segments"), 100);
+    pair.start(other);
+
+    String message = assertThrows(JournalException.class, () -> pair.start(node)).getMessage();
+
+    assertTrue(message.startsWith("STORAGE_CORRUPT") && message.contains("only copy"), message);
+    assertFalse(Files.exists(pair.journal(node).resolve(SetAside.DIRECTORY_NAME)));
+    flipValue(pair.journal(node).resolve("segments"), 100 ^ (1L << 40));
+    pair.start(node);
+    followUntil("every output", () -> received == offered);
+  }
+
+  /** The repaired node must be able to serve every output by itself. */
+  private void assertRepaired(int node, String keptPart) {
+    PairHarness.await("a hot standby", pair::isWhole);
+    assertTrue(pair.hasEvent(node, "repairing"));
+    assertTrue(Files.isDirectory(pair.journal(node).resolve("given-up/1/" + keptPart)));
+    pair.stop(1 - node);
+    offer(FEW);
+    followUntil("every output", () -> received == offered);
+    assertNull(pair.failure(node));
+  }
+
+  private void relaunchAfterFailure(int node) {
+    PairHarness.await("a stop for repair", () -> pair.failure(node) != null);
+    assertInstanceOf(RepairNeededException.class, pair.failure(node));
+    pair.stop(node);
+    pair.start(node);
+  }
+
+  private int stopStandby() {
+    int node = 1 - pair.primary();
+    pair.stop(node);
+    PairHarness.await("a view without the standby", () -> pair.view().members().size() == 1);
+    return node;
+  }
+
+  private void takeSnapshot(int node) throws IOException {
+    Path request = pair.journal(node).resolve("snapshots/REQUEST");
+    Files.createFile(request);
+    PairHarness.await("a snapshot", () -> !Files.exists(request));
+  }
+
+  private void offer(int count) {
+    UnsafeBuffer operation = new UnsafeBuffer(new byte[2 * Long.BYTES]);
+    operation.putLong(0, 1);
+    try (HotpairClient client = pair.connect(new TallyLoad())) {
+      client.awaitOpen(60_000);
+      for (int i = 0; i < count; i++) {
+        operation.putLong(Long.BYTES, MARK + ++offered);
+        PairHarness.await("room", client, () -> client.offer(operation, 0, 2 * Long.BYTES) > 0);
+      }
+      PairHarness.await("every response", client, () -> client.unanswered() == 0);
+    }
+    for (int node = 0; node < 2; node++) {
+      Replica replica = pair.replica(node);
+      if (replica != null) {
+        PairHarness.await("node " + node + " to apply", () -> replica.applied() >= offered);
+      }
+    }
+  }
+
+  private void followUntil(String what, BooleanSupplier condition) {
+    FollowerContext context =
+        new FollowerContext()
+            .streamName(CrierService.STREAM)
+            .settings(pair.settings(0))
+            .listener(this::onOutput);
+    try (StreamFollower follower = StreamFollower.follow(context)) {
+      PairHarness.await(what, () -> follower.poll() >= 0 && condition.getAsBoolean());
+    }
+  }
+
+  private void onOutput(Output output) {
+    assertEquals(MARK + ++received, output.buffer().getLong(output.offset()));
+  }
+
+  /** Flips bit 40 in the last stored copy of a value. */
+  private static void flipValue(Path log, long value) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(log)) {
+      files = all.filter(file -> file.toString().endsWith(".cq4")).toList();
+    }
+    for (Path file : files) {
+      UnsafeBuffer start = new UnsafeBuffer(new byte[1 << 20]);
+      try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
+        content.readFully(start.byteArray());
+      }
+      for (int at = start.capacity() - Long.BYTES; at >= 0; at--) {
+        if (start.getLong(at) == MARK + value) {
+          flip(file, at + 5);
+          return;
+        }
+      }
+    }
+    throw new AssertionError("value " + value + " is not in " + files);
+  }
+
+  private static void flip(Path file, long position) throws IOException {
+    try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
+      content.seek(position);
+      int original = content.read();
+      content.seek(position);
+      content.write(original ^ 1);
+    }
+  }
+}
