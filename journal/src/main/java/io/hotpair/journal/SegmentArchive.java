@@ -7,6 +7,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 
 /**
  * Moves pruned segments to an archive, which is a journal directory that the tools can read.
@@ -14,7 +15,7 @@ import java.nio.file.StandardCopyOption;
  * <p>Several nodes may be configured with the same directory. The first node that archives there
  * owns it, and every other node uses a subdirectory of its own. One thread at a time.
  */
-final class SegmentArchive {
+public final class SegmentArchive {
   private static final String BEFORE = "before-";
 
   private final SegmentStore store;
@@ -51,13 +52,45 @@ final class SegmentArchive {
   /** Returns the directory that holds this node's segments and no other node's. */
   private Path claimDirectory() throws IOException {
     NodeIdentity self = NodeIdentity.read(store.journalDirectory());
-    String cluster = URLEncoder.encode(self.clusterName(), StandardCharsets.UTF_8);
-    Path subdirectory = configured.resolve(cluster + "-node-" + self.nodeId());
+    Path subdirectory = subdirectory(configured, self);
     if (!Files.exists(subdirectory) && tryClaim(configured, self)) {
       return configured;
     }
     identify(subdirectory);
     return subdirectory;
+  }
+
+  private static Path subdirectory(Path configured, NodeIdentity node) {
+    String cluster = URLEncoder.encode(node.clusterName(), StandardCharsets.UTF_8);
+    return configured.resolve(cluster + "-node-" + node.nodeId());
+  }
+
+  /**
+   * Finds a node's archived journal.
+   *
+   * @param configured the archive directory in the node's settings.
+   * @param clusterName the node's cluster.
+   * @param nodeId the node's id.
+   * @return a journal directory, or empty if nothing has been archived yet.
+   * @throws JournalException if the directory does not exist or belongs to another cluster.
+   */
+  public static Optional<Path> find(Path configured, String clusterName, int nodeId) {
+    if (!Files.isDirectory(configured)) {
+      throw new JournalException(
+          "the archive " + configured + " does not exist. Give hotpair.retention.archive.dir");
+    }
+    Path own = subdirectory(configured, new NodeIdentity(clusterName, nodeId));
+    Path archive = Files.isDirectory(own) ? own : configured;
+    if (!Files.exists(archive.resolve(NodeIdentity.FILE_NAME))) {
+      return Optional.empty();
+    }
+    // Another node's archive serves as well: all nodes have the same committed records.
+    NodeIdentity owner = NodeIdentity.read(archive);
+    if (!owner.clusterName().equals(clusterName)) {
+      throw new JournalException(
+          archive + " is the archive of " + owner + ". Give one of cluster '" + clusterName + "'");
+    }
+    return Optional.of(archive);
   }
 
   private boolean tryClaim(Path directory, NodeIdentity self) throws IOException {

@@ -7,14 +7,16 @@ import io.hotpair.engine.internal.session.Session;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.JournalScan;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Replays a node's journal through a service: the same records in the same order give the same
@@ -23,7 +25,7 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 public final class JournalReplay implements AutoCloseable {
   private final Context context;
-  private final JournalScan scan;
+  private final ReplaySource scan;
   private final ReplicatedState state;
   private final RecordFlyweight record = new RecordFlyweight();
   private final RecordPlayer player = new RecordPlayer(record);
@@ -34,7 +36,7 @@ public final class JournalReplay implements AutoCloseable {
   private long timestampNs;
   private long operations;
 
-  private JournalReplay(Context context, JournalScan scan) {
+  private JournalReplay(Context context, ReplaySource scan) {
     this.context = context;
     this.scan = scan;
     state = new ReplicatedState(context.service, new Answers(), context.sessionWindow);
@@ -49,8 +51,7 @@ public final class JournalReplay implements AutoCloseable {
           context.directory
               + " begins with record "
               + scan.firstSequence()
-              + ": a replay without a snapshot needs every record from 1 on; begin with a snapshot"
-              + " of the node (--from-snapshot), or take an archived copy that has all records");
+              + ": a replay without a snapshot needs every record from 1 on. Start from a snapshot (--from-snapshot), add the archive (--archive), or replay a backup");
     }
   }
 
@@ -66,7 +67,7 @@ public final class JournalReplay implements AutoCloseable {
    */
   public static JournalReplay open(Context context) {
     context.conclude();
-    JournalScan scan = JournalScan.open(context.directory, context.firstRecord());
+    ReplaySource scan = new ReplaySource(context.directory, context.archive, context.firstRecord());
     try {
       return new JournalReplay(context, scan);
     } catch (RuntimeException e) {
@@ -139,6 +140,24 @@ public final class JournalReplay implements AutoCloseable {
    */
   public boolean hasLaterRecord() {
     return isPending;
+  }
+
+  /**
+   * Runs the service's {@link ReplicatedService#onQuery} on the state after the last applied
+   * record. Call it after {@link #run}, or between steps.
+   *
+   * @param query the bytes that a client would send.
+   * @return the service's response.
+   * @throws RuntimeException whatever {@code onQuery} throws. The replay can continue afterwards.
+   */
+  public byte[] query(byte[] query) {
+    ExpandableArrayBuffer response = new ExpandableArrayBuffer();
+    int length = state.onQuery(new UnsafeBuffer(query), 0, query.length, response);
+    if (length < 0 || length > response.capacity()) {
+      throw new IllegalStateException(
+          "onQuery returned " + length + ", which is not the length of what it wrote");
+    }
+    return Arrays.copyOf(response.byteArray(), length);
   }
 
   /**
@@ -238,6 +257,7 @@ public final class JournalReplay implements AutoCloseable {
     private static final int DEFAULT_SESSION_WINDOW = 4096;
 
     private Path directory;
+    private Path archive;
     private ReplicatedService service;
     private int sessionWindow = DEFAULT_SESSION_WINDOW;
     private long fromSequence = 1;
@@ -299,6 +319,17 @@ public final class JournalReplay implements AutoCloseable {
      */
     public Context directory(Path value) {
       directory = value;
+      return this;
+    }
+
+    /**
+     * Sets the node's archive, from which the replay reads records that the node has pruned.
+     *
+     * @param value the node's {@code hotpair.retention.archive.dir}; none by default.
+     * @return this.
+     */
+    public Context archive(Path value) {
+      archive = value;
       return this;
     }
 

@@ -6,9 +6,9 @@ import io.hotpair.engine.internal.snapshot.Pacer;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.journal.JournalException;
-import io.hotpair.journal.JournalScan;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A snapshot as the beginning of a replay, in place of record 1. Any thread. */
 public final class ReplayStart {
@@ -41,9 +41,23 @@ public final class ReplayStart {
    * @throws NewerSnapshotException if a snapshot is of a newer format than this build reads.
    */
   public static Optional<ReplayStart> newest(Path directory, long toSequence, long untilNs) {
+    return newest(directory, null, toSequence, untilNs);
+  }
+
+  /**
+   * Like {@link #newest(Path, long, long)}, for a replay that also reads the node's archive.
+   *
+   * @param directory of the node; it may be running.
+   * @param archive its {@code hotpair.retention.archive.dir}, or null.
+   * @param toSequence last record that is wanted.
+   * @param untilNs time up to which records are wanted, in nanoseconds since 1970-01-01T00:00Z.
+   * @return empty if there is no such snapshot.
+   */
+  public static Optional<ReplayStart> newest(
+      Path directory, @Nullable Path archive, long toSequence, long untilNs) {
     long firstSequence;
-    try (JournalScan scan = JournalScan.open(directory)) {
-      firstSequence = scan.firstSequence();
+    try (ReplaySource source = new ReplaySource(directory, archive, 1)) {
+      firstSequence = source.firstSequence();
     }
     for (SnapshotStore.Entry entry : new SnapshotStore(directory).list()) {
       if (entry.sequence() <= toSequence && entry.sequence() + 1 >= firstSequence) {
@@ -88,7 +102,7 @@ public final class ReplayStart {
   }
 
   /** Puts the snapshot's state in place; the scan begins with the record behind it. */
-  void restore(JournalScan scan, ReplicatedState state) {
+  void restore(ReplaySource scan, ReplicatedState state) {
     if (scan.firstSequence() > snapshot.sequence() + 1) {
       throw new JournalException(
           "the journal begins with record "

@@ -13,6 +13,7 @@ import io.hotpair.journal.JournalException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Stack;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -37,6 +38,13 @@ final class ReplayCommand extends Tool.OfNode {
 
   @Mixin private ServiceOption service;
   @ArgGroup private End end = new End();
+  @ArgGroup private QueryOption query;
+
+  @Option(
+      names = "--archive",
+      paramLabel = "DIR",
+      description = "Read pruned records from the node's archive (hotpair.retention.archive.dir).")
+  private Path archive;
 
   @Option(
       names = "--book",
@@ -132,10 +140,12 @@ final class ReplayCommand extends Tool.OfNode {
   @Override
   int run(Lines lines) {
     check(service.choice());
+    byte[] asked = query == null ? null : query.read();
     ReplicatedService instance = service.choiceFor(directory).newService();
     JournalReplay.Context context =
         new JournalReplay.Context()
             .directory(directory)
+            .archive(archive)
             .service(instance)
             .toSequence(toSequence())
             .untilNs(untilNs())
@@ -147,10 +157,15 @@ final class ReplayCommand extends Tool.OfNode {
       play(replay, lines);
       double seconds = (System.nanoTime() - startNs) / 1e9;
       requireEnd(replay);
+      Optional<QueryOption.Response> response =
+          Optional.ofNullable(asked).map(bytes -> QueryOption.ask(replay, bytes));
       if (isJson) {
-        summaryJson(replay, instance, seconds, lines);
+        Json summary = summaryJson(replay, instance, seconds);
+        response.ifPresent(found -> found.addTo(summary));
+        lines.print(summary);
       } else {
         summaryText(replay, instance, seconds, lines);
+        response.ifPresent(found -> found.print(lines));
       }
     }
     return FINE;
@@ -177,18 +192,24 @@ final class ReplayCommand extends Tool.OfNode {
   /** The snapshot to begin with; null for record 1. */
   private ReplayStart snapshot() {
     if (snapshot == null) {
-      return null;
+      // A query needs only the final state. The other outputs cover the records on the way to it.
+      boolean isFinalStateEnough = query != null && session == null && digestInterval == 0;
+      return isFinalStateEnough ? newestSnapshot().orElse(null) : null;
     }
     if (!snapshot.equals(NEWEST)) {
       return ReplayStart.of(Path.of(snapshot));
     }
-    return ReplayStart.newest(directory, toSequence(), untilNs())
+    return newestSnapshot()
         .orElseThrow(
             () ->
                 new SnapshotException(
                     directory
                         + " has no whole snapshot before the end that is asked for, from which its"
                         + " journal goes on: name one with --from-snapshot FILE"));
+  }
+
+  private Optional<ReplayStart> newestSnapshot() {
+    return ReplayStart.newest(directory, archive, toSequence(), untilNs());
   }
 
   private ReplayListener listener(Lines lines) {
@@ -268,8 +289,7 @@ final class ReplayCommand extends Tool.OfNode {
         : "from the snapshot of record " + replay.snapshotSequence() + ", ";
   }
 
-  private void summaryJson(
-      JournalReplay replay, ReplicatedService instance, double seconds, Lines lines) {
+  private Json summaryJson(JournalReplay replay, ReplicatedService instance, double seconds) {
     Json json =
         new Json()
             .put("operations", replay.operations())
@@ -285,7 +305,7 @@ final class ReplayCommand extends Tool.OfNode {
     if (symbol != null) {
       json.put("book", book(instance).json());
     }
-    lines.print(json);
+    return json;
   }
 
   private BookText book(ReplicatedService instance) {
