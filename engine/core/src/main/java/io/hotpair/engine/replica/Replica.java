@@ -2,10 +2,10 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.adapter.AdapterParts;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
 import io.hotpair.engine.internal.adapter.MembershipKeeper;
 import io.hotpair.engine.internal.adapter.NodeAdapters;
-import io.hotpair.engine.internal.adapter.NodeParts;
 import io.hotpair.engine.internal.adapter.RegistrationTimings;
 import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.counters.NodeCounters;
@@ -372,7 +372,7 @@ public final class Replica implements AutoCloseable {
             settings.heartbeatIntervalNs,
             context.isInTest ? timings.withoutDiscovery() : timings),
         directory.claim(settings),
-        new NodeParts(
+        new AdapterParts(
             node,
             journal,
             keeper,

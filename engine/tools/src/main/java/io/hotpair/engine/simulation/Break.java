@@ -10,14 +10,13 @@ import java.util.function.Supplier;
  */
 public enum Break {
   /** P5: a node takes it that the others hold whatever it holds itself. */
-  APPLY_BEFORE_COMMIT("P5", atNodes(Message.Ack.class, NodeBreaks::holdingAll)),
+  APPLY_BEFORE_COMMIT("P5", atNodes(NodeBreaks::holdingAll)),
   /** P4: the primary sends a record that is not in its journal yet. */
   SEND_BEFORE_JOURNALING("P4", DiskBreaks.SendBeforeJournaling::new),
   /** P2: a restarted node takes its place in a view that names an incarnation before it. */
-  ACCEPT_AN_OLDER_INCARNATIONS_VIEW(
-      "P2", atNodes(Message.ViewTold.class, NodeBreaks::namingThisIncarnation)),
+  ACCEPT_AN_OLDER_INCARNATIONS_VIEW("P2", atNodes(NodeBreaks::namingThisIncarnation)),
   /** P8 b: only the primary knows that it admits somebody. */
-  ADMIT_BY_TELLING_ONLY_THE_PRIMARY("P8b", 3, atNodes(Message.class, NodeBreaks::bindingNobody)),
+  ADMIT_BY_TELLING_ONLY_THE_PRIMARY("P8b", 3, atNodes(NodeBreaks::bindingNobody)),
   /** P6: a follower keeps all of its journal that is not longer than the primary's. */
   CUT_BY_LENGTH_INSTEAD_OF_BY_EPOCH("P6", NodeBreaks.CutByLength::new),
   /** P6: a follower does not ask again until both name the same epoch for the last record left. */
@@ -25,13 +24,13 @@ public enum Break {
   /** P7: the watchdog makes a node primary that is not in the view. */
   PROMOTE_A_NODE_THAT_IS_NOT_A_MEMBER("P7", WatchdogBreaks.PromoteOutsider::new),
   /** P5: a hold that was said in another epoch counts in this one. */
-  ACK_WITHOUT_THE_EPOCH("P5", atNodes(Message.Ack.class, NodeBreaks::inThisEpoch)),
+  ACK_WITHOUT_THE_EPOCH("P5", atNodes(NodeBreaks::inThisEpoch)),
   /** P5: what an earlier incarnation held counts for the later one. */
   COUNT_AN_EARLIER_INCARNATIONS_ACKS("P5", NodeBreaks.HoldsOfEarlierIncarnation::new),
   /** P2: a node believes a view that was sent to an incarnation before it. */
   BELIEVE_A_VIEW_ADDRESSED_TO_AN_EARLIER_INCARNATION(
       "P2",
-      atNodes(Message.ViewTold.class, NodeBreaks::toThisIncarnation),
+      atNodes(NodeBreaks::toThisIncarnation),
       Fault.ISOLATE_PRIMARY,
       Fault.REPEAT,
       Fault.BLINK_AFTER_PROMOTION),
@@ -43,7 +42,7 @@ public enum Break {
   ADMIT_BY_AN_EARLIER_VIEWS_REQUEST(
       "P8b",
       3,
-      atWatchdogs(Message.OfPeer.class, WatchdogBreaks::ofThisView),
+      atWatchdogs(WatchdogBreaks::ofThisView),
       Fault.CUT_WATCHDOG,
       Fault.DELAY,
       Fault.LOSS,
@@ -86,18 +85,17 @@ public enum Break {
   /** P8 a: a snapshot is taken of records that are not forced, and the journal is pruned. */
   FORGET_TO_FORCE_BEFORE_A_SNAPSHOT("P8a", Fault.SNAPSHOT, Fault.POWER_LOSS),
   /** I4: rules are raised that a member cannot apply. */
-  RAISE_RULES_AHEAD_OF_A_MEMBER("I4", atNodes(Message.Heartbeat.class, NodeBreaks::ofNewestBuild)),
+  RAISE_RULES_AHEAD_OF_A_MEMBER("I4", atNodes(NodeBreaks::ofNewestBuild)),
   /** I4: rules are raised while a node is away, which may come back with the build that it had. */
   RAISE_RULES_WHILE_A_NODE_IS_AWAY("I4", Fault.UPGRADE, Fault.CRASH),
   /** I4: the wire's version rises though the last watchdog has never had the newer build. */
   RAISE_THE_WIRE_WITHOUT_A_WATCHDOG("I4", Fault.MIXED_WIRE),
   /** I4: a build is let in that does not speak the pair's version of the wire. */
-  LET_IN_A_BUILD_THAT_IS_TOO_NEW(
-      "I4", atWatchdogs(Message.Claimed.class, WatchdogBreaks::ofAnyBuild), Fault.MIXED_WIRE),
+  LET_IN_A_BUILD_THAT_IS_TOO_NEW("I4", atWatchdogs(WatchdogBreaks::ofAnyBuild), Fault.MIXED_WIRE),
   /** W4: a watchdog that takes over does not ask which version of the wire the nodes keep. */
   FORGET_THE_WIRE_AT_A_TAKEOVER(
       "W4",
-      atWatchdogs(Message.Promised.class, WatchdogBreaks::keepingFirstWire),
+      atWatchdogs(WatchdogBreaks::keepingFirstWire),
       Fault.MIXED_WIRE,
       Fault.WATCHDOG_CRASH,
       Fault.LOST_REGISTER),
@@ -108,7 +106,7 @@ public enum Break {
   /** I2: an earlier copy of the directory passes for what served. */
   FORGET_WHAT_A_DIRECTORY_HAD("I2", Fault.LOST_DIRECTORY, Fault.CRASH_ALL, Fault.CRASH),
   /** I3: a node listens to the watchdog of another pair. */
-  LISTEN_TO_ANOTHER_PAIR("I3", Fault.OTHER_PAIR, Fault.CRASH),
+  LISTEN_TO_ANOTHER_PAIR("I3", atNodes(NodeBreaks::ofThisCluster), Fault.OTHER_PAIR, Fault.CRASH),
   /** I6: what one client asks for stops every node. */
   STOP_AT_A_LONG_ANSWER("I6", Fault.LONG_ANSWER),
   /** I5: a command that was left in a start script acts again. */
@@ -134,8 +132,7 @@ public enum Break {
   /** W2: a node that has died does not know any more which watchdog it promised to follow. */
   FORGET_A_PROMISE("W2"),
   /** W3: a watchdog decides though a member may go on under the one before it. */
-  TAKE_OVER_WITHOUT_ALL_MEMBERS(
-      "W3", atWatchdogs(Message.Promised.class, WatchdogBreaks::asIfAlone)),
+  TAKE_OVER_WITHOUT_ALL_MEMBERS("W3", atWatchdogs(WatchdogBreaks::asIfAlone)),
   /** W3: nobody knows any more whom a primary that has died wanted to be admitted. */
   FORGET_WHO_IS_BEING_ADMITTED("W3", IsolatedPrimary.ForgettingTheNewcomer::new, Fault.LOSS),
   /** W4: a node answers alone under a view that a loss of power takes from its disk. */
@@ -145,18 +142,18 @@ public enum Break {
   /** O4: a snapshot counts, and what its state has said may be lost with the host's power. */
   FORGET_TO_FORCE_OUTPUTS_BEFORE_A_SNAPSHOT("O4", Fault.POWER_LOSS, Fault.SNAPSHOT, Fault.CRASH),
   /** O1: two outputs of a stream have the same number. */
-  GIVE_AN_OUTPUTS_NUMBER_TWICE("O1"),
+  GIVE_AN_OUTPUTS_NUMBER_TWICE("O1", fromNodes(NodeBreaks::numberedTwice)),
   /** O3: a follower takes what each node sends. */
   TAKE_AN_OUTPUT_OF_EACH_NODE("O3"),
   /** O9: what another component says is followed from another place than where the state is. */
   LEAVE_AN_OUTPUT_OF_A_LINK_OUT("O9"),
   /** Linearizable reads: a question is answered without a place in the order of operations. */
-  ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND(
-      "linearizable reads", atNodes(Message.Query.class, NodeBreaks::unsequenced)),
+  ANSWER_A_QUESTION_FROM_THE_STATE_AT_HAND("linearizable reads", atNodes(NodeBreaks::unsequenced)),
   /** True time: a record's time is that of the primary's host, whatever the others' clocks show. */
-  BELIEVE_ONE_CLOCK("true time", Fault.CLOCK_HOURS_OFF, Fault.CRASH),
+  BELIEVE_ONE_CLOCK(
+      "true time", atNodes(NodeBreaks::withOwnClock), Fault.CLOCK_HOURS_OFF, Fault.CRASH),
   /** Exactly once: an operation that is offered again gets no answer. */
-  FORGET_THE_REPLY_CACHE("exactly once");
+  FORGET_THE_REPLY_CACHE("exactly once", fromNodes(NodeBreaks::withoutRepeats));
 
   private final String rule;
   private final int leastNodes;
@@ -222,26 +219,35 @@ public enum Break {
     }
   }
 
-  /** Changes each message of a type that reaches a node. */
-  private static <M extends Message> Supplier<Sabotage> atNodes(
-      Class<M> type, BiFunction<SimNode, M, Message> change) {
+  /** Edits each frame that reaches a node. */
+  private static Supplier<Sabotage> atNodes(BiFunction<SimNode, Frame, Frame> edit) {
     return () ->
         new Sabotage() {
           @Override
-          public Message arriving(SimNode node, Message message) {
-            return type.isInstance(message) ? change.apply(node, type.cast(message)) : message;
+          public Frame arriving(SimNode node, Frame frame) {
+            return edit.apply(node, frame);
           }
         };
   }
 
-  /** Changes each message of a type that reaches a watchdog. */
-  private static <M extends Message> Supplier<Sabotage> atWatchdogs(
-      Class<M> type, BiFunction<SimWatchdog, M, Message> change) {
+  /** Edits each frame that a node sends. */
+  private static Supplier<Sabotage> fromNodes(BiFunction<SimNode, Frame, Frame> edit) {
     return () ->
         new Sabotage() {
           @Override
-          public Message arriving(SimWatchdog watchdog, Message message) {
-            return type.isInstance(message) ? change.apply(watchdog, type.cast(message)) : message;
+          public Frame leaving(SimNode node, Frame frame) {
+            return edit.apply(node, frame);
+          }
+        };
+  }
+
+  /** Edits each frame that reaches a watchdog. */
+  private static Supplier<Sabotage> atWatchdogs(BiFunction<SimWatchdog, Frame, Frame> edit) {
+    return () ->
+        new Sabotage() {
+          @Override
+          public Frame arriving(SimWatchdog watchdog, Frame frame) {
+            return edit.apply(watchdog, frame);
           }
         };
   }

@@ -9,7 +9,7 @@ final class Channel {
   private final Deque<Envelope> envelopes = new ArrayDeque<>();
   private long lastArrivalNs;
 
-  private record Envelope(Message message, long arrivalNs) {}
+  private record Envelope(Frame frame, long arrivalNs) {}
 
   Channel(Station from) {
     this.from = from;
@@ -19,15 +19,15 @@ final class Channel {
     return from;
   }
 
-  void add(Message message, long arrivalNs) {
+  void add(Frame frame, long arrivalNs) {
     lastArrivalNs = Math.max(lastArrivalNs, arrivalNs);
-    envelopes.addLast(new Envelope(message, lastArrivalNs));
+    envelopes.addLast(new Envelope(frame, lastArrivalNs));
   }
 
   /** The next message that has arrived, null if there is none. */
-  Message peek(long nowNs) {
+  Frame peek(long nowNs) {
     Envelope first = envelopes.peekFirst();
-    return first == null || first.arrivalNs() > nowNs ? null : first.message();
+    return first == null || first.arrivalNs() > nowNs ? null : first.frame();
   }
 
   void remove() {

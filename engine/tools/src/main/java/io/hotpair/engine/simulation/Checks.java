@@ -7,11 +7,14 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.session.OutputStreams;
 import io.hotpair.engine.internal.session.Session;
+import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
 import java.util.List;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -62,7 +65,11 @@ final class Checks {
   }
 
   /** P12: nothing waits for an observer, so no primary has it admitted. */
-  void onAdmitRequest(PeerMessage.AdmitRequest request) {
+  void onAdmitRequest(Frame frame) {
+    PeerMessage.AdmitRequest request =
+        (PeerMessage.AdmitRequest)
+            PeerFrame.decode(
+                frame.templateId(), frame.buffer(), MessageHeaderDecoder.ENCODED_LENGTH);
     if (request.newcomer().nodeId() >= world.swarm().nodes()) {
       throw new Violation("observers-do-not-count", request + " is about an observer");
     }
@@ -294,6 +301,10 @@ final class Checks {
 
   /** What was answered must be in some journal at the end; everyone being level is judged apart. */
   void atEnd() {
+    FrameRejections rejections = world.rejections();
+    if (rejections.total() > rejections.count(FrameRejections.Reason.CLUSTER)) {
+      throw new Violation("frames-are-valid", rejections.toString());
+    }
     long longest = 0;
     for (SimNode node : world.processes()) {
       longest = node.isObserver() ? longest : Math.max(longest, node.disk().last());

@@ -2,15 +2,19 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Seat;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.engine.simulation.FrameEdits.Ack;
+import io.hotpair.engine.simulation.FrameEdits.SentView;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.RecordWriter;
 import io.hotpair.journal.sbe.AdmitEncoder;
 import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.sbe.AnswerStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -19,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Breaks of what nodes hear and say; {@link Break} names the rule of each. */
 final class NodeBreaks {
   private static final long EVERYTHING = Long.MAX_VALUE / 2;
-  private static final RuleVersions ALL_RULES = new RuleVersions(1_000, 1_000);
+  private static final int ALL_RULES = 1_000;
 
   /** Often enough to show, seldom enough for the rest to go on. */
   private static final int ONE_NUMBER_IN = 64;
@@ -27,93 +31,118 @@ final class NodeBreaks {
   private NodeBreaks() {}
 
   /** Every member but the primary seems to hold everything. */
-  static Message holdingAll(SimNode node, Message.Ack ack) {
-    return ack.fromId() == node.protocol().view().primaryId()
-        ? ack
-        : ack.claiming(ack.fromIncarnation(), ack.epoch(), EVERYTHING);
+  static Frame holdingAll(SimNode node, Frame frame) {
+    return FrameEdits.ack(
+        frame,
+        ack ->
+            ack.fromId() == node.protocol().view().primaryId()
+                ? ack
+                : new Ack(ack.fromId(), ack.incarnation(), ack.epoch(), EVERYTHING));
   }
 
-  /** Whatever epoch a hold was said in, it is taken as said in the epoch in force. */
-  static Message inThisEpoch(SimNode node, Message.Ack ack) {
-    return ack.claiming(ack.fromIncarnation(), node.protocol().view().epoch(), ack.held());
+  /** An ack of any epoch counts in the current one. */
+  static Frame inThisEpoch(SimNode node, Frame frame) {
+    long epoch = node.protocol().view().epoch();
+    return FrameEdits.ack(
+        frame, ack -> new Ack(ack.fromId(), ack.incarnation(), epoch, ack.held()));
   }
 
-  /** A node that a view names is a member of it, in whatever incarnation. */
-  static Message namingThisIncarnation(SimNode node, Message.ViewTold told) {
-    View view = told.view();
-    if (view.incarnationOf(node.id()) == 0) {
-      return told;
-    }
-    List<Member> members = new ArrayList<>();
-    for (Member member : view.members()) {
-      members.add(
-          member.nodeId() == node.id() ? new Member(node.id(), node.incarnation()) : member);
-    }
-    View changed =
-        new View(view.version(), view.epoch(), view.primaryId(), members, view.isForced());
-    return told.with(told.kept().with(changed));
+  /** A node regards itself as a member of every view that names any of its incarnations. */
+  static Frame namingThisIncarnation(SimNode node, Frame frame) {
+    return node.incarnation() == 0
+        ? frame
+        : FrameEdits.view(
+            frame,
+            sent -> {
+              View view = sent.kept().view();
+              List<Member> members = new ArrayList<>(view.members());
+              members.replaceAll(
+                  member -> member.nodeId() == node.id() ? node.protocol().self() : member);
+              View changed =
+                  new View(
+                      view.version(), view.epoch(), view.primaryId(), members, view.isForced());
+              return new SentView(sent.kept().with(changed), sent.target());
+            });
   }
 
-  /** A node takes every view that reaches it as sent to itself. */
-  static Message toThisIncarnation(SimNode node, Message.ViewTold told) {
-    return new Message.ViewTold(
-        told.kept(), told.targetId(), node.incarnation(), told.hostTimeNs());
+  /** A node accepts views that were sent to an earlier incarnation. */
+  static Frame toThisIncarnation(SimNode node, Frame frame) {
+    return FrameEdits.view(
+        frame,
+        sent ->
+            sent.target().nodeId() == node.id()
+                ? new SentView(sent.kept(), node.protocol().self())
+                : sent);
   }
 
   /** Every other node seems to have the newest build. */
-  static Message ofNewestBuild(SimNode node, Message.Heartbeat beat) {
-    return beat.with(beat.report(), ALL_RULES);
+  static Frame ofNewestBuild(SimNode node, Frame frame) {
+    return FrameEdits.heartbeat(
+        frame, (sent, copy) -> copy.hotpairRules(ALL_RULES).serviceRules(ALL_RULES));
   }
 
-  /** A question that is to be sequenced is answered at once, from whatever state a node has. */
-  static Message unsequenced(SimNode node, Message.Query query) {
-    return query.isSequenced()
-        ? new Message.Query(query.sessionId(), query.number(), false, 0, query.isAgain())
-        : query;
+  /** Every other host's clock seems to agree with this node's. */
+  static Frame withOwnClock(SimNode node, Frame frame) {
+    return FrameEdits.hostTime(frame, node.clocks().hostTimeNs());
+  }
+
+  /** Frames of another cluster pass the cluster filter. */
+  static Frame ofThisCluster(SimNode node, Frame frame) {
+    return frame.clusterId() == ClusterId.UNKNOWN ? frame : frame.from(Swarm.CLUSTER_ID);
+  }
+
+  /** A linearizable query is answered at once, from whatever state a node has. */
+  static Frame unsequenced(SimNode node, Frame frame) {
+    return FrameEdits.query(
+        frame,
+        (sent, copy) -> {
+          if (sent.atLeast() == IngressHandler.SEQUENCED) {
+            copy.atLeast(0);
+          }
+        });
   }
 
   /** The Admit record that reaches the others is of a version long past, and binds nobody. */
-  static Message bindingNobody(SimNode node, Message message) {
-    if (message instanceof Message.LiveRecord live) {
-      return new Message.LiveRecord(unbinding(live.bytes()));
-    }
-    return message instanceof Message.CatchUpRecord caught
-        ? new Message.CatchUpRecord(
-            caught.targetIncarnation(), caught.epoch(), unbinding(caught.bytes()))
-        : message;
+  static Frame bindingNobody(SimNode node, Frame frame) {
+    return FrameEdits.record(
+        frame,
+        buffer -> {
+          RecordFlyweight record = new RecordFlyweight().wrap(buffer, 0, buffer.capacity());
+          if (record.kind() == RecordKind.ADMIT) {
+            new AdmitEncoder().wrap(buffer, record.payloadOffset()).version(0);
+            new RecordWriter().wrap(buffer, 0, buffer.capacity()).seal();
+          }
+        });
   }
 
-  private static byte[] unbinding(byte[] bytes) {
-    UnsafeBuffer copy = new UnsafeBuffer(bytes.clone());
-    RecordFlyweight record = new RecordFlyweight().wrap(copy, 0, bytes.length);
-    if (record.kind() == RecordKind.ADMIT) {
-      new AdmitEncoder().wrap(copy, record.payloadOffset()).version(0);
-      new RecordWriter().wrap(copy, 0, bytes.length).seal();
-    }
-    return copy.byteArray();
+  /** Now and then an output has the number of the previous one. */
+  static Frame numberedTwice(SimNode node, Frame frame) {
+    return FrameEdits.output(
+        frame,
+        buffer -> {
+          RecordFlyweight output = new RecordFlyweight().wrap(buffer, 0, buffer.capacity());
+          long number = output.clientSequence();
+          if (number % ONE_NUMBER_IN == 0) {
+            UnsafeBuffer changed = new UnsafeBuffer(new byte[buffer.capacity()]);
+            RecordWriter writer = new RecordWriter();
+            writer.encode(
+                changed,
+                0,
+                output.kind(),
+                output.sessionId(),
+                number - 1,
+                buffer,
+                output.payloadOffset(),
+                output.payloadLength());
+            writer.stamp(output.epoch(), output.sequence(), output.timestampNs()).seal();
+            buffer.putBytes(0, changed, 0, changed.capacity());
+          }
+        });
   }
 
-  /** An output, which has the number of the one before it now and then. */
-  static byte[] numberedTwice(byte[] record) {
-    UnsafeBuffer buffer = new UnsafeBuffer(record);
-    RecordFlyweight output = new RecordFlyweight().wrap(buffer, 0, record.length);
-    long number = output.clientSequence();
-    if (number % ONE_NUMBER_IN != 0) {
-      return record;
-    }
-    UnsafeBuffer changed = new UnsafeBuffer(new byte[record.length]);
-    RecordWriter writer = new RecordWriter();
-    writer.encode(
-        changed,
-        0,
-        output.kind(),
-        output.sessionId(),
-        number - 1,
-        buffer,
-        output.payloadOffset(),
-        output.payloadLength());
-    writer.stamp(output.epoch(), output.sequence(), output.timestampNs()).seal();
-    return changed.byteArray();
+  /** A retried operation gets no answer. */
+  static Frame withoutRepeats(SimNode node, Frame frame) {
+    return FrameEdits.isAnswer(frame, AnswerStatus.REPEAT) ? null : frame;
   }
 
   /** What a node once held it holds for good, in whatever incarnation a view names it. */
@@ -128,12 +157,13 @@ final class NodeBreaks {
     private final Int2ObjectHashMap<Holds> table = new Int2ObjectHashMap<>();
 
     @Override
-    public Message arriving(SimNode node, Message message) {
-      if (!(message instanceof Message.Ack ack)) {
-        return message;
-      }
+    public Frame arriving(SimNode node, Frame frame) {
+      return FrameEdits.ack(frame, ack -> highestOfAnyIncarnation(node, ack));
+    }
+
+    private Ack highestOfAnyIncarnation(SimNode node, Ack ack) {
       Holds holds = holds(node, ack.fromId());
-      holds.incarnation = Math.max(holds.incarnation, ack.fromIncarnation());
+      holds.incarnation = Math.max(holds.incarnation, ack.incarnation());
       if (ack.epoch() > holds.epoch) {
         holds.epoch = ack.epoch();
         holds.held = ack.held();
@@ -141,7 +171,8 @@ final class NodeBreaks {
         holds.held = Math.max(holds.held, ack.held());
       }
       long inView = node.protocol().view().incarnationOf(ack.fromId());
-      return ack.claiming(inView > 0 ? inView : holds.incarnation, holds.epoch, holds.held);
+      return new Ack(
+          ack.fromId(), inView > 0 ? inView : holds.incarnation, holds.epoch, holds.held);
     }
 
     private Holds holds(SimNode node, int fromId) {
@@ -161,8 +192,14 @@ final class NodeBreaks {
     public void beforeStep(SimNode node) {
       ReplicaProtocol protocol = node.protocol();
       if (protocol.isFollowing() && !protocol.isAligned()) {
-        node.output()
-            .ack(protocol.view().epoch(), node.journal().lastSequence(), protocol.committed());
+        node.streams()
+            .acks()
+            .ack(
+                node.id(),
+                node.incarnation(),
+                protocol.view().epoch(),
+                node.journal().lastSequence(),
+                protocol.committed());
       }
     }
   }
@@ -170,19 +207,20 @@ final class NodeBreaks {
   /** The primary answers that the journals agree as far as both of them reach. */
   static final class CutByLength implements Sabotage {
     @Override
-    public PeerMessage leaving(SimNode node, PeerMessage message) {
-      if (!(message instanceof PeerMessage.AlignReply reply)) {
-        return message;
-      }
-      return new PeerMessage.AlignReply(
-          reply.fromId(),
-          reply.to(),
-          reply.epoch(),
-          reply.askedEpoch(),
-          reply.askedSequence(),
-          reply.askedEpoch(),
-          Math.min(reply.askedSequence(), node.journal().lastSequence()),
-          reply.firstSequence());
+    public Frame leaving(SimNode node, Frame frame) {
+      return FrameEdits.peer(
+          frame,
+          PeerMessage.AlignReply.class,
+          reply ->
+              new PeerMessage.AlignReply(
+                  reply.fromId(),
+                  reply.to(),
+                  reply.epoch(),
+                  reply.askedEpoch(),
+                  reply.askedSequence(),
+                  reply.askedEpoch(),
+                  Math.min(reply.askedSequence(), node.journal().lastSequence()),
+                  reply.firstSequence()));
     }
   }
 
@@ -192,21 +230,20 @@ final class NodeBreaks {
    */
   static final class AskForThePrefixOnce extends PrimaryMoves {
     @Override
-    public Message arriving(SimNode node, Message message) {
-      if (!(message instanceof Message.OfPeer peer
-          && peer.said() instanceof PeerMessage.AlignReply reply)) {
-        return message;
-      }
-      return new Message.OfPeer(
-          new PeerMessage.AlignReply(
-              reply.fromId(),
-              reply.to(),
-              reply.epoch(),
-              reply.askedEpoch(),
-              reply.askedSequence(),
-              node.journal().epochs().floorEpoch(reply.prefixEpoch()),
-              reply.prefixEnd(),
-              reply.firstSequence()));
+    public Frame arriving(SimNode node, Frame frame) {
+      return FrameEdits.peer(
+          frame,
+          PeerMessage.AlignReply.class,
+          reply ->
+              new PeerMessage.AlignReply(
+                  reply.fromId(),
+                  reply.to(),
+                  reply.epoch(),
+                  reply.askedEpoch(),
+                  reply.askedSequence(),
+                  node.journal().epochs().floorEpoch(reply.prefixEpoch()),
+                  reply.prefixEnd(),
+                  reply.firstSequence()));
     }
   }
 
@@ -222,10 +259,12 @@ final class NodeBreaks {
     private int asked;
 
     @Override
-    public PeerMessage leaving(SimNode node, PeerMessage message) {
-      if (!(message instanceof PeerMessage.AdmitRequest request)) {
-        return message;
-      }
+    public Frame leaving(SimNode node, Frame frame) {
+      return FrameEdits.peer(
+          frame, PeerMessage.AdmitRequest.class, request -> onRequest(node, request));
+    }
+
+    private PeerMessage.AdmitRequest onRequest(SimNode node, PeerMessage.AdmitRequest request) {
       asked = request.equals(last) ? asked + 1 : 1;
       last = request;
       if (asked == PATIENCE) {
@@ -243,16 +282,18 @@ final class NodeBreaks {
     private Member observer;
 
     @Override
-    public Message arriving(SimNode node, Message message) {
-      if (observer == null
-          || !(message instanceof Message.ViewTold told)
-          || told.kept().seats().isEmpty()) {
-        return message;
+    public Frame arriving(SimNode node, Frame frame) {
+      return observer == null ? frame : FrameEdits.view(frame, this::withObserver);
+    }
+
+    private SentView withObserver(SentView sent) {
+      KeptView kept = sent.kept();
+      if (kept.seats().isEmpty()) {
+        return sent;
       }
-      KeptView kept = told.kept();
       List<Seat> seats = new ArrayList<>(kept.seats());
       seats.add(new Seat(observer, seats.get(0).home()));
-      return told.with(kept.with(seats));
+      return new SentView(kept.with(seats), sent.target());
     }
 
     @Override
@@ -261,7 +302,14 @@ final class NodeBreaks {
       long epoch = protocol.view().epoch();
       if (node.isObserver() && epoch > 0 && node.journal().epochs().lastEpoch() == epoch) {
         observer = protocol.self();
-        node.output().ack(epoch, node.journal().lastSequence(), protocol.committed());
+        node.streams()
+            .acks()
+            .ack(
+                node.id(),
+                node.incarnation(),
+                epoch,
+                node.journal().lastSequence(),
+                protocol.committed());
       }
     }
   }

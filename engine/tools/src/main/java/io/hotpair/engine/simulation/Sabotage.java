@@ -1,7 +1,5 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
-
 /**
  * A deliberate break of one rule, made from outside: by changing what the production code is told,
  * or what becomes of what it does. One object for each world. The default breaks nothing.
@@ -18,18 +16,18 @@ interface Sabotage {
   }
 
   /** A message that reaches a node. */
-  default Message arriving(SimNode node, Message message) {
-    return message;
+  default Frame arriving(SimNode node, Frame frame) {
+    return frame;
   }
 
   /** A message that reaches the watchdog. */
-  default Message arriving(SimWatchdog watchdog, Message message) {
-    return message;
+  default Frame arriving(SimWatchdog watchdog, Frame frame) {
+    return frame;
   }
 
-  /** Something rare that a node says to another, or to the watchdog; null if it is kept back. */
-  default PeerMessage leaving(SimNode node, PeerMessage message) {
-    return message;
+  /** A control frame or an answer that a node sends. Returns null to drop it. */
+  default Frame leaving(SimNode node, Frame frame) {
+    return frame;
   }
 
   /** A node begins a step. */

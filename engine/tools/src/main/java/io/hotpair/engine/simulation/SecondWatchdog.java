@@ -2,22 +2,33 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
-import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.sbe.PromiseDecoder;
 
 /** A watchdog that runs with a copy of the register, and hears all that the first one hears. */
 final class SecondWatchdog implements ViewSender {
   private final SimRegister register;
   private final WatchdogProtocol protocol;
 
-  SecondWatchdog(SimRegister register, Roster roster, WatchdogTimings timings, long nowNs) {
+  private final WatchdogWire wire;
+  private final SimClock clock;
+  private final World world;
+
+  SecondWatchdog(World world, SimRegister register, Roster roster, SimClock clock) {
+    this.world = world;
     this.register = register;
-    protocol = new WatchdogProtocol(register, roster, this, WatchdogEvents.NONE, timings, nowNs);
+    this.clock = clock;
+    WatchdogTimings timings = world.swarm().watchdogTimings();
+    protocol =
+        new WatchdogProtocol(
+            register, roster, this, WatchdogEvents.NONE, timings, clock.monotonicNs(world.nowNs()));
+    wire = new WatchdogWire(world, register, roster, clock, frame -> {});
+    wire.deliverTo(protocol);
   }
 
   @Override
@@ -33,13 +44,12 @@ final class SecondWatchdog implements ViewSender {
     }
   }
 
-  void onHeartbeat(NodeReport report, long nowNs) {
-    protocol.onHeartbeat(report, nowNs);
-    protocol.onTick(nowNs);
-  }
-
-  void onClaim(Claim claim, long nowNs) {
-    protocol.onClaim(claim, nowNs);
+  /** No node receives this watchdog's requests, so it gets no promises. */
+  void receive(Frame frame) {
+    if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {
+      wire.receive(frame);
+      protocol.onTick(clock.monotonicNs(world.nowNs()));
+    }
   }
 
   SimRegister register() {

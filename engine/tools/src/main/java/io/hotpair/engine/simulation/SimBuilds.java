@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.SpeakerIds;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
+import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.Arrays;
@@ -31,7 +32,7 @@ final class SimBuilds {
   SimBuilds(World world, int endpoints) {
     this.world = world;
     installed = new int[endpoints];
-    Arrays.fill(installed, FIRST);
+    Arrays.fill(installed, world.swarm().has(Fault.MIXED_WIRE) ? FIRST : SpeaksFrame.OWN.newest());
     running = installed.clone();
     newestEverRun = installed.clone();
   }

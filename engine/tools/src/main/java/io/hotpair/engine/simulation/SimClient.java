@@ -1,10 +1,20 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.client.AnsweredPolicy;
+import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.SendAgainPolicy;
+import io.hotpair.transport.AnswerAdapter;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.FrameReceiver;
+import io.hotpair.transport.IngressPublisher;
+import io.hotpair.transport.SendResult;
+import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.FollowDecoder;
+import io.hotpair.transport.sbe.KeepAliveDecoder;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -32,7 +42,9 @@ final class SimClient {
   private final boolean[] isAnswered = new boolean[Swarm.SESSION_WINDOW];
   private final byte[][] operations = new byte[Swarm.SESSION_WINDOW][];
   private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
-  private final List<Message> first = new ArrayList<>();
+  private final List<Frame> first = new ArrayList<>();
+  private final IngressPublisher ingress;
+  private final FrameReceiver receiver;
   private Station station;
   private SendAgainPolicy sendAgain;
   private AnsweredPolicy answeredPolicy;
@@ -58,6 +70,10 @@ final class SimClient {
     this.endpoint = endpoint;
     this.chance = chance;
     name = "client-" + index;
+    ClusterId cluster = new ClusterId((other, source) -> {});
+    cluster.set(Swarm.CLUSTER_ID);
+    ingress = new IngressPublisher(new SimSink(StreamType.INGRESS, cluster, this::send));
+    receiver = new FrameReceiver(new AnswerAdapter(this::onFrame, world.rejections(), cluster));
     follower = new SimFollower(world, name, index % 2 == 0 ? index : -1);
     questions = isAsking ? new SimQuestions(world, name, chance.split()) : null;
   }
@@ -72,17 +88,16 @@ final class SimClient {
       begin();
       return;
     }
-    world.network().poll(endpoint, StreamType.ANSWERS, LIMIT, nowNs, this::onAnswer);
+    world.network().poll(endpoint, StreamType.ANSWERS, LIMIT, nowNs, this::receive);
     if (!isOpen) {
       open(nowNs);
     } else {
       keepAlive(nowNs);
       offer(nowNs);
-      ask(nowNs);
-      Message.Follow follow = follower.onTime(channel());
-      if (follow != null) {
-        sendToAll(follow);
+      if (questions != null) {
+        questions.onTime(ingress, isStopped, nowNs);
       }
+      follower.onTime(ingress, channel());
     }
   }
 
@@ -110,14 +125,14 @@ final class SimClient {
     }
     if (nowNs >= nextOpenNs) {
       nextOpenNs = nowNs + OPEN_INTERVAL_NS;
-      sendToAll(new Message.SessionOpen(sessionId, 1, channel()));
+      ingress.sessionOpen(sessionId, 1, channel(), Swarm.CLUSTER_NAME);
     }
   }
 
   private void sayAnswered(boolean isOffering, long nowNs) {
     if (answeredPolicy.isDue(oldest - 1, isOffering, nowNs)) {
       answeredPolicy.onSaid(oldest - 1, nowNs);
-      sendToAll(new Message.Answered(sessionId, oldest - 1, firstNodeId));
+      ingress.answered(sessionId, oldest - 1, firstNodeId);
     }
   }
 
@@ -125,7 +140,7 @@ final class SimClient {
     sayAnswered(false, nowNs);
     if (nowNs >= nextKeepAliveNs) {
       nextKeepAliveNs = nowNs + KEEP_ALIVE_NS;
-      sendToAll(new Message.KeepAlive(sessionId));
+      ingress.keepAlive(sessionId);
     }
     if (oldest == next && !isAsking()) {
       lastAnswerNs = nowNs;
@@ -145,7 +160,7 @@ final class SimClient {
     long end = Math.min(sendAgain.end(), from + 1 + chance.below(Swarm.SESSION_WINDOW));
     for (long at = from; at < end; at++) {
       if (!isAnswered[slot(at)]) {
-        sendToAll(new Message.Offer(sessionId, at, operations[slot(at)]));
+        sendOffer(at);
       }
     }
     sendAgain.onSentBefore(end);
@@ -182,18 +197,8 @@ final class SimClient {
     atLeast[slot] = world.lastHeardAnswer();
     isAnswered[slot] = false;
     sayAnswered(true, nowNs);
-    sendToAll(new Message.Offer(sessionId, next, bytes));
+    sendOffer(next);
     next++;
-  }
-
-  private void ask(long nowNs) {
-    Message.Query query = questions == null ? null : questions.onTime(isStopped, nowNs);
-    if (query != null) {
-      sendToAll(query);
-      for (int id = world.swarm().nodes(); id < world.followers() && !query.isSequenced(); id++) {
-        world.sendToNode(station, StreamType.INGRESS, id, query, world.nowNs());
-      }
-    }
   }
 
   private boolean isAsking() {
@@ -204,26 +209,48 @@ final class SimClient {
     return (int) clientSequence & (Swarm.SESSION_WINDOW - 1);
   }
 
-  private void sendToAll(Message message) {
+  private void sendOffer(long clientSequence) {
+    buffer.wrap(operations[slot(clientSequence)]);
+    ingress.offer(sessionId, clientSequence, buffer, 0, buffer.capacity());
+  }
+
+  private SendResult send(Frame frame) {
     boolean isOfSession =
-        !(message instanceof Message.KeepAlive || message instanceof Message.Follow);
+        !frame.is(KeepAliveDecoder.TEMPLATE_ID) && !frame.is(FollowDecoder.TEMPLATE_ID);
     if (first.size() < FIRST && isOfSession) {
-      first.add(message);
+      first.add(frame);
     }
-    for (int node = 0; node < world.swarm().nodes(); node++) {
-      world.sendToNode(station, StreamType.INGRESS, node, message, world.nowNs());
+    world.sendIngress(station, frame);
+    return SendResult.SENT;
+  }
+
+  private boolean receive(Frame frame) {
+    return receiver.receive(frame.clusterId(), frame.buffer());
+  }
+
+  private void onFrame(
+      int nodeId,
+      AnswerStatus status,
+      long toSessionId,
+      long clientSequence,
+      long sequence,
+      DirectBuffer payload,
+      int offset,
+      int length) {
+    if (toSessionId != sessionId) {
+      return;
+    }
+    byte[] bytes = new byte[length];
+    payload.getBytes(offset, bytes);
+    Answer answer = new Answer(nodeId, status, clientSequence, sequence, bytes);
+    if (Following.isAbout(status)) {
+      follower.onAnswer(answer);
+    } else {
+      onAnswer(answer);
     }
   }
 
-  private boolean onAnswer(Message message) {
-    Message.Answer answer = (Message.Answer) message;
-    if (answer.sessionId() != sessionId) {
-      return true;
-    }
-    if (follower.isFor(answer)) {
-      follower.onAnswer(answer);
-      return true;
-    }
+  private void onAnswer(Answer answer) {
     lastAnswerNs = world.nowNs();
     switch (answer.status()) {
       case OK, REPEAT -> {
@@ -250,15 +277,15 @@ final class SimClient {
         }
       }
       case SESSION_CLOSED, SESSION_REFUSED -> lose();
+      default -> throw new Violation("answers", name + " receives " + answer.status());
     }
-    return true;
   }
 
   private boolean isWaitingFor(long clientSequence) {
     return clientSequence >= oldest && clientSequence < next && !isAnswered[slot(clientSequence)];
   }
 
-  private void take(Message.Answer answer) {
+  private void take(Answer answer) {
     long clientSequence = answer.clientSequence();
     if (!isWaitingFor(clientSequence)) {
       return;
@@ -297,8 +324,8 @@ final class SimClient {
     if (!isUp) {
       return;
     }
-    sendToAll(new Message.SessionClose(sessionId));
-    List<Message> late = List.copyOf(first);
+    ingress.sessionClose(sessionId);
+    List<Frame> late = List.copyOf(first);
     for (int node = 0; node < world.swarm().nodes(); node++) {
       if (chance.happens(0.3)) {
         long atNs = world.nowNs() + chance.about(MEAN_LATE_NS);

@@ -14,12 +14,12 @@ final class SimClock {
     this.wallOffsetNs = wallOffsetNs;
   }
 
-  /** The clocks of a host, after a random start. */
-  static SimClock random(Chance chance) {
+  /** Draws the monotonic clock and the drift from one source, the wall clock from another. */
+  static SimClock random(Chance ofBoot, Chance ofWallClock) {
     return new SimClock(
-        chance.between(-(1L << 40), 1L << 40),
-        chance.between(0.999, 1.001),
-        chance.between(-50_000_000L, 50_000_000L));
+        ofBoot.between(-(1L << 40), 1L << 40),
+        ofBoot.between(0.999, 1.001),
+        ofWallClock.between(-50_000_000L, 50_000_000L));
   }
 
   long monotonicNs(long worldNs) {

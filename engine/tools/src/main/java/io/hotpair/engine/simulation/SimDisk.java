@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.RecordCheck;
 import io.hotpair.journal.RecordFlyweight;
@@ -38,6 +39,7 @@ final class SimDisk {
   private long lockFile;
   private long volumeId;
   private long openings;
+  private long clusterId;
   private long registerId;
   private long ownVersion;
 
@@ -75,6 +77,7 @@ final class SimDisk {
     SimDisk nothing = new SimDisk(host, chance.split());
     nothing.volumeId = volumeId;
     nothing.openings = openings;
+    nothing.clusterId = clusterId;
     nothing.registerId = registerId;
     nothing.ownVersion = ownVersion;
     nothing.kept.putBack(kept);
@@ -95,6 +98,7 @@ final class SimDisk {
     }
     volumeId = other.volumeId;
     openings = other.openings;
+    clusterId = other.clusterId;
     registerId = other.registerId;
     ownVersion = other.ownVersion;
     kept.putBack(other.kept);
@@ -116,7 +120,14 @@ final class SimDisk {
     return host;
   }
 
-  /** Which file the lock is taken on: file system and inode; another one in each directory. */
+  /** The storage identity of a process that has locked this directory. */
+  Home home(String bootId, String label) {
+    int number = host.number();
+    return new Home(
+        "machine-" + number, bootId, "address-" + number, number, lockFile, volumeId, false, label);
+  }
+
+  /** Identifies the lock file. Each directory has its own. */
   long lockFile() {
     return lockFile;
   }
@@ -132,7 +143,8 @@ final class SimDisk {
   }
 
   /** Keeps for good whom the node follows, and the last view that it adopted. */
-  void keep(long register, long version) {
+  void keep(long cluster, long register, long version) {
+    clusterId = cluster;
     registerId = register;
     ownVersion = version;
   }
@@ -140,6 +152,10 @@ final class SimDisk {
   /** What it keeps of the register. */
   SimKept kept() {
     return kept;
+  }
+
+  long clusterId() {
+    return clusterId;
   }
 
   long registerId() {

@@ -1,9 +1,9 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.output.FollowRequest;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.output.OutputRecord;
-import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.transport.IngressPublisher;
+import io.hotpair.transport.sbe.AnswerStatus;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -43,39 +43,45 @@ final class SimFollower implements OutputMerge.Taker {
     asked = 0;
   }
 
-  /** What it says now; null if nothing is due. */
-  Message.Follow onTime(String channel) {
+  /** Reports its position if that is due. */
+  void onTime(IngressPublisher ingress, String channel) {
     long nowNs = world.nowNs();
     merge.onTime(nowNs);
     if (nowNs < nextNs && merge.ask() == asked) {
-      return null;
+      return;
     }
     nextNs = nowNs + merge.followIntervalNs();
     asked = merge.ask();
     String streamName = streamId < 0 ? SimService.STREAM : "";
-    return new Message.Follow(
-        new FollowRequest(
-            followerId, startedNs, asked, streamId, streamName, number, epoch, 1, channel));
+    ingress
+        .beginFollow()
+        .followerId(followerId)
+        .startedNs(startedNs)
+        .streamId(streamId)
+        .number(number)
+        .numberEpoch(epoch)
+        .ask(asked)
+        .responseStreamId(1)
+        .responseChannel(channel)
+        .streamName(streamName)
+        .clusterName(Swarm.CLUSTER_NAME);
+    ingress.follow();
   }
 
-  boolean isFor(Message.Answer answer) {
-    return answer.sessionId() == followerId && answer.status().isAboutOutputs();
-  }
-
-  void onAnswer(Message.Answer answer) {
+  void onAnswer(Answer answer) {
     long nowNs = world.nowNs();
     int nodeId = answer.fromId();
     byte[] bytes = answer.bytes();
-    if (answer.status() == AnswerChannel.Status.OUTPUT) {
+    if (answer.status() == AnswerStatus.OUTPUT) {
       frame.wrap(bytes);
       output.wrap(frame, 0, bytes.length);
       if (output.number() <= number && world.sabotage().breaks(Break.TAKE_AN_OUTPUT_OF_EACH_NODE)) {
         onOutput(output);
       }
       merge.onOutput(nodeId, output, nowNs);
-    } else if (answer.status() == AnswerChannel.Status.OUTPUTS_UP_TO) {
+    } else if (answer.status() == AnswerStatus.OUTPUTS_UP_TO) {
       merge.onUpTo(nodeId, answer.clientSequence(), nowNs);
-    } else if (answer.status() == AnswerChannel.Status.OUTPUTS_GONE) {
+    } else if (answer.status() == AnswerStatus.OUTPUTS_GONE) {
       merge.onGone(nodeId, answer.clientSequence(), nowNs);
     } else {
       merge.onRefused(new String(bytes, StandardCharsets.UTF_8));

@@ -6,10 +6,17 @@ package io.hotpair.engine.simulation;
  */
 final class SimHost {
   private final int number;
+  private final long seed;
   private long bootId = 1;
 
-  SimHost(int number) {
+  SimHost(int number, long seed) {
     this.number = number;
+    this.seed = seed;
+  }
+
+  /** The clocks of a new process. All processes of one boot share the monotonic clock. */
+  SimClock newClock(Chance chance) {
+    return SimClock.random(new Chance(Mix.of(seed, bootId)), chance);
   }
 
   int number() {

@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.transport.sbe.ViewDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,6 +12,9 @@ import java.util.function.Predicate;
 final class SimNetwork {
   private static final long MOST_LATENCY_NS = 300_000_000;
 
+  /** How many of the latest views to an endpoint may reach its next process. */
+  private static final int OLD_VIEWS = 48;
+
   private final int endpoints;
   private final Swarm.Links links;
   private final long meanFaultNs;
@@ -19,7 +23,7 @@ final class SimNetwork {
   private final boolean[][] isLosing;
   private final boolean[][] isHolding;
   private final double[][] slowness;
-  private final List<List<Message>> toldViews = new ArrayList<>();
+  private final List<List<Frame>> toldViews = new ArrayList<>();
   private boolean isHealed;
 
   SimNetwork(int endpoints, Swarm swarm, Chance chance) {
@@ -44,7 +48,8 @@ final class SimNetwork {
     return new Station(endpoint, endpoints);
   }
 
-  void send(Station from, StreamType type, int to, Message message, long nowNs) {
+  void send(Station from, int to, Frame frame, long nowNs) {
+    StreamType type = frame.stream();
     int at = from.endpoint();
     if (isLosing[at][to] || (!isHealed && chance.happens(links.lossRate()))) {
       return;
@@ -63,26 +68,30 @@ final class SimNetwork {
       latencyNs += (long) (latencyNs * slowness[at][to]);
     }
     latencyNs = Math.min(latencyNs, MOST_LATENCY_NS);
-    channel.add(message, nowNs + latencyNs);
-    if (message instanceof Message.ViewTold) {
-      toldViews.get(to).add(message);
+    channel.add(frame, nowNs + latencyNs);
+    if (links.repeatRate() > 0 && frame.is(ViewDecoder.TEMPLATE_ID)) {
+      List<Frame> views = toldViews.get(to);
+      views.add(frame);
+      if (views.size() > OLD_VIEWS) {
+        views.remove(0);
+      }
     }
     if (!isHealed && chance.happens(links.repeatRate())) {
       long lateNs = nowNs + latencyNs + chance.about(meanFaultNs);
-      stray(at, type, to, List.of(message), lateNs);
+      stray(at, type, to, List.of(frame), lateNs);
     }
   }
 
   /** Messages come once more, in their order, as if they had taken a slower way. */
-  void stray(int from, StreamType type, int to, List<Message> messages, long arrivalNs) {
+  void stray(int from, StreamType type, int to, List<Frame> frames, long arrivalNs) {
     Channel channel = new Channel(new Station(from, 0));
     channel.from().die(chance, arrivalNs);
-    messages.forEach(message -> channel.add(message, arrivalNs));
+    frames.forEach(frame -> channel.add(frame, arrivalNs));
     inboxes.get(to).get(type.ordinal()).add(channel);
   }
 
   /** Hands over what has arrived at an endpoint, stream by stream, until it takes no more. */
-  int poll(int endpoint, StreamType type, int limit, long nowNs, Predicate<Message> taker) {
+  int poll(int endpoint, StreamType type, int limit, long nowNs, Predicate<Frame> taker) {
     List<Channel> channels = inboxes.get(endpoint).get(type.ordinal());
     int size = channels.size();
     if (size == 0) {
@@ -94,10 +103,8 @@ final class SimNetwork {
     for (int i = 0; i < size; i++) {
       Channel channel = channels.get((first + i) % size);
       boolean isHeld = isHolding[channel.from().endpoint()][endpoint];
-      for (Message message;
-          left > 0 && !isHeld && (message = channel.peek(nowNs)) != null;
-          left--) {
-        if (!taker.test(message)) {
+      for (Frame frame; left > 0 && !isHeld && (frame = channel.peek(nowNs)) != null; left--) {
+        if (!taker.test(frame)) {
           break;
         }
         channel.remove();
@@ -112,12 +119,11 @@ final class SimNetwork {
 
   /** A process starts at an endpoint; sometimes a view long past is among what reaches it first. */
   private void strayViews(int endpoint, long nowNs) {
-    List<Message> views = toldViews.get(endpoint);
+    List<Frame> views = toldViews.get(endpoint);
     if (isHealed || links.repeatRate() == 0 || views.isEmpty() || !chance.happens(0.5)) {
       return;
     }
-    int back = 1 + chance.below(Math.min(views.size(), 20));
-    Message view = views.get(views.size() - back);
+    Frame view = views.get(chance.below(views.size()));
     long arrivalNs = nowNs + chance.about(links.moreLatencyNs());
     stray(endpoint, StreamType.CONTROL, endpoint, List.of(view), arrivalNs);
   }

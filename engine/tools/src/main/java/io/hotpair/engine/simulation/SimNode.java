@@ -1,7 +1,14 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.adapter.AdapterLog;
+import io.hotpair.engine.internal.adapter.AdapterParts;
+import io.hotpair.engine.internal.adapter.MembershipKeeper;
+import io.hotpair.engine.internal.adapter.NodeAdapters;
+import io.hotpair.engine.internal.adapter.TransportPeerOutput;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.NodeClocks;
 import io.hotpair.engine.internal.node.NodeSettings;
@@ -14,6 +21,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
+import io.hotpair.transport.ClusterId;
 import java.util.stream.IntStream;
 
 /**
@@ -45,9 +53,9 @@ final class SimNode {
   private Station station;
   private Journal journal;
   private Node pipeline;
-  private NodeOutput output;
-  private NodeInbox inbox;
-  private EntryTask entry;
+  private SimStreams streams;
+  private MembershipKeeper keeper;
+  private NodeAdapters adapters;
   private SnapshotTask snapshots;
   private LateFeeds late;
   private boolean isApplyingLate;
@@ -118,7 +126,7 @@ final class SimNode {
 
   private void start() {
     past.onStart(disk.last());
-    clock = SimClock.random(chance);
+    clock = disk.host().newClock(chance);
     points.disarm();
     points.beginStep();
     station = world.network().join(endpoint);
@@ -126,7 +134,7 @@ final class SimNode {
     Sabotage sabotage = world.sabotage();
     boolean isFoundForced = !sabotage.breaks(Break.FORGET_TO_FORCE_WHAT_WAS_FOUND);
     journal = new SimJournal(disk, points, isFoundForced, () -> sabotage.force(this));
-    output = new NodeOutput(world, this);
+    TransportPeerOutput output = new TransportPeerOutput(id, () -> {});
     snapshots =
         world.swarm().has(Fault.SNAPSHOT) ? new SnapshotTask(world, this, chance.split()) : null;
     SimSnapshot found = snapshots == null ? null : snapshots.found(journal);
@@ -158,13 +166,29 @@ final class SimNode {
     if (found != null) {
       pipeline.startFrom(found);
     }
-    inbox = new NodeInbox(sabotage, this);
-    entry = new EntryTask(world, this, chance.anyLong());
-    pipeline.keep(entry.kept());
+    connect(output);
     isUp = true;
     world.checks().onStart(this);
     world.event(name, "starts, journal from # to #", disk.first(), disk.last());
     nextNs = localNs() + chance.about(world.swarm().stepNs());
+  }
+
+  private void connect(TransportPeerOutput output) {
+    SimDirectory directory = new SimDirectory(world, this);
+    keeper = new MembershipKeeper(directory, pipeline);
+    SimKept found = disk.kept();
+    pipeline.keep(new KeptRegister(keeper.register(), directory, found.view(), found.newcomer()));
+    ClusterId cluster = new ClusterId((other, source) -> {});
+    AdapterLog log = new AdapterLog((event, values) -> {}, new Notices());
+    adapters =
+        new NodeAdapters(
+            world.swarm().adapterSettings(),
+            directory.open(chance.anyLong()),
+            new AdapterParts(
+                pipeline, journal, keeper, output, cluster, clocks, this::monotonicNs, log),
+            (primaryId, sequence) -> {}); // NodeTrace has failed the run by then
+    streams = new SimStreams(world, this, cluster, adapters.handlers());
+    output.open(streams, pipeline.protocol());
   }
 
   ReplicatedService newService() {
@@ -189,6 +213,14 @@ final class SimNode {
   }
 
   private void work() {
+    try {
+      dutyCycle();
+    } finally {
+      noteIncarnation();
+    }
+  }
+
+  private void dutyCycle() {
     world.sabotage().beforeStep(this);
     if (isObserver() && !world.faults().isHealed() && chance.below(OBSERVERS_LIFE) == 0) {
       throw new SimulatedCrash(chance.happens(0.2));
@@ -199,11 +231,15 @@ final class SimNode {
     poll(StreamType.RECORDS, RECORD_LIMIT);
     pipeline.onDuty(monotonicNs());
     apply();
+    streams.receiveClients(adapters.isReceivingClients(monotonicNs()));
     pipeline.pollIngress(limit -> poll(StreamType.INGRESS, limit), INGRESS_LIMIT);
     pipeline.onDuty(monotonicNs());
-    entry.onDuty(monotonicNs(), chance.happens(0.2));
-    if (incarnation() != 0) {
-      output.beat(monotonicNs());
+    adapters.registration().onDuty(streams.control(), monotonicNs());
+    if (adapters.registration().isPassed()) {
+      adapters.heartbeats().onDuty(streams.control(), monotonicNs());
+    }
+    if (chance.happens(0.2)) {
+      keeper.flush();
     }
     apply();
     if (chance.happens((double) world.swarm().stepNs() / world.swarm().writeBackNs())) {
@@ -217,12 +253,14 @@ final class SimNode {
     }
   }
 
-  /** The watchdog has let this process in. */
-  void letIn(long given) {
-    past.onEnd(disk.last());
-    past.onLetIn(given, disk);
-    pipeline.letIn(given);
-    world.event(name, "is let in as #", given);
+  /** Records for the checks that the watchdog has registered this process. */
+  private void noteIncarnation() {
+    long given = protocol().incarnation();
+    if (given != past.incarnation()) {
+      past.onEnd(disk.last());
+      past.onLetIn(given, disk);
+      world.event(name, "is registered as incarnation #", given);
+    }
   }
 
   private void apply() {
@@ -233,9 +271,9 @@ final class SimNode {
     }
   }
 
-  int poll(StreamType type, int limit) {
+  private int poll(StreamType type, int limit) {
     int most = chance.happens(0.1) ? 1 + chance.below(limit) : limit;
-    return world.network().poll(endpoint, type, most, localNs(), inbox::take);
+    return streams.poll(type, most);
   }
 
   /** The process dies; with its host's power, what was not forced may go too. */
@@ -429,10 +467,6 @@ final class SimNode {
     return disk;
   }
 
-  EntryTask entry() {
-    return entry;
-  }
-
   StepPoints points() {
     return points;
   }
@@ -449,8 +483,8 @@ final class SimNode {
     return pipeline;
   }
 
-  NodeOutput output() {
-    return output;
+  SimStreams streams() {
+    return streams;
   }
 
   ReplicaProtocol protocol() {

@@ -1,5 +1,7 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.IngressPublisher;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -13,7 +15,7 @@ final class SimQuestions {
   private final World world;
   private final String name;
   private final Chance chance;
-  private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
+  private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[0]);
   private long sessionId;
   private long number;
   private long seenSequence;
@@ -39,11 +41,11 @@ final class SimQuestions {
     isOpen = false;
   }
 
-  /** The question that is due; null if none is. */
-  Message.Query onTime(boolean isStopped, long nowNs) {
+  /** Sends a query if one is due. */
+  void onTime(IngressPublisher ingress, boolean isStopped, long nowNs) {
     boolean isAgain = isOpen;
     if (isOpen ? nowNs - askedNs < AGAIN_NS : isStopped || nowNs < nextNs) {
-      return null;
+      return;
     }
     if (!isOpen) {
       isOpen = true;
@@ -53,7 +55,8 @@ final class SimQuestions {
       nextNs = nowNs + chance.about(world.swarm().thinkNs());
     }
     askedNs = nowNs;
-    return new Message.Query(sessionId, number, isSequenced, seenSequence, isAgain);
+    long atLeast = isSequenced ? IngressHandler.SEQUENCED : seenSequence;
+    ingress.query(sessionId, number, atLeast, isAgain, buffer, 0);
   }
 
   /** An operation was answered, or a question. */
@@ -65,7 +68,7 @@ final class SimQuestions {
     world.onHeardCount(count);
   }
 
-  void onAnswer(Message.Answer answer) {
+  void onAnswer(Answer answer) {
     if (!isOpen || answer.clientSequence() != number) {
       return;
     }

@@ -8,6 +8,7 @@ import io.hotpair.engine.internal.protocol.watchdog.NodeListRule;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.ClusterId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,7 @@ final class SimRegister implements Register {
   private final Map<Integer, LastSeen> seen = new HashMap<>();
   private final Map<Integer, LastSeen> seenOnDisk = new HashMap<>();
   private long id = FIRST_ID;
+  private long clusterId = Swarm.CLUSTER_ID;
 
   private boolean isMoved;
 
@@ -60,6 +62,7 @@ final class SimRegister implements Register {
     copy.seen.putAll(seen);
     copy.seenOnDisk.putAll(seen);
     copy.id = id;
+    copy.clusterId = clusterId;
     copy.isMoved = !sabotage.breaks(Break.TAKE_A_COPY_FOR_THE_REGISTER);
     return copy;
   }
@@ -99,7 +102,7 @@ final class SimRegister implements Register {
 
   @Override
   public String cluster() {
-    return "simulated";
+    return Swarm.CLUSTER_NAME;
   }
 
   @Override
@@ -137,6 +140,11 @@ final class SimRegister implements Register {
   }
 
   @Override
+  public long clusterId() {
+    return clusterId;
+  }
+
+  @Override
   public long id() {
     return id;
   }
@@ -148,7 +156,7 @@ final class SimRegister implements Register {
 
   @Override
   public void takeOver(
-      long nextId, long clusterId, View view, List<Member> former, Ledger nextLedger) {
+      long nextId, long nextClusterId, View view, List<Member> former, Ledger nextLedger) {
     points.pass();
     if (view.version() > 0) {
       onWritten.accept(view);
@@ -159,6 +167,7 @@ final class SimRegister implements Register {
     forgotten = entry;
     ledger = nextLedger;
     id = nextId;
+    clusterId = nextClusterId;
     isMoved = false;
     points.pass();
   }
@@ -168,6 +177,7 @@ final class SimRegister implements Register {
     SimRegister empty =
         new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
     empty.id = 0;
+    empty.clusterId = ClusterId.UNKNOWN;
     empty.isMoved = true;
     return empty;
   }

@@ -1,11 +1,8 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Claim;
-import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
@@ -15,6 +12,8 @@ import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.sbe.AdmitRequestDecoder;
+import io.hotpair.transport.sbe.ViewDecoder;
 import java.util.List;
 import java.util.function.IntPredicate;
 
@@ -43,7 +42,8 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private SimClock clock;
   private Station station;
   private SimScheduler scheduler;
-  private KeptView told = KeptView.NONE;
+  private WatchdogWire wire;
+  private Frame lastView;
   private IntPredicate isListed = id -> true;
   private WatchdogProtocol protocol;
 
@@ -107,12 +107,13 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   }
 
   private void start() {
-    clock = SimClock.random(chance);
+    clock = SimClock.random(chance, chance);
     station = world.network().join(endpoint);
     world.network().restart(endpoint, world.nowNs());
     points.disarm();
     register.list(isListed);
     roster = world.builds().roster(turn, world.builds().start(endpoint));
+    wire = new WatchdogWire(world, register, roster, clock, this::send);
     isUp = true;
     world.event(name, "starts at version #", register.read().version());
     begin();
@@ -127,6 +128,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     protocol =
         new WatchdogProtocol(
             register, roster, this, this, world.swarm().watchdogTimings(), monotonicNs());
+    wire.deliverTo(protocol);
     scheduler =
         world.swarm().has(Fault.MOVE) ? new SimScheduler(this, world.swarm().nodes()) : null;
     if (scheduler != null) {
@@ -142,35 +144,20 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     }
   }
 
-  @Override
-  public void tell(View view, int nodeId, long incarnation) {
+  private void send(Frame frame) {
     points.pass();
-    world.sendToNode(
-        station,
-        StreamType.CONTROL,
-        nodeId,
-        new Message.ViewTold(told(view), nodeId, incarnation, wallNs()),
-        world.nowNs());
+    lastView = frame.is(ViewDecoder.TEMPLATE_ID) ? frame : lastView;
+    world.sendToNodes(station, World.NOBODY, frame, world.nowNs());
   }
 
-  /** As long as the register says the same, it is the same object. */
-  private KeptView told(View view) {
-    KeptView now = register.kept(view);
-    told = now.equals(told) ? told : now;
-    return told;
+  @Override
+  public void tell(View view, int nodeId, long incarnation) {
+    wire.sender().tell(view, nodeId, incarnation);
   }
 
   @Override
   public void ask(long registerId) {
-    points.pass();
-    for (int id = 0; id < world.swarm().nodes(); id++) {
-      world.sendToNode(
-          station,
-          StreamType.CONTROL,
-          id,
-          new Message.Asked(registerId, roster.speakerId(), roster.wire()),
-          world.nowNs());
-    }
+    wire.sender().ask(registerId);
   }
 
   void crash(long downNs) {
@@ -196,14 +183,12 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     if (!isUp) {
       return;
     }
-    if (world.watchdogs().size() > 1) {
+    if (world.watchdogs().size() > 1 || register.read().version() == 0) {
       return;
     }
     if (second == null) {
       world.event(name, "has a second one beside it, with a copy");
-      second =
-          new SecondWatchdog(
-              register.copy(), roster, world.swarm().watchdogTimings(), monotonicNs());
+      second = new SecondWatchdog(world, register.copy(), roster, clock);
       return;
     }
     SimRegister copy = second.register();
@@ -262,19 +247,16 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
    * A watchdog of another pair, which has a node of the same id and incarnation, names it primary.
    */
   void speakAsOther(SimNode node) {
-    if (isUp && node.incarnation() != 0) {
+    if (isUp && node.incarnation() != 0 && lastView != null) {
       long version = register.read().version() + 1 + chance.below(5);
       Member member = new Member(node.id(), node.incarnation());
       View view = new View(version, version, node.id(), List.of(member));
-      Message told = new Message.ViewTold(told(view), node.id(), node.incarnation(), wallNs());
+      Frame frame =
+          FrameEdits.view(
+              lastView, sent -> new FrameEdits.SentView(sent.kept().with(view), member));
       world
           .network()
-          .send(
-              station,
-              StreamType.CONTROL,
-              node.endpoint(),
-              new Message.OfOtherPair(told),
-              world.nowNs());
+          .send(station, node.endpoint(), frame.from(Swarm.CLUSTER_ID + 1), world.nowNs());
     }
   }
 
@@ -357,36 +339,20 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   @Override
   public void answer(Claim claim, Welcome answer) {
-    points.pass();
     if (answer.isLetIn() && claim.incarnation() == 0) {
       world.builds().onLetIn(claim, register.ledger().wireVersion());
     }
-    Message welcomed = new Message.Welcomed(claim.processId(), answer);
-    world.sendToNode(station, StreamType.CONTROL, claim.nodeId(), welcomed, world.nowNs());
+    wire.sender().answer(claim, answer);
   }
 
-  private boolean take(Message original) {
-    Message message = world.sabotage().arriving(this, original);
-    if (message instanceof Message.Heartbeat heartbeat) {
-      protocol.onHeartbeat(heartbeat.report(), monotonicNs());
-      if (second != null) {
-        second.onHeartbeat(heartbeat.report(), monotonicNs());
-      }
-    } else if (message instanceof Message.Promised promised) {
-      protocol.onPromise(promised.promise(), monotonicNs());
-    } else if (message instanceof Message.Speaks speaks) {
-      WireVersions wire = speaks.wire();
-      protocol.onSpeaks(
-          speaks.speakerId(), speaks.incarnation(), wire.oldest(), wire.newest(), monotonicNs());
-    } else if (message instanceof Message.Claimed claimed) {
-      protocol.onClaim(claimed.claim(), monotonicNs());
-      if (second != null) {
-        second.onClaim(claimed.claim(), monotonicNs());
-      }
-    } else if (message instanceof Message.OfPeer peer
-        && peer.said() instanceof PeerMessage.AdmitRequest request) {
-      world.checks().onAdmitRequest(request);
-      protocol.onAdmitRequest(request, monotonicNs());
+  private boolean take(Frame sent) {
+    Frame frame = world.sabotage().arriving(this, sent);
+    if (frame.is(AdmitRequestDecoder.TEMPLATE_ID)) {
+      world.checks().onAdmitRequest(frame);
+    }
+    wire.receive(frame);
+    if (second != null) {
+      second.receive(frame);
     }
     return true;
   }
@@ -496,9 +462,5 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   long monotonicNs() {
     return clock.monotonicNs(world.nowNs());
-  }
-
-  private long wallNs() {
-    return clock.wallNs(world.nowNs());
   }
 }

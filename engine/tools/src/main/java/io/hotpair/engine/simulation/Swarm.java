@@ -1,5 +1,7 @@
 package io.hotpair.engine.simulation;
 
+import io.hotpair.engine.internal.adapter.AdapterSettings;
+import io.hotpair.engine.internal.adapter.RegistrationTimings;
 import io.hotpair.engine.internal.node.Durability;
 import io.hotpair.engine.internal.node.PipelineSettings;
 import io.hotpair.engine.internal.node.ProtocolSettings;
@@ -10,12 +12,19 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The mix of one world: which faults it has and how often, its network, its load. */
 final class Swarm {
   static final int SESSION_WINDOW = 16;
+  static final String CLUSTER_NAME = "simulated";
+  static final long CLUSTER_ID = 0x51;
+
+  /** How long a process without a cluster waits for a second cluster of the same name. */
+  static final long DISCOVERY_NS = 4_000_000;
 
   private static final long MS = 1_000_000;
+  private static final long HEARTBEAT_NS = 2 * MS;
 
   private final int nodes;
   private final int clients;
@@ -133,9 +142,17 @@ final class Swarm {
     return new ProtocolSettings(4 * MS, 5 * MS, 60 * MS, 16, 20 * MS, 200 * MS);
   }
 
+  AdapterSettings adapterSettings() {
+    return new AdapterSettings(
+        CLUSTER_NAME,
+        IntStream.range(0, nodes).boxed().toList(),
+        HEARTBEAT_NS,
+        new RegistrationTimings(5 * MS, 10 * MS, 15 * MS, DISCOVERY_NS));
+  }
+
   WatchdogTimings watchdogTimings() {
     return new WatchdogTimings()
-        .heartbeatIntervalNs(2 * MS)
+        .heartbeatIntervalNs(HEARTBEAT_NS)
         .ownStallNs(5 * MS)
         .patienceFloorNs(10 * MS)
         .patienceCeilingNs(40 * MS)

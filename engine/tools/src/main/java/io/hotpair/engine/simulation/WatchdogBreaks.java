@@ -1,10 +1,8 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
-import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
-import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.Member;
@@ -18,64 +16,51 @@ final class WatchdogBreaks {
   private WatchdogBreaks() {}
 
   /** An Admit that was sequenced in an earlier view is taken as binding in this one. */
-  static Message ofThisView(SimWatchdog watchdog, Message.OfPeer peer) {
-    return peer.said() instanceof PeerMessage.AdmitRequest request
-        ? new Message.OfPeer(
+  static Frame ofThisView(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.peer(
+        frame,
+        PeerMessage.AdmitRequest.class,
+        request ->
             new PeerMessage.AdmitRequest(
-                request.from(), watchdog.view().version(), request.newcomer()))
-        : peer;
+                request.from(), watchdog.view().version(), request.newcomer()));
   }
 
-  /** Each process that asks to be let in seems to speak all versions of the wire up to its own. */
-  static Message ofAnyBuild(SimWatchdog watchdog, Message.Claimed claimed) {
-    Claim said = claimed.claim();
-    return new Message.Claimed(
-        new Claim(
-            said.nodeId(),
-            said.processId(),
-            said.startedNs(),
-            said.incarnation(),
-            said.clusterId(),
-            said.registerId(),
-            said.opening(),
-            said.ownVersion(),
-            said.journal(),
-            said.terms(),
-            new WireVersions(SimBuilds.FIRST, said.wire().newest()),
-            said.home(),
-            said.isObserver()));
+  /** Every process that registers seems to support all wire versions up to its own. */
+  static Frame ofAnyBuild(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.join(frame, join -> join.oldestWire(SimBuilds.FIRST));
   }
 
   /** All nodes seem to keep the first version of the wire. */
-  static Message keepingFirstWire(SimWatchdog watchdog, Message.Promised promised) {
-    KeptView kept = promised.promise().kept();
-    return keeping(
-        promised.promise(),
-        new KeptView(
-            kept.registerId(),
-            kept.view(),
-            kept.former(),
-            kept.seats(),
-            kept.forcedNodeId(),
-            SimBuilds.FIRST));
+  static Frame keepingFirstWire(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.promise(
+        frame,
+        promise -> {
+          KeptView kept = promise.kept();
+          return new KeptView(
+              kept.registerId(),
+              kept.view(),
+              kept.former(),
+              kept.seats(),
+              kept.forcedNodeId(),
+              SimBuilds.FIRST);
+        });
   }
 
   /** A member that promises seems to be the only one, so that no other is asked. */
-  static Message asIfAlone(SimWatchdog watchdog, Message.Promised promised) {
-    Promise promise = promised.promise();
-    View view = promise.kept().view();
-    int nodeId = promise.claim().nodeId();
-    if (view.incarnationOf(nodeId) == 0) {
-      return promised;
-    }
-    Member own = new Member(nodeId, view.incarnationOf(nodeId));
-    View alone = new View(view.version(), view.epoch(), nodeId, List.of(own), view.isForced());
-    return keeping(promise, promise.kept().with(alone));
-  }
-
-  private static Message keeping(Promise said, KeptView kept) {
-    return new Message.Promised(
-        new Promise(said.claim(), said.registerId(), said.silentNs(), kept, said.newcomer()));
+  static Frame asIfAlone(SimWatchdog watchdog, Frame frame) {
+    return FrameEdits.promise(
+        frame,
+        promise -> {
+          View view = promise.kept().view();
+          int nodeId = promise.claim().nodeId();
+          if (view.incarnationOf(nodeId) == 0) {
+            return promise.kept();
+          }
+          Member own = new Member(nodeId, view.incarnationOf(nodeId));
+          return promise
+              .kept()
+              .with(new View(view.version(), view.epoch(), nodeId, List.of(own), view.isForced()));
+        });
   }
 
   private static boolean promote(SimWatchdog watchdog, NodeReport report) {
@@ -131,28 +116,27 @@ final class WatchdogBreaks {
     }
   }
 
-  /** Of a node that is no member counts what it said first, as if it were said now. */
+  /** A restarted node's first heartbeat counts as if it answered the current roll call. */
   static final class NoRollCall implements Sabotage {
-    private final Map<Member, NodeReport> first = new HashMap<>();
+    private final Map<Member, Position> first = new HashMap<>();
 
     @Override
-    public Message arriving(SimWatchdog watchdog, Message message) {
-      if (!(message instanceof Message.Heartbeat heartbeat)) {
-        return message;
-      }
-      NodeReport now = heartbeat.report();
-      NodeReport then =
-          first.computeIfAbsent(new Member(now.nodeId(), now.incarnation()), speaker -> now);
-      View view = watchdog.view();
-      if (view.names(now.nodeId(), now.incarnation())) {
-        return message;
-      }
-      NodeReport changed = new NodeReport();
-      changed.copyFrom(now);
-      changed
-          .adopted(view.version(), Math.min(view.epoch(), now.epoch()))
-          .journal(then.lastEpoch(), then.held());
-      return heartbeat.with(changed, heartbeat.applicable());
+    public Frame arriving(SimWatchdog watchdog, Frame frame) {
+      return FrameEdits.heartbeat(
+          frame,
+          (sent, copy) -> {
+            Position then =
+                first.computeIfAbsent(
+                    new Member(sent.nodeId(), sent.incarnation()),
+                    sender -> new Position(sent.lastEpoch(), sent.held()));
+            View view = watchdog.view();
+            if (!view.names(sent.nodeId(), sent.incarnation())) {
+              copy.version(view.version())
+                  .epoch(Math.min(view.epoch(), sent.epoch()))
+                  .lastEpoch(then.epoch())
+                  .held(then.sequence());
+            }
+          });
     }
   }
 }

@@ -1,11 +1,16 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.protocol.Member;
+import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.sbe.QueryDecoder;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Everything that one seed makes, and the time in it. */
 final class World {
+  /** The id of no node. */
+  static final int NOBODY = -1;
+
   /** One world of so many has a component that feeds the nodes, too. */
   private static final int ONE_WITH_A_SOURCE = 4;
 
@@ -24,6 +29,7 @@ final class World {
   /** How many processes there may be beside the first one of each node. */
   private static final int MOST_OTHERS = 6;
 
+  private final long seed;
   private final Extent extent;
   private final Swarm swarm;
   private final Trace trace;
@@ -31,6 +37,7 @@ final class World {
   private final Sabotage sabotage;
   private final SimNetwork network;
   private final History history = new History();
+  private final FrameRejections rejections = new FrameRejections();
   private final Checks checks;
   private final SimBuilds builds;
   private final List<SimNode> processes = new ArrayList<>();
@@ -48,6 +55,7 @@ final class World {
   private long lastHeardCount;
 
   World(long seed, SimulationOptions options, Extent extent, Sabotage sabotage, Trace trace) {
+    this.seed = seed;
     this.extent = extent;
     guest = options.guest();
     int nodeCount = options.nodes();
@@ -85,7 +93,7 @@ final class World {
 
   /** Another machine. */
   SimHost newHost() {
-    return new SimHost(++hosts);
+    return new SimHost(++hosts, Mix.of(seed, -hosts));
   }
 
   /** A new, empty directory; for a process of its own, or for one whose volume is not there. */
@@ -123,13 +131,33 @@ final class World {
     }
   }
 
-  /** Sends a message to every process that has a node's id. */
-  void sendToNode(Station from, StreamType type, int nodeId, Message message, long atNs) {
+  /** Sends a frame to every running node process and observer, except those with the given id. */
+  void sendToNodes(Station from, int exceptId, Frame frame, long atNs) {
     for (int i = 0; i < processes.size(); i++) {
-      if (processes.get(i).id() == nodeId && builds.hear(from, processes.get(i).endpoint())) {
-        network.send(from, type, processes.get(i).endpoint(), message, atNs);
+      SimNode process = processes.get(i);
+      if (process.id() != exceptId && !process.isEnded() && builds.hear(from, process.endpoint())) {
+        network.send(from, process.endpoint(), frame, atNs);
       }
     }
+  }
+
+  /** Sends a client's frame to every node process. Observers receive queries only. */
+  void sendIngress(Station from, Frame frame) {
+    int exceptId = frame.is(QueryDecoder.TEMPLATE_ID) ? NOBODY : swarm.nodes();
+    sendToNodes(from, exceptId, frame, nowNs);
+  }
+
+  void sendToWatchdogs(Station from, Frame frame, long atNs) {
+    for (int i = 0; i < watchdogs.size(); i++) {
+      if (builds.hear(from, watchdogs.get(i).endpoint())) {
+        network.send(from, watchdogs.get(i).endpoint(), frame, atNs);
+      }
+    }
+  }
+
+  /** Counts the frames that any receiver has rejected. */
+  FrameRejections rejections() {
+    return rejections;
   }
 
   /**

@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 class SimDiskTest {
-  private final SimHost host = new SimHost(1);
+  private final SimHost host = new SimHost(1, 0);
   private final SimDisk disk = new SimDisk(host, new Chance(1));
 
   private void append(SimDisk to) {
@@ -24,7 +24,7 @@ class SimDiskTest {
   @Test
   void shouldCopyEverythingIntoAnotherDirectoryThatGoesItsOwnWay() {
     append(disk);
-    SimHost otherHost = new SimHost(2);
+    SimHost otherHost = new SimHost(2, 0);
     SimDisk copy = disk.copy(otherHost);
     append(disk);
     assertEquals(1, copy.last());
@@ -48,7 +48,7 @@ class SimDiskTest {
   @Test
   void shouldHaveNothingAndAnotherLockFileOnceItIsEmptied() {
     append(disk);
-    disk.keep(7, 8);
+    disk.keep(6, 7, 8);
     long lockFile = disk.lockFile();
     disk.empty();
     assertEquals(0, disk.last());

@@ -41,7 +41,7 @@ public final class HeartbeatSender {
   private long nextNs;
   private long beats;
 
-  HeartbeatSender(int nodeId, AdapterSettings settings, NodeParts parts) {
+  HeartbeatSender(int nodeId, AdapterSettings settings, AdapterParts parts) {
     this.nodeId = nodeId;
     peerIds = settings.nodeIds().stream().mapToInt(id -> id).filter(id -> id != nodeId).toArray();
     intervalNs = settings.heartbeatIntervalNs();

@@ -24,7 +24,7 @@ public final class NodeAdapters implements AutoCloseable {
   public NodeAdapters(
       AdapterSettings settings,
       Claim claim,
-      NodeParts parts,
+      AdapterParts parts,
       PeerAdapter.DivergenceHandler onDivergence) {
     node = parts.node();
     registration = new Registration(settings, claim, parts);

@@ -50,7 +50,7 @@ public final class Registration {
   private long knownTo;
   private String whyNobodyServes = "";
 
-  Registration(AdapterSettings settings, Claim own, NodeParts parts) {
+  Registration(AdapterSettings settings, Claim own, AdapterParts parts) {
     keeper = parts.keeper();
     membership = keeper.stored();
     register = keeper.register();

@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
  *
  * @param clock the monotonic clock of the node's host.
  */
-public record NodeParts(
+public record AdapterParts(
     Node node,
     Journal journal,
     MembershipKeeper keeper,

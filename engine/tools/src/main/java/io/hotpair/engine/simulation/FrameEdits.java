@@ -1,0 +1,205 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.wire.PeerFrame;
+import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.transport.sbe.AckDecoder;
+import io.hotpair.transport.sbe.AckEncoder;
+import io.hotpair.transport.sbe.AdmitRequestDecoder;
+import io.hotpair.transport.sbe.AlignReplyDecoder;
+import io.hotpair.transport.sbe.AnswerDecoder;
+import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.CatchUpDecoder;
+import io.hotpair.transport.sbe.HeartbeatDecoder;
+import io.hotpair.transport.sbe.HeartbeatEncoder;
+import io.hotpair.transport.sbe.JoinEncoder;
+import io.hotpair.transport.sbe.MessageHeaderDecoder;
+import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.PromiseDecoder;
+import io.hotpair.transport.sbe.PromiseEncoder;
+import io.hotpair.transport.sbe.QueryDecoder;
+import io.hotpair.transport.sbe.QueryEncoder;
+import io.hotpair.transport.sbe.ViewDecoder;
+import io.hotpair.transport.sbe.ViewEncoder;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Decodes a frame, changes it, and encodes it again, for injected bugs. Each method returns the
+ * frame itself if it is of another kind.
+ */
+final class FrameEdits {
+  private static final int BODY = MessageHeaderDecoder.ENCODED_LENGTH;
+  private static final int MAX_BODY_LENGTH = SimSink.MAX_PAYLOAD_LENGTH - BODY;
+  private static final Set<Integer> PEER_TEMPLATES =
+      Set.of(AlignReplyDecoder.TEMPLATE_ID, AdmitRequestDecoder.TEMPLATE_ID);
+
+  private FrameEdits() {}
+
+  /** A node's append position, from an ack or from a heartbeat that counts as one. */
+  record Ack(int fromId, long incarnation, long epoch, long held) {}
+
+  /** A view from a watchdog, and the process to which it is addressed. */
+  record SentView(KeptView kept, Member target) {}
+
+  static Frame ack(Frame frame, UnaryOperator<Ack> edit) {
+    if (frame.is(AckDecoder.TEMPLATE_ID)) {
+      AckDecoder sent = new AckDecoder().wrapAndApplyHeader(frame.buffer(), 0, header());
+      Ack ack = edit.apply(new Ack(sent.nodeId(), sent.incarnation(), sent.epoch(), sent.held()));
+      Frame copy = frame.copy();
+      new AckEncoder()
+          .wrap(copy.buffer(), BODY)
+          .incarnation(ack.incarnation())
+          .epoch(ack.epoch())
+          .held(ack.held());
+      return copy;
+    }
+    return heartbeat(
+        frame,
+        (sent, copy) -> {
+          if (sent.epoch() > 0 && sent.epoch() == sent.lastEpoch()) {
+            Ack ack =
+                edit.apply(new Ack(sent.nodeId(), sent.incarnation(), sent.epoch(), sent.held()));
+            copy.incarnation(ack.incarnation())
+                .epoch(ack.epoch())
+                .lastEpoch(ack.epoch())
+                .held(ack.held());
+          }
+        });
+  }
+
+  static Frame heartbeat(Frame frame, BiConsumer<HeartbeatDecoder, HeartbeatEncoder> edit) {
+    if (!frame.is(HeartbeatDecoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    Frame copy = frame.copy();
+    edit.accept(
+        new HeartbeatDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()),
+        new HeartbeatEncoder().wrap(copy.buffer(), BODY));
+    return copy;
+  }
+
+  /** Sets the sender's wall clock in a heartbeat or a view. */
+  static Frame hostTime(Frame frame, long hostTimeNs) {
+    if (!frame.is(ViewDecoder.TEMPLATE_ID)) {
+      return heartbeat(frame, (sent, copy) -> copy.hostTimeNs(hostTimeNs));
+    }
+    Frame copy = frame.copy();
+    new ViewEncoder().wrap(copy.buffer(), BODY).hostTimeNs(hostTimeNs);
+    return copy;
+  }
+
+  static Frame view(Frame frame, UnaryOperator<SentView> edit) {
+    if (!frame.is(ViewDecoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    ViewDecoder sent = new ViewDecoder().wrapAndApplyHeader(frame.buffer(), 0, header());
+    if (sent.edition() == ViewFrame.PASSED_ON) {
+      return frame;
+    }
+    Member target = new Member(sent.targetId(), sent.targetIncarnation());
+    SentView view = edit.apply(new SentView(ViewFrame.decodeKept(sent), target));
+    ViewEncoder encoder = new ViewEncoder().wrapAndApplyHeader(scratch(), 0, newHeader());
+    ViewFrame.encode(
+        encoder, view.kept(), view.target(), sent.edition(), sent.timestampNs(), sent.hostTimeNs());
+    return frame.with(encoder.buffer(), BODY + encoder.encodedLength());
+  }
+
+  /** Edits an alignment reply or an admission request. The edit returns null to drop the frame. */
+  static <M extends PeerMessage> Frame peer(Frame frame, Class<M> type, UnaryOperator<M> edit) {
+    if (!PEER_TEMPLATES.contains(frame.templateId())) {
+      return frame;
+    }
+    PeerMessage sent = PeerFrame.decode(frame.templateId(), frame.buffer(), BODY);
+    PeerMessage message = type.isInstance(sent) ? edit.apply(type.cast(sent)) : sent;
+    MutableDirectBuffer buffer = scratch();
+    return message == null ? null : frame.with(buffer, PeerFrame.encode(message, buffer));
+  }
+
+  static Frame join(Frame frame, Consumer<JoinEncoder> edit) {
+    if (!frame.is(JoinEncoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    Frame copy = frame.copy();
+    edit.accept(new JoinEncoder().wrap(copy.buffer(), BODY));
+    return copy;
+  }
+
+  /** Edits the view that a promise contains. */
+  static Frame promise(Frame frame, Function<Promise, KeptView> edit) {
+    if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    Promise sent = decodePromise(frame);
+    PromiseEncoder encoder = new PromiseEncoder().wrapAndApplyHeader(scratch(), 0, newHeader());
+    PromiseFrame.encode(
+        encoder,
+        MAX_BODY_LENGTH,
+        new Promise(
+            sent.claim(), sent.registerId(), sent.silentNs(), edit.apply(sent), sent.newcomer()));
+    return frame.with(encoder.buffer(), BODY + encoder.encodedLength());
+  }
+
+  static Promise decodePromise(Frame frame) {
+    return PromiseFrame.decode(
+        new PromiseDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()));
+  }
+
+  static Frame query(Frame frame, BiConsumer<QueryDecoder, QueryEncoder> edit) {
+    if (!frame.is(QueryDecoder.TEMPLATE_ID)) {
+      return frame;
+    }
+    Frame copy = frame.copy();
+    edit.accept(
+        new QueryDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()),
+        new QueryEncoder().wrap(copy.buffer(), BODY));
+    return copy;
+  }
+
+  /** Edits a live record, or a record for a joining replica, in place. */
+  static Frame record(Frame frame, Consumer<UnsafeBuffer> edit) {
+    if (frame.stream() == StreamType.RECORDS) {
+      return payload(frame, 0, edit);
+    }
+    int offset = BODY + CatchUpDecoder.BLOCK_LENGTH + CatchUpDecoder.recordHeaderLength();
+    return frame.is(CatchUpDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;
+  }
+
+  /** Edits the record of an output in place. */
+  static Frame output(Frame frame, Consumer<UnsafeBuffer> edit) {
+    int offset = BODY + AnswerDecoder.BLOCK_LENGTH + AnswerDecoder.payloadHeaderLength();
+    return isAnswer(frame, AnswerStatus.OUTPUT) ? payload(frame, offset, edit) : frame;
+  }
+
+  static boolean isAnswer(Frame frame, AnswerStatus status) {
+    return frame.is(AnswerDecoder.TEMPLATE_ID)
+        && new AnswerDecoder().wrapAndApplyHeader(frame.buffer(), 0, header()).status() == status;
+  }
+
+  private static Frame payload(Frame frame, int offset, Consumer<UnsafeBuffer> edit) {
+    Frame copy = frame.copy();
+    edit.accept(new UnsafeBuffer(copy.buffer(), offset, copy.length() - offset));
+    return copy;
+  }
+
+  private static MessageHeaderDecoder header() {
+    return new MessageHeaderDecoder();
+  }
+
+  private static MessageHeaderEncoder newHeader() {
+    return new MessageHeaderEncoder();
+  }
+
+  private static MutableDirectBuffer scratch() {
+    return new UnsafeBuffer(new byte[SimSink.MAX_PAYLOAD_LENGTH]);
+  }
+}

@@ -1,0 +1,191 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.transport.AnswerSender;
+import io.hotpair.transport.AnswerWriter;
+import io.hotpair.transport.CatchUpAdapter;
+import io.hotpair.transport.CatchUpPublisher;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.ControlAdapter;
+import io.hotpair.transport.ControlPublisher;
+import io.hotpair.transport.FrameReceiver;
+import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.IngressAdapter;
+import io.hotpair.transport.NodeHandlers;
+import io.hotpair.transport.NodeStreams;
+import io.hotpair.transport.RecordAdapter;
+import io.hotpair.transport.RecordPublisher;
+import io.hotpair.transport.SendResult;
+import io.hotpair.transport.sbe.AnswerStatus;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
+
+/**
+ * The streams of one node process, in place of its {@code NodeTransport}. As in production, every
+ * other node receives every frame, and the adapters discard what is not addressed to them. The
+ * process may crash at each send.
+ */
+final class SimStreams implements NodeStreams {
+  private static final long CONNECT_NS = 2_000_000;
+
+  private final World world;
+  private final SimNode node;
+  private final ClusterId cluster;
+  private final ControlPublisher control;
+  private final ControlPublisher acks;
+  private final RecordPublisher records;
+  private final CatchUpPublisher catchUps;
+  private final Map<StreamType, FrameReceiver> receivers = new EnumMap<>(StreamType.class);
+  private final Predicate<Frame> receiver = this::receive;
+  private boolean isReceivingClients = true;
+
+  SimStreams(World world, SimNode node, ClusterId cluster, NodeHandlers handlers) {
+    this.world = world;
+    this.node = node;
+    this.cluster = cluster;
+    control = new ControlPublisher(new SimSink(StreamType.CONTROL, cluster, this::sendControl));
+    acks = new ControlPublisher(new SimSink(StreamType.ACKS, cluster, this::sendData));
+    records = new RecordPublisher(new SimSink(StreamType.RECORDS, cluster, this::sendData));
+    catchUps = new CatchUpPublisher(new SimSink(StreamType.CATCH_UP, cluster, this::sendData));
+    FrameRejections rejections = world.rejections();
+    FrameReceiver ofControl =
+        FrameReceiver.of(new ControlAdapter(handlers.control(), rejections, cluster));
+    receivers.put(StreamType.CONTROL, ofControl);
+    receivers.put(StreamType.ACKS, ofControl);
+    receivers.put(
+        StreamType.RECORDS,
+        new FrameReceiver(new RecordAdapter(handlers.records(), rejections, cluster)));
+    receivers.put(
+        StreamType.CATCH_UP,
+        new FrameReceiver(new CatchUpAdapter(handlers.catchUp(), rejections, cluster)));
+    receivers.put(
+        StreamType.INGRESS,
+        new FrameReceiver(new IngressAdapter(handlers.ingress(), rejections, cluster)));
+  }
+
+  /** Delivers at most {@code limit} frames that have arrived, and returns how many. */
+  int poll(StreamType stream, int limit) {
+    return world.network().poll(node.endpoint(), stream, limit, node.localNs(), receiver);
+  }
+
+  /** While the node does not receive from clients, their frames are lost. */
+  void receiveClients(boolean isReceiving) {
+    isReceivingClients = isReceiving;
+  }
+
+  private boolean receive(Frame sent) {
+    if (sent.stream() == StreamType.INGRESS && !isReceivingClients) {
+      return true;
+    }
+    Frame frame = world.sabotage().arriving(node, sent);
+    return receivers.get(frame.stream()).receive(frame.clusterId(), frame.buffer());
+  }
+
+  private SendResult sendControl(Frame original) {
+    node.points().pass();
+    Frame frame = world.sabotage().leaving(node, original);
+    if (frame != null) {
+      world.sendToNodes(node.station(), node.id(), frame, node.localNs());
+      world.sendToWatchdogs(node.station(), frame, node.localNs());
+    }
+    return SendResult.SENT;
+  }
+
+  private SendResult sendData(Frame frame) {
+    if (frame.stream() != StreamType.ACKS && !world.sabotage().isSending(node)) {
+      return SendResult.BACK_PRESSURED;
+    }
+    node.points().pass();
+    if (world.faults().isBackPressured(node.id())) {
+      return SendResult.BACK_PRESSURED;
+    }
+    world.sendToNodes(node.station(), node.id(), frame, node.localNs());
+    return SendResult.SENT;
+  }
+
+  @Override
+  public ControlPublisher control() {
+    return control;
+  }
+
+  @Override
+  public ControlPublisher acks() {
+    return acks;
+  }
+
+  @Override
+  public RecordPublisher records() {
+    return records;
+  }
+
+  @Override
+  public CatchUpPublisher catchUps() {
+    return catchUps;
+  }
+
+  @Override
+  public AnswerSender openAnswers(String responseChannel, int responseStreamId) {
+    return new Answers(responseChannel);
+  }
+
+  @Override
+  public int pollRecords(int limitEach) {
+    node.points().pass();
+    return poll(StreamType.RECORDS, limitEach);
+  }
+
+  /** The stream to one client, which takes a moment to connect. */
+  private final class Answers implements AnswerSender {
+    private final String channel;
+    private final SimClient client;
+    private final long connectedNs = world.nowNs() + CONNECT_NS;
+    private final AnswerWriter writer =
+        new AnswerWriter(node.id(), new SimSink(StreamType.ANSWERS, cluster, this::send));
+
+    Answers(String channel) {
+      this.channel = channel;
+      client = world.client(channel);
+    }
+
+    @Override
+    public SendResult publish(
+        AnswerStatus status,
+        long sessionId,
+        long clientSequence,
+        long sequence,
+        DirectBuffer payload,
+        int offset,
+        int length) {
+      node.points().pass();
+      boolean isAnswer = status == AnswerStatus.OK || status == AnswerStatus.REPEAT;
+      if (isAnswer || (status == AnswerStatus.NO_ANSWER && sequence > 0)) {
+        byte[] bytes = new byte[length];
+        payload.getBytes(offset, bytes);
+        world.history().onAnswer(node.name(), sessionId, clientSequence, sequence, bytes);
+      }
+      if (!client.channel().equals(channel)
+          || node.localNs() < connectedNs
+          || world.network().isLosing(node.endpoint(), client.endpoint())) {
+        return SendResult.NOT_CONNECTED;
+      }
+      if (world.faults().isBackPressured(node.id())) {
+        return SendResult.BACK_PRESSURED;
+      }
+      return writer.publish(status, sessionId, clientSequence, sequence, payload, offset, length);
+    }
+
+    private SendResult send(Frame original) {
+      Frame frame = world.sabotage().leaving(node, original);
+      if (frame != null) {
+        world.network().send(node.station(), client.endpoint(), frame, node.localNs());
+      }
+      return SendResult.SENT;
+    }
+
+    @Override
+    public void close() {
+      writer.close();
+    }
+  }
+}

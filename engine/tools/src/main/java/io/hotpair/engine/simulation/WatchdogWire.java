@@ -1,0 +1,64 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.protocol.watchdog.Register;
+import io.hotpair.engine.internal.protocol.watchdog.Roster;
+import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.watchdog.ViewWriter;
+import io.hotpair.engine.internal.watchdog.WatchdogInbox;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.ControlAdapter;
+import io.hotpair.transport.ControlPublisher;
+import io.hotpair.transport.FrameReceiver;
+import io.hotpair.transport.SendResult;
+import io.hotpair.transport.Topology;
+import java.util.function.Consumer;
+import org.agrona.concurrent.NanoClock;
+
+/** The production encoder and decoder of one simulated watchdog process. */
+final class WatchdogWire {
+  private final WatchdogInbox inbox;
+  private final FrameReceiver receiver;
+  private final ViewWriter writer;
+
+  /** Creates both. The frames that the watchdog sends go to {@code network}. */
+  WatchdogWire(
+      World world, Register register, Roster roster, SimClock clock, Consumer<Frame> network) {
+    NanoClock monotonic = () -> clock.monotonicNs(world.nowNs());
+    HostClocks clocks =
+        new HostClocks(Topology.WATCHDOG_ID, () -> clock.wallNs(world.nowNs()), monotonic);
+    ClusterId cluster = new ClusterId((other, source) -> {});
+    if (register.clusterId() != ClusterId.UNKNOWN) {
+      cluster.set(register.clusterId());
+    }
+    inbox =
+        new WatchdogInbox(
+            register.cluster(), cluster, new Notices(), Swarm.DISCOVERY_NS, clocks, monotonic);
+    receiver = FrameReceiver.of(new ControlAdapter(inbox, world.rejections(), cluster));
+    SimSink sink =
+        new SimSink(
+            StreamType.CONTROL,
+            cluster,
+            frame -> {
+              network.accept(frame);
+              return SendResult.SENT;
+            });
+    writer =
+        new ViewWriter(
+            new ControlPublisher(sink), register, roster, cluster, clocks, monotonic, () -> {});
+  }
+
+  void deliverTo(WatchdogProtocol protocol) {
+    inbox.deliverTo(protocol);
+  }
+
+  void receive(Frame frame) {
+    receiver.receive(frame.clusterId(), frame.buffer());
+  }
+
+  ViewSender sender() {
+    return writer;
+  }
+}
