@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Matching engines of other projects, carried by Hotpair. -->
+<!-- Open-source matching engines, wrapped as Hotpair services. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -15,7 +15,7 @@
   </properties>
 
   <dependencies>
-    <!-- Provided: the commands that load this jar have it already. -->
+    <!-- Provided by the hotpair commands that load this jar. -->
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-core</artifactId>
@@ -31,7 +31,7 @@
       <groupId>exchange.core2</groupId>
       <artifactId>exchange-core</artifactId>
       <version>0.5.3</version>
-      <!-- What Hotpair has in a later version. -->
+      <!-- Hotpair provides newer versions of these. -->
       <exclusions>
         <exclusion>
           <groupId>net.openhft</groupId>

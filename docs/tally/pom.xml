@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A project of its own, which knows Hotpair only as a dependency. -->
+<!-- A standalone project that uses Hotpair as an ordinary dependency. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -41,7 +41,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.8.1</version>
         <executions>
-          <!-- What a JVM with Hotpair in it is started with, for the tests. -->
+          <!-- Extracts Hotpair's JVM options for the tests. -->
           <execution>
             <id>java-options</id>
             <phase>process-test-resources</phase>

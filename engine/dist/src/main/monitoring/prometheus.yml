@@ -1,4 +1,4 @@
-# What to add to the configuration of Prometheus: the consoles of all hosts.
+# Add this to your Prometheus configuration. List the console of every host as a target.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s

@@ -2,7 +2,7 @@ package engines;
 
 import org.agrona.MutableDirectBuffer;
 
-/** The answer to an order: what happened, each with its kind, an order's id and a quantity. */
+/** The answer to an order: a list of events, each with a kind, an order id and a quantity. */
 final class EventList {
   private static final byte NOTHING = 'R';
   private static final int EVENT_LENGTH = 1 + 2 * Long.BYTES;
@@ -24,7 +24,7 @@ final class EventList {
     }
   }
 
-  /** Length of the answer; an order that did nothing was rejected. */
+  /** Returns the answer's length. An order that caused no event is reported as rejected. */
   int end() {
     if (length == 0) {
       buffer.putByte(0, NOTHING);

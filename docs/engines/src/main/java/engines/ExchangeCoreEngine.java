@@ -19,9 +19,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One book of exchange-core, called on the thread that applies: its own facade has threads of its
- * own, and what they do is not deterministic. Its state hash differs between JVMs, so there is no
- * digest here: the replica's own, of all answers, has to do.
+ * Wraps one exchange-core order book. The book is called directly, because exchange-core's facade
+ * uses several threads and is not deterministic. Its state hash differs between JVMs, so this
+ * service has no digest and relies on Hotpair's digest of all answers.
  */
 public final class ExchangeCoreEngine implements ReplicatedService {
   private static final long USER = 1;
@@ -46,7 +46,7 @@ public final class ExchangeCoreEngine implements ReplicatedService {
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
     events.begin(answer);
-    // It takes a quantity of 0 and a negative price, and breaks later: they end here.
+    // exchange-core accepts a quantity of 0 or a negative price, and fails later.
     if (order.read(operation.buffer(), operation.offset(), operation.length())) {
       boolean isResting = book.getOrderById(order.id) != null;
       if (order.kind == Order.ENTER && !isResting) {
@@ -95,7 +95,7 @@ public final class ExchangeCoreEngine implements ReplicatedService {
       input.poll((buffer, offset, size) -> buffer.getBytes(offset, state, from, size));
     }
     Bytes<?> bytes = Bytes.wrapForRead(state);
-    bytes.readByte(); // which kind of book it is
+    bytes.readByte(); // the type of the book
     book =
         new OrderBookDirectImpl(
             bytes,

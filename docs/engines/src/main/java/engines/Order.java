@@ -4,8 +4,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * An order or a cancel as bytes, for both engines: kind, side, id, price, quantity. One thread
- * moves it over what it is to read.
+ * A flyweight over an encoded order or cancel: kind, side, id, price and quantity. Both engines use
+ * it. It is not thread-safe.
  */
 final class Order {
   static final int LENGTH = 2 + 3 * Long.BYTES;
@@ -20,7 +20,7 @@ final class Order {
   long price;
   long quantity;
 
-  /** Reads one; false if it is none, or none that an engine should see. */
+  /** Decodes an operation, and returns false if the operation is malformed or invalid. */
   boolean read(DirectBuffer buffer, int offset, int length) {
     if (length != LENGTH) {
       return false;

@@ -4,7 +4,7 @@ import io.hotpair.engine.service.OperationGenerator;
 import java.util.random.RandomGenerator;
 import org.agrona.MutableDirectBuffer;
 
-/** Orders and cancels for the commands to try the engines with. */
+/** Generates orders and cancels for Hotpair's test commands. */
 public final class Orders implements OperationGenerator {
   private static final int CANCELLED = 100;
 

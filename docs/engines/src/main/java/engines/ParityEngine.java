@@ -14,8 +14,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One book of Parity's matching engine. That has no snapshot of its own, so this class keeps the
- * resting orders in the order of their arrival, and enters them again: it gives the same book.
+ * Wraps one Parity order book. Parity has no snapshots, so this class tracks the resting orders in
+ * arrival order. Entering them again restores the same book.
  */
 public final class ParityEngine implements ReplicatedService {
   private final Map<Long, Resting> orders = new LinkedHashMap<>();
@@ -25,7 +25,7 @@ public final class ParityEngine implements ReplicatedService {
   private long digest;
 
   private record Resting(byte side, long price, long quantity) {
-    /** Not {@link #hashCode}: that of an enum, for instance, is another one in each JVM. */
+    /** Replaces {@link #hashCode}, because an enum's hash code differs between JVMs. */
     long hash(long id) {
       long hash = (id * 31 + side) * 0x9E3779B97F4A7C15L ^ price;
       return hash * 0x9E3779B97F4A7C15L ^ quantity;
@@ -64,7 +64,7 @@ public final class ParityEngine implements ReplicatedService {
     if (remaining == 0) {
       orders.remove(id);
     } else {
-      put(id, new Resting(before.side(), before.price(), remaining)); // it keeps its place
+      put(id, new Resting(before.side(), before.price(), remaining)); // it keeps its priority
     }
   }
 

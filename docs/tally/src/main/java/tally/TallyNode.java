@@ -4,7 +4,7 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 
-/** One of the two nodes: carries the service, and prints its place whenever that changes. */
+/** Runs the service as one of the two nodes, and prints each change of role. */
 final class TallyNode {
   public static void main(String[] arguments) throws InterruptedException {
     ReplicaContext context = new ReplicaContext().serviceFactory(TallyService::new);

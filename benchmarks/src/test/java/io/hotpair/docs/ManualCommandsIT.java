@@ -38,7 +38,7 @@ class ManualCommandsIT {
 
   /** What runs before the commands of a page, or of all the short ones in a directory. */
   private static final Map<String, List<String>> BEFORE =
-      Map.of("docs/operate.md", PAIR, "docs/paged", PAIR);
+      Map.of("docs/monitoring.md", PAIR, "docs/paged", PAIR);
 
   /** What runs behind a command: the other node that the text speaks of, and some orders. */
   private static final Map<String, List<String>> BEHIND =

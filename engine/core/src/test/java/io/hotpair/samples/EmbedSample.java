@@ -27,7 +27,7 @@ final class EmbedSample {
 
           @Override
           public void onDropped(long clientSequence) {
-            // this node lost its place before the operation was sequenced: offer it again
+            // this node lost the primary role before sequencing it: offer it again
           }
 
           @Override

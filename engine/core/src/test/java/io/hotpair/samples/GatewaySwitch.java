@@ -4,7 +4,7 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.RoleListener;
 
-/** Has the engine's own gateway open on the primary only, and says what becomes of the others. */
+/** Opens the application's gateway only while this replica is the primary. */
 final class GatewaySwitch implements RoleListener {
   private volatile boolean isOpen;
 
@@ -15,7 +15,7 @@ final class GatewaySwitch implements RoleListener {
 
   @Override
   public void onDropped(View view) {
-    System.out.println("dropped: node " + view.primaryId() + " carries on without this one");
+    System.out.println("removed from the view; the primary is node " + view.primaryId());
   }
 
   @Override

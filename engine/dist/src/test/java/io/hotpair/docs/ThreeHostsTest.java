@@ -16,14 +16,24 @@ class ThreeHostsTest {
   private static final Path DIRECTORY =
       Path.of(System.getProperty("hotpair.home", "..")).resolve("docs/three-hosts");
 
+  /** Only the defaults of these settings are safe to copy to an unknown machine. */
+  private static final List<Setting> NEED_MEASUREMENT =
+      List.of(
+          Setting.THREADS,
+          Setting.IDLE,
+          Setting.WATCHDOG_IDLE,
+          Setting.CPU_SEQUENCER,
+          Setting.HEARTBEAT_INTERVAL_US,
+          Setting.PATIENCE_FLOOR_US);
+
   @ParameterizedTest
   @ValueSource(strings = {"node-a", "node-b", "watchdog", "client"})
   void shouldReadTheDocumentedSettingsAndAgreeOnThePair(String name) {
     Settings settings = Settings.load(DIRECTORY.resolve(name + ".properties"));
     assertEquals(Map.of(0, "10.0.0.1", 1, "10.0.0.2"), TopologySettings.nodesOf(settings));
     assertEquals("239.192.71.1", settings.get(Setting.MULTICAST_GROUP));
-    for (Setting mode : List.of(Setting.THREADS, Setting.IDLE)) {
-      assertEquals(mode.defaultValue(), settings.get(mode), "docs/modes.md recommends it");
+    for (Setting tuning : NEED_MEASUREMENT) {
+      assertEquals(tuning.defaultValue(), settings.get(tuning), tuning.key());
     }
     assertEquals(20_400, Host.of(settings).topology().portBase());
   }

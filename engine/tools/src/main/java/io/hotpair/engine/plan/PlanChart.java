@@ -70,7 +70,7 @@ final class PlanChart {
             + " font-size='13'>",
         WIDTH, HEIGHT);
     add("<rect width='100%%' height='100%%' fill='white'/>");
-    text(LEFT, 30, "start", "Availability, by replicas and by how long a host is away");
+    text(LEFT, 30, "start", "Availability by replica count and host repair time");
     text(LEFT, 50, "start", "a host fails every " + Words.duration(system.host().mtbfS()));
     addAxes();
     curves.forEach(this::addCurve);
@@ -102,7 +102,7 @@ final class PlanChart {
         (LEFT + RIGHT) / 2.0,
         BOTTOM + 45,
         "middle",
-        "until a host is back (in brackets: downtime a year)");
+        "host repair time (vertical axis: availability, with downtime per year)");
   }
 
   private void addCurve(Curve curve) {
