@@ -28,7 +28,9 @@ final class DiskFailures {
       throw new JournalException(
           "journal "
               + directory
-              + (closed ? " is closed" : " has failed before and takes no more: restart the node"));
+              + (closed
+                  ? " is closed"
+                  : " failed earlier and accepts no more records. Restart the node"));
     }
   }
 
@@ -61,7 +63,7 @@ final class DiskFailures {
             + what
             + ": "
             + cause
-            + "; look at the disk, then restart the node",
+            + ". Check the disk, then restart the node",
         cause);
   }
 

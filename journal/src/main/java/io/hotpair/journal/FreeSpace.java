@@ -31,14 +31,14 @@ final class FreeSpace {
       if (free < minFreeBytes) {
         throw new JournalException(
             directory
-                + ": "
+                + ": only "
                 + free
-                + " bytes are free on the disk, fewer than the "
+                + " bytes are free on the disk, below the reserve of "
                 + minFreeBytes
-                + " that are kept (minFreeBytes): free some and restart the node");
+                + " (minFreeBytes). Free disk space and restart the node");
       }
     } catch (IOException e) {
-      throw new JournalException(directory + ": cannot ask for the disk's free space: " + e, e);
+      throw new JournalException(directory + ": cannot read the disk's free space: " + e, e);
     }
   }
 

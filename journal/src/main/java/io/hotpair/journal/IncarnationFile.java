@@ -30,7 +30,11 @@ final class IncarnationFile {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {
       throw new JournalException(
-          file + " is not a number: '" + text + "'; write one above all incarnations so far", e);
+          file
+              + " is not a number: '"
+              + text
+              + "'. Write a number above all earlier incarnations into it",
+          e);
     }
   }
 }

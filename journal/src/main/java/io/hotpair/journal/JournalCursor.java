@@ -23,7 +23,7 @@ public interface JournalCursor extends AutoCloseable {
    * @throws JournalException if it was cut or pruned, or is yet to come.
    */
   default void seek(long sequence) {
-    throw new UnsupportedOperationException("this cursor reads on and on");
+    throw new UnsupportedOperationException("this cursor cannot skip records");
   }
 
   /**

@@ -57,7 +57,8 @@ public final class JournalReader {
     } catch (IOException e) {
       throw new JournalException("cannot read the journal " + directory + ": " + e, e);
     }
-    throw new JournalException("the journal " + directory + " changes too fast");
+    throw new JournalException(
+        "the journal " + directory + " changes too fast to be opened. Try again");
   }
 
   /** What the segments hold, or null if some of them went away meanwhile. */

@@ -50,7 +50,11 @@ final class KeyValueFile {
     String value = values.getProperty(key);
     if (value == null) {
       throw new JournalException(
-          path + " has no '" + key + "': restore the file, or let the node begin anew without it");
+          path
+              + " has no '"
+              + key
+              + "'. Restore the file, or start this node with an empty hotpair.dir while the other"
+              + " node serves");
     }
     return value;
   }

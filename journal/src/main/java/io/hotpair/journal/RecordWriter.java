@@ -43,7 +43,10 @@ public final class RecordWriter {
       int payloadLength) {
     if (payloadLength < 0 || payloadLength > RecordFlyweight.MAX_PAYLOAD_LENGTH) {
       throw new IllegalArgumentException(
-          "payload of " + payloadLength + " bytes: 0 to " + RecordFlyweight.MAX_PAYLOAD_LENGTH);
+          "the payload has "
+              + payloadLength
+              + " bytes, but must have 0 to "
+              + RecordFlyweight.MAX_PAYLOAD_LENGTH);
     }
     buffer = target;
     offset = at;

@@ -82,7 +82,7 @@ final class Recovery {
         String how =
             scanner.check() == RecordCheck.OK ? "it is missing" : scanner.check().toString();
         throw JournalException.ofDamage(
-            scanner.nextSequence(), path, "it was forced, " + how, null);
+            scanner.nextSequence(), path, "it was fsynced, " + how, null);
       }
       if (end != Long.MAX_VALUE || scanner.isRecordBehind()) {
         requireLossOfPower(path, header, scanner);
@@ -118,7 +118,7 @@ final class Recovery {
       throw JournalException.ofDamage(
           scanner.nextSequence(),
           path,
-          scanner.check() + " at byte " + scanner.position() + ", with whole records behind it",
+          scanner.check() + " at byte " + scanner.position() + ", with intact records after it",
           null);
     }
   }

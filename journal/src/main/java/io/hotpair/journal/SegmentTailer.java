@@ -57,7 +57,7 @@ final class SegmentTailer implements AutoCloseable {
     try {
       GhostSegment.remove(segment);
     } catch (IOException e) {
-      throw new JournalException(segment + " cannot be looked at: " + e, e);
+      throw new JournalException(segment + " cannot be read: " + e, e);
     }
   }
 

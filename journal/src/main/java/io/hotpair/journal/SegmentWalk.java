@@ -31,7 +31,10 @@ final class SegmentWalk implements AutoCloseable {
     epochs = header.epochs().copy();
     if (epochs.lastEpoch() != segment.epoch()) {
       throw new JournalException(
-          path + ": its epoch table ends with epoch " + epochs.lastEpoch() + ", not as its name");
+          path
+              + ": its epoch table ends with epoch "
+              + epochs.lastEpoch()
+              + ", which does not match its name");
     }
     // Before the records: a running node forces ever more of them.
     forcedTo = ForcedMark.read(path);
@@ -59,18 +62,18 @@ final class SegmentWalk implements AutoCloseable {
 
   private void judgeEnd() {
     if (scanner.nextSequence() <= forcedTo) {
-      throw damaged("it was forced; " + why(), null);
+      throw damaged("it was fsynced; " + why(), null);
     }
     if (end != Long.MAX_VALUE) {
       throw damaged(why(), null);
     }
     if (scanner.isRecordBehind()) {
       if (!WriteErrors.mayHaveLeftHoles(path, header)) {
-        throw damaged(why() + ", with whole records behind it", null);
+        throw damaged(why() + ", with intact records after it", null);
       }
-      tail = "records behind a hole that a loss of power, or of writes, left do not count";
+      tail = "a power failure or a lost write left a hole, and the records after it are ignored";
     } else if (scanner.check() != RecordCheck.OK) {
-      tail = "a record that was not written to its end (" + scanner.check() + ") does not count";
+      tail = "an incompletely written record (" + scanner.check() + ") is ignored";
     }
   }
 
@@ -94,7 +97,7 @@ final class SegmentWalk implements AutoCloseable {
   void requireEpochs(EpochTable before) {
     if (!before.isSameAs(epochs)) {
       throw new JournalException(
-          path + ": its epoch table is not that of the records before it: restore the segment");
+          path + ": its epoch table does not match the preceding records. Restore the segment");
     }
   }
 

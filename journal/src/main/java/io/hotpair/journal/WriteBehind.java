@@ -72,7 +72,7 @@ public final class WriteBehind implements Agent {
           segment.dataPath()
               + " cannot be written to the disk: "
               + e.getMessage()
-              + "; look at the disk, then restart the node",
+              + ". Check the disk, then restart the node",
           e);
     }
     writtenTo += pieceBytes;

@@ -40,7 +40,7 @@ final class WriteErrors {
   /** Throws if there was a refusal since this was made. */
   void requireNone() throws IOException {
     if (first != null) {
-      throw new IOException("the disk has refused an earlier write", first);
+      throw new IOException("an earlier write to the disk failed", first);
     }
   }
 
@@ -52,8 +52,8 @@ final class WriteErrors {
   /** What to add to an error: some kernels let nobody read where a write was refused. */
   String wayOut() {
     return Files.exists(note) && areNoted()
-        ? "; its disk has refused writes: mend that and mount the file system anew, or start the"
-            + " node with an empty directory while the other one serves"
+        ? ". Writes to its disk have failed. Repair the disk and remount the file system, or start"
+            + " this node with an empty hotpair.dir while the other node serves"
         : "";
   }
 

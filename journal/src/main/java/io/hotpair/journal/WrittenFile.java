@@ -62,7 +62,7 @@ final class WrittenFile implements AutoCloseable {
     try {
       return new WrittenFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
     } catch (LastErrorException e) {
-      throw new IOException("cannot open " + path + " to write it behind", e);
+      throw new IOException("cannot open " + path + " for background writeback", e);
     }
   }
 
@@ -83,7 +83,7 @@ final class WrittenFile implements AutoCloseable {
     try {
       fdatasync(descriptor);
     } catch (LastErrorException e) {
-      throw new IOException("the disk refuses what was written: " + e.getMessage(), e);
+      throw new IOException("the disk reported a write error: " + e.getMessage(), e);
     }
   }
 

@@ -57,7 +57,7 @@ class RefusedWriteTest {
     fixture.append(journal, 1, PAYLOAD, 5 * RECORDS);
     disk.refuse();
     JournalException refused = assertThrows(JournalException.class, () -> writeAll(writer));
-    assertTrue(refused.getMessage().contains("look at the disk"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("Check the disk"), refused.getMessage());
     disk.accept();
 
     assertThrows(JournalException.class, journal::forceAppended);
@@ -117,7 +117,7 @@ class RefusedWriteTest {
 
     String why = assertThrows(JournalException.class, this::open).getMessage();
 
-    assertTrue(why.contains("mount the file system anew"), why);
+    assertTrue(why.contains("remount the file system"), why);
   }
 
   /** The disk may have a place for the first pieces. */

@@ -14,8 +14,8 @@ import org.agrona.ErrorHandler;
 public final class BufferNeed {
   /** What to do about too little. */
   public static final String WAY_OUT =
-      "give a container more (docker run --shm-size=256m; Kubernetes: an emptyDir of medium Memory"
-          + " at /dev/shm), or name a directory with room in hotpair.aeron.dir";
+      "enlarge /dev/shm (docker run --shm-size=256m; Kubernetes: an emptyDir of medium Memory at"
+          + " /dev/shm), or set hotpair.aeron.dir to a directory with more room";
 
   private static final long TERMS = 3;
 
@@ -129,14 +129,15 @@ public final class BufferNeed {
   }
 
   private String message(Path directory, long free, long needed) {
-    return (free >> 20)
+    return "only "
+        + (free >> 20)
         + " MiB of shared memory are free in "
         + directory
-        + ", and the media driver's buffers of "
+        + ", but the media driver's buffers for "
         + process
-        + " take "
+        + " need "
         + (needed >> 20)
-        + ": "
+        + " MiB: "
         + WAY_OUT;
   }
 }

@@ -124,7 +124,7 @@ public final class Channels {
           "node " + observerId + " is not among the observers " + topology.observerIds());
     }
     StreamKind kind = StreamKind.INGRESS;
-    String purpose = "questions to " + name(observerId);
+    String purpose = "queries to " + name(observerId);
     int port = topology.ingressPort(observerId);
     return switch (topology.mode()) {
       case MULTICAST -> spec(purpose, params.sender(kind, true) + multicast(port), kind);

@@ -149,15 +149,15 @@ final class ClientRoom {
 
   private String lack(int free, long nowNs) {
     if (free < NEWCOMERS * COUNTERS_OF_CLIENT) {
-      return "nearly all counters of its media driver are taken: close some clients, or give it"
-          + " 1 GiB of shared memory, then it has more of them";
+      return "its media driver is nearly out of counters. Close unused clients, or provide 1 GiB of"
+          + " shared memory, which allows more counters";
     }
     if (freeFiles() < FILES) {
-      return "nearly all files that its process may have open are: raise that limit (LimitNOFILE of"
-          + " the unit, ulimit -n)";
+      return "its process is nearly out of file descriptors. Raise the limit (LimitNOFILE of the"
+          + " unit, ulimit -n)";
     }
     return isMemoryTaken(nowNs)
-        ? "the shared memory in " + directory.getParent() + " is for no more: " + BufferNeed.WAY_OUT
+        ? "the shared memory in " + directory.getParent() + " is nearly full: " + BufferNeed.WAY_OUT
         : null;
   }
 

@@ -12,7 +12,10 @@ public final class ClientRoomEvent extends AeronEvent {
   ClientRoomEvent(String lack) {
     super(lack);
     isLacking = lack != null;
-    text = isLacking ? "no further clients are taken: " + lack : "clients are taken again";
+    text =
+        isLacking
+            ? "This node refuses new clients: " + lack
+            : "This node accepts new clients again";
   }
 
   /** Without the category that Aeron puts before it. */

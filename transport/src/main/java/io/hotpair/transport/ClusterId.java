@@ -53,7 +53,7 @@ public final class ClusterId {
    */
   public synchronized void set(long value) {
     if (value == UNKNOWN) {
-      throw new IllegalArgumentException("0 is no cluster's id");
+      throw new IllegalArgumentException("0 is not a valid cluster id");
     }
     if (id != UNKNOWN && id != value) {
       throw new IllegalStateException(

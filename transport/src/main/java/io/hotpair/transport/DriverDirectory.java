@@ -60,11 +60,11 @@ final class DriverDirectory implements AutoCloseable {
       return new DriverDirectory(path, LifeLock.hold(lockOf(path)));
     } catch (IOException e) {
       throw new TransportException(
-          "no media driver can have a directory in "
+          "cannot create a media driver directory in "
               + base
               + ": "
               + e
-              + "; make it writable, or name another one",
+              + ". Make it writable, or set hotpair.aeron.dir",
           e);
     }
   }

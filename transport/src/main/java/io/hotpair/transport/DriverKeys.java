@@ -94,12 +94,12 @@ final class DriverKeys implements AutoCloseable {
         List<KnownClient> clients = clientSource.get();
         if (!clients.equals(ring.clients().all())) {
           ring.setClients(clients);
-          told.onError(new AeronEvent("clients with keys of their own: " + names(clients)));
+          told.onError(new AeronEvent("clients with their own keys: " + names(clients)));
         }
       }
       tell(null);
     } catch (RuntimeException e) {
-      tell(e.getMessage() + "; the keys that were read before stay in force");
+      tell(e.getMessage() + ". The previous keys stay in effect");
     }
   }
 

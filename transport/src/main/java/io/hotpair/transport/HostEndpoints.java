@@ -85,13 +85,13 @@ final class HostEndpoints {
         throw new TransportException(
             "host "
                 + host
-                + " is a link-local address, which means another host on each link; give one that"
-                + " holds everywhere, such as fd00::1");
+                + " is a link-local address, which is ambiguous between links. Give a routable"
+                + " address, such as fd00::1");
       }
       return address;
     } catch (UnknownHostException e) {
       throw new TransportException(
-          "host " + host + " is not known; correct its name or give its address", e);
+          "host " + host + " cannot be resolved. Correct its name, or give its address", e);
     }
   }
 

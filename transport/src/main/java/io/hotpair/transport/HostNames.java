@@ -142,7 +142,8 @@ final class HostNames implements NameResolverAgent {
           new HostNameEvent(
               host.name,
               false,
-              "is not known, and is not sent to until it is; start it, or correct its name"));
+              "cannot be resolved, so nothing is sent to it. Start that host, or correct its"
+                  + " name"));
     }
   }
 

@@ -67,7 +67,7 @@ public final class MediaDriverContext {
   public MediaDriverContext name(String value) {
     if (!value.matches("[A-Za-z0-9.-]+")) {
       throw new TransportException(
-          "process name '" + value + "' must be of letters, digits, dots and dashes");
+          "process name '" + value + "' may contain only letters, digits, dots and dashes");
     }
     name = value;
     return this;

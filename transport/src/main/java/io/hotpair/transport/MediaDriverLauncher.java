@@ -80,7 +80,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
     if (context.externalDirectory != null) {
       if (context.keys != null) {
         throw new TransportException(
-            "an external media driver checks no keys; use the embedded one, or none of them");
+            "an external media driver does not check keys. Use the embedded driver, or no keys");
       }
       requireDriverFile(context.externalDirectory);
       checkMemory(context, context.externalDirectory);
@@ -151,8 +151,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
       throw new TransportException(
           "the media driver in "
               + directory()
-              + " is gone or was started anew, or gave this process up when that stood still: start"
-              + " this process again once the driver runs");
+              + " has stopped, was restarted, or timed this process out during a stall. Restart"
+              + " this process once the driver is running");
     }
     return work;
   }
@@ -313,7 +313,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
    */
   public void cut(int port, boolean isCut) {
     if (sockets == null) {
-      throw new IllegalStateException("a driver with threads of its own cannot be cut off");
+      throw new IllegalStateException("a driver with its own threads cannot be disconnected");
     }
     sockets.setCut(port, isCut);
   }

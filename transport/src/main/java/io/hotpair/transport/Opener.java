@@ -124,15 +124,16 @@ final class Opener {
 
   private static String adviceFor(String reason) {
     if (reason.contains("already in use")) {
-      return "stop the process that has the port, or choose another port base, below the ports"
-          + " that the system gives to any socket (net.ipv4.ip_local_port_range)";
+      return "stop the process that uses the port, or choose another hotpair.port.base below the"
+          + " ephemeral ports (net.ipv4.ip_local_port_range)";
     }
     if (reason.contains("Cannot assign")) {
-      return "the address is not of this host: correct the host in the topology";
+      return "the address does not belong to this host: correct the host in the settings";
     }
     if (reason.contains("interface")) {
-      return "no network interface has the address: set the interface address to one of this host";
+      return "no network interface has the address: set hotpair.interface to an address of this"
+          + " host";
     }
-    return "check the addresses and ports of the topology";
+    return "check the addresses and ports in the settings";
   }
 }

@@ -13,7 +13,7 @@ public final class StreamTrouble extends AeronEvent {
 
   StreamTrouble(Exception cause) {
     super(cause.getMessage());
-    text = "a stream is not served: " + cause;
+    text = "a stream has failed: " + cause;
   }
 
   /** Without the category that Aeron puts before it. */

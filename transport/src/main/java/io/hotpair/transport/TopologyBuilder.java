@@ -180,7 +180,7 @@ public final class TopologyBuilder {
    */
   public Topology build() {
     if (nodes.isEmpty()) {
-      throw new TransportException("a topology without nodes; add at least one");
+      throw new TransportException("the topology has no nodes; add at least one");
     }
     int lastPort = portBase + Topology.INGRESS_PORT_OFFSET + Topology.MAX_NODE_ID;
     if (portBase < 1 || lastPort > MAX_PORT) {
@@ -212,11 +212,11 @@ public final class TopologyBuilder {
   private void checkGroup() {
     if (HostEndpoints.isV6Literal(group) || HostEndpoints.isV6Literal(interfaceAddress)) {
       throw new TransportException(
-          "multicast goes over IPv4 only, and the group is "
+          "multicast supports only IPv4, but the group is "
               + group
-              + ", the interface "
+              + " and the interface is "
               + interfaceAddress
-              + "; give IPv4 addresses, or use unicast, which knows both");
+              + ". Give IPv4 addresses, or use unicast, which also supports IPv6");
     }
     byte[] address;
     try {

@@ -14,12 +14,16 @@ import org.agrona.ErrorHandler;
 final class UnheardSenders {
   /** Why somebody is not heard. */
   enum Reason {
-    NO_KEY(" speaks without a key, and is not heard: if it belongs to this pair,%s"),
-    OTHER_KEY(" signs with key %s, which is not accepted here: if it belongs to this pair,%s"),
-    FORGED(" names key %s and has not signed with it: that is forged, or damaged on its way"),
+    NO_KEY(" sends without a key, so its datagrams are dropped. If it belongs to this cluster,%s"),
+    OTHER_KEY(
+        " signs with key %s, which is not accepted here, so its datagrams are dropped. If it"
+            + " belongs to this cluster,%s"),
+    FORGED(
+        " sends datagrams with an invalid signature for key %s. They are forged or corrupt, and are"
+            + " dropped"),
     OWN_KEY_MISSING(
-        " signs with key %s, and this one has none, so neither hears the other: if both belong to"
-            + " one pair, set hotpair.key.file here");
+        " signs with key %s, but this process has no key, so they ignore each other. If both belong"
+            + " to one cluster, set hotpair.key.file here");
 
     private final String text;
 

@@ -56,7 +56,7 @@ class ClientRoomTest {
           group.errors.stream().filter(error -> error.startsWith("node-0: java.")).toList(),
           "errors of the whole process");
       assertTrue(
-          group.errors.stream().anyMatch(error -> error.contains("no further clients are taken")),
+          group.errors.stream().anyMatch(error -> error.contains("This node refuses new clients")),
           group.errors::toString);
 
       others.close();

@@ -108,8 +108,8 @@ class HostNamesTest {
     awaitAgain("127.0.0.2");
     assertEquals(
         List.of(
-            "host node-b.test is not known, and is not sent to until it is; start it, or correct"
-                + " its name",
+            "host node-b.test cannot be resolved, so nothing is sent to it. Start that host, or"
+                + " correct its name",
             "host node-b.test has the address 127.0.0.2"),
         told);
   }

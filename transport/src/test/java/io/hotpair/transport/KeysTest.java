@@ -80,14 +80,14 @@ class KeysTest {
       List<TestClient> clients = List.of(keylessClient, lostClient);
       List<String> expected =
           List.of(
-              "node-0 speaks without a key",
+              "node-0 sends without a key",
               "node-0 signs with key " + FOREIGN + ", which is not accepted",
               "node-0 signs with key " + LOST + ", which is not accepted",
-              "node-1 signs with key " + NEW + ", and this one has none",
-              "node-1 signs with key " + FOREIGN + ", and this one has none",
-              "node-2 speaks without a key",
+              "node-1 signs with key " + NEW + ", but this process has no key",
+              "node-1 signs with key " + FOREIGN + ", but this process has no key",
+              "node-2 sends without a key",
               "node-2 signs with key " + NEW + ", which is not accepted",
-              "client signs with key " + NEW + ", and this one has none",
+              "client signs with key " + NEW + ", but this process has no key",
               "client signs with key " + NEW + ", which is not accepted");
 
       group.await(

@@ -24,7 +24,11 @@ class RefusalTest {
         TransportException e = assertThrows(TransportException.class, () -> new TestNode(group, 1));
         assertFalse(socket.isClosed());
         assertMessage(
-            e, "feeds at node 1", "127.0.0.1:" + port, "in use; stop", "choose another port");
+            e,
+            "feeds at node 1",
+            "127.0.0.1:" + port,
+            "in use; stop",
+            "choose another hotpair.port.base");
       }
       assertEquals(1, new TestNode(group, 1).nodeId, "works once the port is free");
     }
@@ -72,7 +76,7 @@ class RefusalTest {
               () ->
                   WatchdogTransport.launch(
                       driver.aeron(), topology, new ControlHandler() {}, group.rejections));
-      assertMessage(e, "203.0.113.7", "interface address");
+      assertMessage(e, "203.0.113.7", "hotpair.interface");
     }
   }
 

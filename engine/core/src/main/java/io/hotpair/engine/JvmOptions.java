@@ -76,12 +76,12 @@ public final class JvmOptions {
   private static void require(boolean isGiven) {
     if (!isGiven) {
       throw new IllegalStateException(
-          "this JVM was started without the options that Hotpair needs. Write them into a file:"
+          "this JVM was started without the options that Hotpair needs. Write them to a file with:"
               + " java -cp '"
               + location()
               + "' "
               + JvmOptions.class.getName()
-              + " >java-options; and start it with: java @java-options ...");
+              + " >java-options. Then start the JVM with: java @java-options ...");
     }
   }
 

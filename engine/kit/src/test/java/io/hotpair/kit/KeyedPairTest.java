@@ -83,7 +83,8 @@ class KeyedPairTest implements AnswerListener {
       flood.start();
       assertEquals(5000, client.add(5000));
       String signed = "signs with key " + KeyFile.read(file).get(0);
-      assertNotServed(started.settings().with(Setting.KEY_FILE, ""), signed + ", and this one has");
+      assertNotServed(
+          started.settings().with(Setting.KEY_FILE, ""), signed + ", but this process has");
       Path other = directory.resolve("other.key");
       KeyFile.write(other, List.of(KeyFile.newKey()));
       assertNotServed(started.settings().with(Setting.KEY_FILE, other), signed + ", which is not");
@@ -93,11 +94,11 @@ class KeyedPairTest implements AnswerListener {
 
       WireKey foreign = KeyFile.read(other).get(0);
       for (String node : List.of("node-0", "node-1")) {
-        assertEquals(1, notices(node, "speaks without a key"));
+        assertEquals(1, notices(node, "sends without a key"));
         assertEquals(1, notices(node, "signs with key " + foreign));
         assertEquals(1, notices(node, "signs with key 0707070707070707"));
       }
-      assertEquals(1, notices("watchdog", "speaks without a key"));
+      assertEquals(1, notices("watchdog", "sends without a key"));
     }
   }
 
@@ -114,7 +115,7 @@ class KeyedPairTest implements AnswerListener {
       started.kill(started.primary());
       assertEquals(200, client.add(100));
       assertRefused(started, own, 10, "client retail may not state owner 10: ");
-      assertRefused(started, own, 12, "the service of this pair has no outputs");
+      assertRefused(started, own, 12, "this cluster's service has no outputs");
     }
   }
 

@@ -18,7 +18,7 @@ public final class FollowerContext {
   long lastEpoch;
   Path positionFile;
   ErrorHandler errorHandler =
-      error -> System.err.println("hotpair follower: " + error.getMessage());
+      error -> System.err.println("hotpair subscriber: " + error.getMessage());
 
   /**
    * Creates one with the default settings, overridden by system properties.
@@ -155,14 +155,14 @@ public final class FollowerContext {
    */
   public FollowerContext conclude() {
     if (listener == null) {
-      throw new IllegalStateException("set the listener that takes the outputs");
+      throw new IllegalStateException("the output listener is not set");
     }
     if (stream.isEmpty() == (owner == ClientContext.NO_OWNER)) {
-      throw new IllegalStateException("set the stream or the owner to follow, one of them");
+      throw new IllegalStateException("set either a stream or an owner, but not both");
     }
     boolean isNumber = lastNumber >= 0 || lastNumber == OutputMerge.NOW;
     if (owner < ClientContext.NO_OWNER || !isNumber || lastEpoch < 0) {
-      throw new IllegalArgumentException("owner, number and epoch are 0 or more");
+      throw new IllegalArgumentException("the owner, number and epoch must not be negative");
     }
     return this;
   }

@@ -50,11 +50,18 @@ final class PositionFile implements AutoCloseable {
     Matcher line = LINE.matcher(text);
     if (!line.matches() || !isLong(line.group(1)) || !isLong(line.group(2))) {
       throw new IllegalArgumentException(
-          path + " holds no position of a follower: give another file, or delete it to begin anew");
+          path
+              + " is not a subscriber's position file. Give another file, or delete this one to"
+              + " start without a position");
     }
     if (!line.group(3).equals(what)) {
       throw new IllegalArgumentException(
-          path + " holds the position on " + line.group(3) + ", not on " + what + ": give another");
+          path
+              + " holds a position for "
+              + line.group(3)
+              + ", not for "
+              + what
+              + ". Give another file");
     }
     number = Long.parseLong(line.group(1));
     epoch = Long.parseLong(line.group(2));

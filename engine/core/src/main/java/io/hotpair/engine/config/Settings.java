@@ -130,7 +130,7 @@ public final class Settings {
         return "; did you mean '" + setting.key() + "'?";
       }
     }
-    return "; 'hotpair settings' lists all";
+    return "; 'hotpair settings --all' lists all settings";
   }
 
   /**

@@ -73,13 +73,18 @@ final class SystemFile {
     lines.forEach((key, text) -> sort(key, text, shared, own, plan));
     common = Settings.of(shared, origin);
     name = WrittenValue.strip(plan.getOrDefault("system.name", "system"));
-    require(NAME.matcher(name).matches(), "system.name", name, "must be of a-z, 0-9 and -");
+    require(NAME.matcher(name).matches(), "system.name", name, "may contain only a-z, 0-9 and -");
     hosts = hostsOf(plan.getOrDefault("system.hosts", ""));
     List<String> names = list(plan.getOrDefault("system.components", ""));
-    require(!names.isEmpty(), "system.components", "", "names the components, such as risk, book");
+    require(
+        !names.isEmpty(), "system.components", "", "must list the components, such as risk, book");
     for (String each : names) {
-      require(NAME.matcher(each).matches(), "system.components", each, "must be of a-z, 0-9 and -");
-      require(!components.containsKey(each), "system.components", each, "is there twice");
+      require(
+          NAME.matcher(each).matches(),
+          "system.components",
+          each,
+          "may contain only a-z, 0-9 and -");
+      require(!components.containsKey(each), "system.components", each, "is listed twice");
       String replicas = plan.getOrDefault(COMPONENT + each + ".replicas", "2");
       Map<Setting, String> settings = own.getOrDefault(each, new TreeMap<>());
       String service = plan.get(COMPONENT + each + ".service");
@@ -103,7 +108,11 @@ final class SystemFile {
       shared.put(setting(key), WrittenValue.read(setting(key), text, origin));
     } else if (key.startsWith(COMPONENT) && hotpair > COMPONENT.length()) {
       Setting setting = setting(key.substring(hotpair + 1));
-      require(!OF_A_PROCESS.contains(setting), key, "", "is the same for all components of a host");
+      require(
+          !OF_A_PROCESS.contains(setting),
+          key,
+          "",
+          "must be the same for all components of a host");
       own.computeIfAbsent(key.substring(COMPONENT.length(), hotpair), any -> new TreeMap<>())
           .put(setting, WrittenValue.read(setting, text, origin));
     } else {
@@ -115,14 +124,18 @@ final class SystemFile {
     Setting setting = Settings.named(key, origin + ": ");
     boolean isDerived =
         setting == Setting.CLUSTER || setting == Setting.NODES || setting == Setting.NODE_ID;
-    require(!isDerived, key, "", "follows from system.name, system.hosts and component.NAME.*");
-    require(setting != Setting.OBSERVERS, key, "", "is for a pair that is no part of a system");
+    require(!isDerived, key, "", "is derived from system.name, system.hosts and component.NAME.*");
+    require(
+        setting != Setting.OBSERVERS,
+        key,
+        "",
+        "is only for a cluster that is not part of a system");
     return setting;
   }
 
   private long seconds(String text) {
     boolean isNumber = text.strip().matches("[0-9]{1,6}");
-    require(isNumber, RETURN_AFTER, text, "must be a number of seconds; 0: never");
+    require(isNumber, RETURN_AFTER, text, "must be a number of seconds, or 0 for never");
     return Long.parseLong(text.strip());
   }
 
@@ -136,16 +149,16 @@ final class SystemFile {
     if (!matcher.matches()) {
       throw new SettingsException(
           origin
-              + ": there is no '"
+              + ": unknown key '"
               + key
-              + "'; a system file has system.name, .hosts, .components, .link, .return.after.s,"
+              + "'. A system file has system.name, .hosts, .components, .link, .return.after.s,"
               + " component.NAME.service, .replicas, and settings (hotpair.*)");
     }
     require(
         components.containsKey(matcher.group(1)),
         key,
         "",
-        "'" + matcher.group(1) + "' is none of system.components " + components.keySet());
+        "'" + matcher.group(1) + "' is not in system.components " + components.keySet());
   }
 
   private Map<String, String> hostsOf(String text) {
@@ -155,11 +168,12 @@ final class SystemFile {
       boolean isPair = pair.length == 2 && !pair[1].isBlank();
       require(isPair, "system.hosts", part, "must be like a=10.0.0.1, b=10.0.0.2");
       String host = pair[0].strip();
-      require(NAME.matcher(host).matches(), "system.hosts", host, "must be of a-z, 0-9 and -");
+      require(
+          NAME.matcher(host).matches(), "system.hosts", host, "may contain only a-z, 0-9 and -");
       boolean isFree = !host.equals(SystemSettings.WATCHDOG);
-      require(isFree, "system.hosts", host, "is the name of another directory");
+      require(isFree, "system.hosts", host, "is reserved for another directory");
       String former = found.put(host, pair[1].strip());
-      require(former == null, "system.hosts", host, "is there twice");
+      require(former == null, "system.hosts", host, "is listed twice");
     }
     boolean isUsable = found.size() >= FEWEST_REPLICAS && found.size() <= MOST_HOSTS;
     require(isUsable, "system.hosts", text, "must be 2 to 32 hosts, like a=10.0.0.1, b=10.0.0.2");
@@ -181,14 +195,14 @@ final class SystemFile {
     }
     List<String> named = list(text);
     for (String host : named) {
-      require(hosts.containsKey(host), key, host, "is none of system.hosts " + all);
+      require(hosts.containsKey(host), key, host, "is not in system.hosts " + all);
     }
     boolean isOnce = new HashSet<>(named).size() == named.size();
     require(
         isOnce && named.size() >= FEWEST_REPLICAS,
         key,
         text,
-        "must be two hosts or more, each once");
+        "must be two or more different hosts");
     return new Component(each, named, true, own);
   }
 
@@ -199,9 +213,9 @@ final class SystemFile {
         new SystemSettings.Link(matcher.group(1), matcher.group(2), matcher.group(3));
     for (String end : List.of(link.from(), link.to())) {
       boolean isKnown = components.containsKey(end);
-      require(isKnown, "system.link", end, "is none of system.components " + components.keySet());
+      require(isKnown, "system.link", end, "is not in system.components " + components.keySet());
     }
-    require(!links.contains(link), "system.link", text, "is there twice");
+    require(!links.contains(link), "system.link", text, "is listed twice");
     return link;
   }
 

@@ -125,7 +125,7 @@ public final class SystemSettings {
 
   private void requireHost(String host) {
     boolean isKnown = hosts().contains(host);
-    file.require(isKnown, "host", host, "is none of system.hosts " + hosts());
+    file.require(isKnown, "host", host, "is not in system.hosts " + hosts());
   }
 
   /**
@@ -152,7 +152,7 @@ public final class SystemSettings {
 
   private SystemFile.Component find(String component) {
     boolean isKnown = components().contains(component);
-    file.require(isKnown, "component", component, "is none of " + components());
+    file.require(isKnown, "component", component, "is not one of " + components());
     return file.components.get(component);
   }
 

@@ -68,9 +68,9 @@ final class WrittenValue {
     }
     if (value.isEmpty() && !setting.defaultValue().isEmpty()) {
       throw refuse(
-          "is empty; leave it out for its default, "
+          "is empty; remove it to use the default, "
               + setting.defaultValue()
-              + (isDirectory() ? ", or write . for the directory that this starts in" : ""));
+              + (isDirectory() ? ", or write . for the working directory" : ""));
     }
     if (isDirectory()) {
       checkDirectory(value);
@@ -83,7 +83,8 @@ final class WrittenValue {
       throw refuse("a comment needs a line of its own; if all of this is the value" + quoteIt());
     }
     if (CONTROL.matcher(text).find()) {
-      throw refuse("has a control character in it; a .properties file wants each backslash twice");
+      throw refuse(
+          "contains a control character; in a .properties file, write each backslash twice");
     }
     if (HALF_QUOTED.matcher(text).find()) {
       throw refuse(
@@ -91,17 +92,18 @@ final class WrittenValue {
               + quoteIt());
     }
     if (VARIABLE.matcher(text).find()) {
-      throw refuse("variables are not replaced here; if all of this is the value" + quoteIt());
+      throw refuse("variables are not expanded; if all of this is the value" + quoteIt());
     }
   }
 
   private String atHome() {
     String home = System.getProperty("user.home", "");
     if (!text.equals("~") && !text.startsWith("~/")) {
-      throw refuse("only ~/ is known, the home directory; if all of this is the name" + quoteIt());
+      throw refuse(
+          "only ~/ is expanded, to the home directory; if all of this is the name" + quoteIt());
     }
     if (!home.startsWith("/")) {
-      throw refuse("this process's user has no home directory; write the whole path");
+      throw refuse("this process's user has no home directory; write the full path");
     }
     return home + text.substring(1);
   }
@@ -114,13 +116,13 @@ final class WrittenValue {
         throw refuse(
             "means "
                 + value
-                + ", but a directory is called so letter by letter and may hold a journal: move it"
-                + " there, or write "
+                + ", but a directory with this literal name exists and may hold a journal. Move"
+                + " that directory there, or write "
                 + of(namesake.toString()));
       }
     } catch (InvalidPathException e) {
       throw refuse(
-          "Java cannot name such a directory in this locale, whose encoding is "
+          "Java cannot represent this path in the locale's encoding, "
               + System.getProperty("sun.jnu.encoding")
               + ": start it with LC_ALL=C.UTF-8");
     }

@@ -116,7 +116,7 @@ public final class EventLog implements AutoCloseable {
    */
   public void event(String name, Object... keyValues) {
     if (keyValues.length % 2 != 0) {
-      throw new IllegalArgumentException("event " + name + ": a name without a value");
+      throw new IllegalArgumentException("event " + name + ": the last key has no value");
     }
     Event event = new Event(System.nanoTime(), Instant.now(), name, keyValues);
     if (isClosing || !queue.offer(event)) {

@@ -39,7 +39,7 @@ public record View(
     members = List.copyOf(ordered);
     for (int i = 1; i < members.size(); i++) {
       if (members.get(i - 1).nodeId() == members.get(i).nodeId()) {
-        throw new IllegalArgumentException("node " + members.get(i).nodeId() + " is named twice");
+        throw new IllegalArgumentException("node " + members.get(i).nodeId() + " is listed twice");
       }
     }
     if (version < 0 || epoch < 0) {

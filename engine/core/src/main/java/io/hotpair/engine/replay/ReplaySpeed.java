@@ -39,7 +39,7 @@ public record ReplaySpeed(double factor) {
         double factor = text.startsWith("x") ? number(text.substring(1)) : Double.NaN;
         if (!(factor > 0 && factor <= MAX_FACTOR)) {
           throw new IllegalArgumentException(
-              "'" + text + "' is no speed: full, recorded, or a factor such as x2 or x0.5");
+              "'" + text + "' is not a speed. Give full, recorded, or a factor such as x2 or x0.5");
         }
         return new ReplaySpeed(factor);
     }

@@ -14,9 +14,9 @@ public final class DivergenceException extends RuntimeException {
             + primaryId
             + " at sequence "
             + sequence
-            + ": the service is not deterministic, or memory is damaged; keep both journals and"
-            + " replay them to find the first operation that differs, then restart this node with"
-            + " an empty directory");
+            + ": the service is not deterministic, or memory is corrupt. Keep both journals, and"
+            + " restart this node with an empty hotpair.dir. Then replay both journals to find the"
+            + " first operation that differs");
     this.sequence = sequence;
   }
 

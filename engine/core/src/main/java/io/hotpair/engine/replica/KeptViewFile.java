@@ -122,7 +122,7 @@ final class KeptViewFile implements KeptRegister.Store {
   public void write(KeptView view, Member asked) {
     int length = PromiseFrame.encode(encoded, view, new Member(0, 0));
     if (HEADER_LENGTH + length > SLOT_LENGTH) {
-      throw new JournalException(file + " has no room for the places of all nodes");
+      throw new JournalException(file + " has no room for the registrations of all nodes");
     }
     ByteBuffer slot = ByteBuffer.allocate(SLOT_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     long number = written + 1;

@@ -263,13 +263,13 @@ public final class ReplicaContext {
    */
   public ReplicaContext conclude() {
     if (checked != null) {
-      throw new IllegalStateException("a context serves one launch only");
+      throw new IllegalStateException("a ReplicaContext can be launched only once");
     }
     if (serviceFactory != null) {
       service = serviceFactory.launch(service);
     }
     if (service == null) {
-      throw new IllegalStateException("set the service that the replica is to carry");
+      throw new IllegalStateException("the service is not set");
     }
     ReplicaSettings read = readSettings();
     isOwnEventLog = eventLog == null;
@@ -291,12 +291,13 @@ public final class ReplicaContext {
     Host host = Host.of(settings);
 
     if (process != null && process.hasDutyThread() != host.threads().isShared()) {
-      throw settings.refuse(Setting.THREADS, "must be that of the process, which several share");
+      throw settings.refuse(Setting.THREADS, "must be the same for all replicas in this process");
     }
     if (isDriven && (process != null || !host.threads().isShared())) {
       throw settings.refuse(
           Setting.THREADS,
-          "must be shared, and the replica alone in its process, for a program that drives it");
+          "must be shared if the application drives the duty cycle, and the replica must be alone"
+              + " in its process");
     }
     return new ReplicaSettings(settings, host);
   }

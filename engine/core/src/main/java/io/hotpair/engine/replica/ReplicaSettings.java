@@ -117,7 +117,7 @@ final class ReplicaSettings {
     if (value > 0 && pipeline.durability() == Durability.FORCED) {
       throw all.refuse(
           setting,
-          "must be 0, as hotpair.durability = forced forces every record before its answer");
+          "must be 0, because hotpair.durability = forced fsyncs every record before its answer");
     }
     return value;
   }
@@ -132,9 +132,9 @@ final class ReplicaSettings {
             + pipeline.ringSize()
             + " slots of this length need "
             + needed
-            + " MiB beside the heap, and this JVM may use "
+            + " MiB off the heap, but this JVM may use only "
             + (roomBesideHeap() >> 20)
-            + " MiB there: make one of the two smaller, or start Java with -XX:MaxDirectMemorySize="
+            + " MiB. Lower one of the two settings, or start Java with -XX:MaxDirectMemorySize="
             + (needed + REST_MIB)
             + "m");
   }

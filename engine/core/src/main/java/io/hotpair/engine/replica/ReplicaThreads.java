@@ -98,7 +98,7 @@ final class ReplicaThreads implements AutoCloseable {
 
   int doWork() {
     if (invoker == null) {
-      throw new IllegalStateException("this replica has threads of its own");
+      throw new IllegalStateException("this replica runs its own threads");
     }
     if (!callerTurns.enter()) {
       return 0;

@@ -107,7 +107,7 @@ public interface ReplicatedService {
    * @return length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}.
    */
   default int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
-    throw new UnsupportedOperationException("this service answers no questions");
+    throw new UnsupportedOperationException("this service does not support queries");
   }
 
   /**

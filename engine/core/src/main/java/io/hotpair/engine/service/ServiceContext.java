@@ -31,7 +31,7 @@ public interface ServiceContext {
    * @return may be kept.
    */
   default Outputs outputs(String... streams) {
-    throw new UnsupportedOperationException("outputs are not carried here");
+    throw new UnsupportedOperationException("this context does not support outputs");
   }
 
   /**

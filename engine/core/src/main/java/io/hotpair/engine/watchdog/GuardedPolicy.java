@@ -27,7 +27,7 @@ final class GuardedPolicy implements PlacementPolicy {
           return candidate;
         }
       }
-      trouble = "chose " + chosen + ", which is none of " + candidates;
+      trouble = "chose " + chosen + ", which is not one of " + candidates;
     } catch (Throwable e) {
       trouble = "failed: " + e;
     }

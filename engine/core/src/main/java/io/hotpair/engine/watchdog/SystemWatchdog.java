@@ -52,7 +52,8 @@ public final class SystemWatchdog implements AutoCloseable {
   private synchronized void printFirst(Throwable error) {
     if (!isTroubleTold) {
       isTroubleTold = true;
-      System.err.println("hotpair: " + error.getMessage() + "; the components are watched as ever");
+      System.err.println(
+          "hotpair: " + error.getMessage() + "; the watchdog keeps monitoring the components");
     }
   }
 

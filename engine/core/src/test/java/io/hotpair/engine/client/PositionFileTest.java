@@ -28,6 +28,6 @@ class PositionFileTest {
         assertThrows(IllegalArgumentException.class, () -> new PositionFile(file, "trades"))
             .getMessage();
 
-    assertTrue(message.startsWith(file + " holds no position"), message);
+    assertTrue(message.startsWith(file + " is not a subscriber's position file"), message);
   }
 }

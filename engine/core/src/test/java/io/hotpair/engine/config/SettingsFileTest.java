@@ -75,9 +75,9 @@ class SettingsFileTest {
         "\"/data/n1|same straight quote at both ends|\"\"/data/n1",
         "/data/n1'|same straight quote at both ends|/data/n1'",
         "\u201c/data/n1\u201d|same straight quote at both ends|\u201c/data/n1\u201d",
-        "~trader/n1|only ~/ is known|~trader/n1",
-        "$HOME/n1|variables are not replaced|$HOME/n1",
-        "/data/${NODE}|variables are not replaced|/data/${NODE}",
+        "~trader/n1|only ~/ is expanded|~trader/n1",
+        "$HOME/n1|variables are not expanded|$HOME/n1",
+        "/data/${NODE}|variables are not expanded|/data/${NODE}",
       })
   void shouldNameWhatItDoesNotUnderstandAndTheWayOut(String text, String why, String quoted)
       throws IOException {

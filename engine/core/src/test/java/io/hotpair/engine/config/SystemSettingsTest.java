@@ -70,23 +70,23 @@ class SystemSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "component.matching.replicas = c, a|component.matching.replicas = c, d|'d' is none of"
+        "component.matching.replicas = c, a|component.matching.replicas = c, d|'d' is not in"
             + " system.hosts [a, b, c]",
         "system.components = risk, matching|system.components = risk, matching, risk|'risk' is"
-            + " there twice",
+            + " listed twice",
         "component.matching.replicas = c, a|component.matching.replicas = 4|'4' must be from 2 to"
             + " the number of hosts, 3",
-        "component.matching.replicas = c, a|component.matching.replicas = a|must be two hosts or"
-            + " more",
-        "component.matching.service|component.macthing.service|'macthing' is none of"
+        "component.matching.replicas = c, a|component.matching.replicas = a|must be two or more"
+            + " different hosts",
+        "component.matching.service|component.macthing.service|'macthing' is not in"
             + " system.components",
-        "-> matching|-> clearing|'clearing' is none of system.components",
+        "-> matching|-> clearing|'clearing' is not in system.components",
         "risk.orders -> matching|risk -> matching|must be like matching.trades -> clearing",
-        "hotpair.dir|hotpair.nodes|follows from system.name",
-        "hotpair.dir|hotpair.observers|is for a pair that is no part of a system",
-        "matching.hotpair.session.window|matching.hotpair.dir|is the same for all components",
+        "hotpair.dir|hotpair.nodes|is derived from system.name",
+        "hotpair.dir|hotpair.observers|is only for a cluster that is not part of a system",
+        "matching.hotpair.session.window|matching.hotpair.dir|must be the same for all components",
         "hotpair.dir|hotpair.dri|there is no setting 'hotpair.dri'",
-        "system.name|system.nmae|there is no 'system.nmae'",
+        "system.name|system.nmae|unknown key 'system.nmae'",
         "a=10.0.0.1, b=10.0.0.2, c=10.0.0.3|a=10.0.0.1|must be 2 to 32 hosts",
       })
   void shouldSayInOneLineWhatIsWrong(String right, String wrong, String said) {

@@ -75,7 +75,7 @@ class DrivenReplicaTest {
       assertTrue(refusal.getMessage().contains("must be shared"), refusal.getMessage());
       try (Replica own = Replica.launch(context(pair))) {
         assertEquals(
-            "this replica has threads of its own",
+            "this replica runs its own threads",
             assertThrows(IllegalStateException.class, own::doWork).getMessage());
       }
     }

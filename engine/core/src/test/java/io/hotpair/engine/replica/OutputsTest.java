@@ -228,7 +228,7 @@ class OutputsTest implements AnswerListener {
           PairHarness.await("the first is refused", one, () -> first.stopped != null);
         }
       }
-      assertTrue(first.stopped.contains("another client states owner 17"), first.stopped);
+      assertTrue(first.stopped.contains("another client has claimed owner 17"), first.stopped);
     }
   }
 

@@ -127,9 +127,9 @@ class FollowCommandTest implements AnswerListener {
       assertEquals(1, other.err().lines().count(), other.err());
       assertTrue(other.err().contains("not an output of the service 'risk'"), other.err());
 
-      assertRefused(follow(settings, "prices"), "follow one of [trades, book, executions]");
+      assertRefused(follow(settings, "prices"), "The streams are [trades, book, executions]");
       assertRefused(
-          follow(settings, "book", "--position-file", position), "holds the position on trades");
+          follow(settings, "book", "--position-file", position), "holds a position for trades");
     }
   }
 

@@ -67,7 +67,7 @@ class RegisterErrorsTest {
     try (FileChannel channel = FileChannel.open(register, StandardOpenOption.WRITE)) {
       channel.truncate(PAGE_LENGTH + 100);
     }
-    assertRefused(watchdog(), "no sound header", "damaged", "empty hotpair.dir", "nothing is lost");
+    assertRefused(watchdog(), "no valid header", "damaged", "empty hotpair.dir", "nothing is lost");
   }
 
   @Test
@@ -76,7 +76,7 @@ class RegisterErrorsTest {
       channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), PAGE_LENGTH + 16);
       channel.write(ByteBuffer.wrap(new byte[] {1, 2, 3}), 2 * PAGE_LENGTH + 16);
     }
-    assertRefused(watchdog(), "damaged in both slots", "empty hotpair.dir", "nothing is lost");
+    assertRefused(watchdog(), "corrupt in both slots", "empty hotpair.dir", "nothing is lost");
   }
 
   @Test

@@ -73,12 +73,12 @@ class SystemOperatorIT {
     assertTrue(ofComponent.contains("matching on b: node-1"), ofComponent);
     assertRefused(1, "not moved: host a is drained", "move", "matching", "--to", "a");
     assertRefused(1, "not moved: host a is drained", "move", "matching", "--from", "b");
-    assertRefused(1, "not drained: nobody else can carry matching now", "drain", "b");
+    assertRefused(1, "not drained: no other host can take over matching now", "drain", "b");
 
     restart("watchdog", "watchdog");
     await(it -> it.err().contains("host a is drained"), "move", "matching", "--to", "a");
 
-    assertEquals("host a may carry primaries\n", run("drain", "a", "--end").out());
+    assertEquals("host a may run primaries again\n", run("drain", "a", "--end").out());
     await(
         it -> it.out().startsWith("moved: node 0 (a) is primary"), "move", "matching", "--to", "a");
     assertTrue(!run("status").out().contains("is drained"), run("status")::toString);

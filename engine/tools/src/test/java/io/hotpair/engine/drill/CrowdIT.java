@@ -50,8 +50,10 @@ class CrowdIT implements Testbed {
       crowd.trade();
       assertEquals(
           List.of(
-              "the nodes have as many followers as they can (8): close some",
-              "the nodes have as many sessions as they can: close some"),
+              "the node has reached its limit of 8 subscribers (hotpair.clients.max). Close unused"
+                  + " subscribers",
+              "the cluster has reached its session limit (hotpair.clients.max). Close unused"
+                  + " clients"),
           crowd.connectOneTooMany());
 
       String first = killPrimary(crowd);

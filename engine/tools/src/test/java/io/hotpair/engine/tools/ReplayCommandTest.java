@@ -129,7 +129,7 @@ class ReplayCommandTest {
   void shouldRefuseWhatMakesNoSense() {
     Path directory = Journals.small(temp);
     ToolRun.failing(1, List.of("ends with record 10"), "replay", directory, "--to-sequence", 11);
-    ToolRun.failing(2, List.of("no speed"), "replay", directory, "--speed", "fast");
+    ToolRun.failing(2, List.of("not a speed"), "replay", directory, "--speed", "fast");
     ToolRun.failing(2, List.of("--depth 0"), "replay", directory, "--book", 1, "--depth", 0);
     ToolRun.failing(2, List.of("orderbook"), "replay", directory, "--service", "kv", "--book", 1);
     ToolRun.failing(2, List.of("--to-sequence 0"), "replay", directory, "--to-sequence", 0);

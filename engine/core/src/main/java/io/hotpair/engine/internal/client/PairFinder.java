@@ -47,11 +47,11 @@ public final class PairFinder {
   /** What to say if there are several. */
   public String ambiguity() {
     return found.size()
-        + " pairs answer here, so that no session stays open with any: "
+        + " clusters respond at this address, so the client uses none of them: "
         + found.entrySet().stream()
             .map(pair -> "cluster " + ClusterId.text(pair.getKey()) + " at " + pair.getValue())
             .collect(Collectors.joining(", "))
-        + "; give each pair a name, multicast group or ports of its own, and set those of the right"
-        + " one here";
+        + ". Give each cluster its own name, multicast group or ports, and configure this client"
+        + " for the right one";
   }
 }

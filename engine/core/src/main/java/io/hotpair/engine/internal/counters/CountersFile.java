@@ -54,7 +54,7 @@ public final class CountersFile implements AutoCloseable {
     DirectBuffer meta = CncFileDescriptor.createMetaDataBuffer(mapped);
     int version = meta.getInt(CncFileDescriptor.cncVersionOffset(0));
     if (version == 0) {
-      throw new IllegalStateException("its driver is only starting");
+      throw new IllegalStateException("its media driver is still starting");
     }
     CncFileDescriptor.checkVersion(version);
     return new CountersReader(

@@ -108,7 +108,7 @@ public final class WaitTimes implements AutoCloseable {
   public static Counted read(Path counters, String name, String group) throws IOException {
     UnsafeBuffer buffer = new UnsafeBuffer(Files.readAllBytes(fileOf(counters, name, group)));
     if (buffer.capacity() != LENGTH) {
-      throw new IOException("it has " + buffer.capacity() + " bytes, and not " + LENGTH);
+      throw new IOException("it has " + buffer.capacity() + " bytes instead of " + LENGTH);
     }
     long[] counts = new long[BUCKETS];
     for (int i = 0; i < BUCKETS; i++) {

@@ -52,7 +52,10 @@ final class ClientKeysFile {
         (name, own) -> {
           own.forEach(
               key ->
-                  require(ids.add(key.id()), file, "has key " + key + " twice; each has its own"));
+                  require(
+                      ids.add(key.id()),
+                      file,
+                      "lists key " + key + " twice; each client needs its own key"));
           String other = names.put(KnownClient.idsOf(name), name);
           require(
               other == null,
@@ -61,8 +64,7 @@ final class ClientKeysFile {
                   + name
                   + " and "
                   + other
-                  + ", whose sessions would look alike: give"
-                  + " one of them another name");
+                  + ", whose session ids would collide. Rename one of them");
         });
   }
 
@@ -73,7 +75,11 @@ final class ClientKeysFile {
       require(
           isAll || part.matches("[0-9]{1,18}(-[0-9]{1,18})?"),
           file,
-          "has owners '" + part + "' of client " + name + "; write them like 1-999,2001, or *");
+          "has invalid owners '"
+              + part
+              + "' for client "
+              + name
+              + "; write them like 1-999,2001, or *");
       String[] ends = part.split("-");
       owners.add(
           isAll

@@ -90,7 +90,7 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
     } else if (areClientsKnown()) {
       throw settings.refuse(
           Setting.CLIENT_KEYS,
-          "needs hotpair.key.file, or everybody else would be heard as a node");
+          "needs hotpair.key.file, because any sender could otherwise act as a node");
     }
     return context;
   }
@@ -122,7 +122,7 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
         if (TopologySettings.hasKeys(settings)) {
           throw settings.refuse(
               Setting.KEY_FILE,
-              "needs hotpair.driver = embedded: an external media driver checks no keys");
+              "needs hotpair.driver = embedded: an external media driver does not check keys");
         }
         context.externalDirectory(Path.of(directory));
       }

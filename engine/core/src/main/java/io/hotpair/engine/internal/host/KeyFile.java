@@ -73,7 +73,7 @@ public final class KeyFile {
     }
     if (keys.size() > MOST) {
       throw new IllegalArgumentException(
-          file + " has " + keys.size() + " keys; it must have one, or two while keys change");
+          file + " has " + keys.size() + " keys; it must have one, or two during a key rotation");
     }
     return keys;
   }
@@ -107,7 +107,7 @@ public final class KeyFile {
 
   private static String whyUnreadable(Path file, IOException error) {
     if (error instanceof NoSuchFileException) {
-      return "the file does not exist; './hotpair key " + file + "' makes a key";
+      return "the file does not exist; './hotpair key " + file + "' creates it";
     }
     if (error instanceof AccessDeniedException) {
       String user = System.getProperty("user.name");
@@ -134,9 +134,10 @@ public final class KeyFile {
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
           file
-              + " has something else than a key of "
+              + " has a line that is not a key of "
               + 2 * WireKey.LENGTH
-              + " hexadecimal digits in a line; make one with './hotpair key', and copy the file");
+              + " hexadecimal digits. Copy the cluster's key file over it, or create a new file"
+              + " with './hotpair key'");
     }
     String owner = matcher.group(1) == null ? "" : matcher.group(1);
     return new WireKey(owner, HexFormat.of().parseHex(matcher.group(2)));
@@ -171,7 +172,11 @@ public final class KeyFile {
     String text =
         digits.stream()
             .map(key -> "# key " + key(file, key) + "\n" + key + "\n")
-            .collect(Collectors.joining("", "# Who has these keys speaks for the pair.\n", ""));
+            .collect(
+                Collectors.joining(
+                    "",
+                    "# Keep this file secret: its keys give full access to the cluster.\n",
+                    ""));
     boolean exists = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
     Path target = exists ? file.toRealPath() : file.toAbsolutePath();
     // Has mode 700, so nobody can open the draft before it has its final owner and mode.

@@ -52,12 +52,12 @@ public final class WatchdogHosts {
       }
       InetSocketAddress watchdog = InetSocketAddress.createUnresolved(host, port);
       if (all.contains(watchdog)) {
-        throw settings.refuse(Setting.WATCHDOGS, "has " + watchdog.getHostString() + " twice");
+        throw settings.refuse(Setting.WATCHDOGS, "lists " + watchdog.getHostString() + " twice");
       }
       all.add(watchdog);
     }
     if (all.size() > MOST) {
-      throw settings.refuse(Setting.WATCHDOGS, "must be " + MOST + " hosts at most");
+      throw settings.refuse(Setting.WATCHDOGS, "must list at most " + MOST + " hosts");
     }
     return all;
   }
@@ -85,10 +85,10 @@ public final class WatchdogHosts {
     if (here.size() != 1) {
       throw settings.refuse(
           Setting.WATCHDOGS,
-          (here.isEmpty() ? "names no address of this host" : "names this host more than once")
-              + "; say with "
+          (here.isEmpty() ? "has no address of this host" : "lists this host more than once")
+              + "; set "
               + Setting.WATCHDOG_ID.key()
-              + " which of them this watchdog is, from 0 on");
+              + " to this watchdog's index in the list, from 0");
     }
     return here.get(0);
   }

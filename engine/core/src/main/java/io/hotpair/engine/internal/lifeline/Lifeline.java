@@ -83,11 +83,11 @@ public final class Lifeline implements Agent {
       }
       case ENDED -> connect();
       case FAILED -> {
-        tell("the watchdog does not take it on TCP " + host + ":" + port);
+        tell("the watchdog does not accept connections on TCP " + host + ":" + port);
         connect();
       }
       case REFUSED -> {
-        tell("it takes close_range(2), of Linux 5.9, which this system refuses");
+        tell("it needs close_range(2) from Linux 5.9, which this system refuses");
         isRefused = true;
       }
     }
@@ -96,7 +96,7 @@ public final class Lifeline implements Agent {
 
   private void connect() {
     if (!SocketCalls.areSupported()) {
-      tell("it takes 64-bit Linux");
+      tell("it needs 64-bit Linux");
       isRefused = true;
       return;
     }
@@ -111,7 +111,7 @@ public final class Lifeline implements Agent {
               named,
               keys == null ? null : keys.signing());
     } catch (UnknownHostException e) {
-      tell("host " + host + " is not known");
+      tell("host " + host + " cannot be resolved");
       return;
     }
     Thread thread = new Thread(connection, "hotpair-lifeline");

@@ -106,8 +106,8 @@ final class LinkFeed implements OutputMerge.Taker {
               + output.number()
               + " has "
               + output.length()
-              + " bytes, more than an operation here may have: raise hotpair.operation.max.length"
-              + " to "
+              + " bytes, which exceeds this component's maximum operation length. Raise"
+              + " hotpair.operation.max.length to "
               + heldLength
               + " on all nodes of this component");
       return;

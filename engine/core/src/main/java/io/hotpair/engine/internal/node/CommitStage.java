@@ -69,9 +69,9 @@ final class CommitStage {
         throw new OtherHistoryException(lastSequence, protocol.committed());
       }
       throw new IllegalStateException(
-          "invariant: a cut behind "
+          "invariant: truncating after "
               + lastSequence
-              + " would take back committed records up to "
+              + " would remove committed records up to "
               + protocol.committed());
     }
     journal.cut(lastSequence);

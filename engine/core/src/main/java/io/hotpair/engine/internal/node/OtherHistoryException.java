@@ -14,13 +14,13 @@ public final class OtherHistoryException extends RuntimeException {
 
   OtherHistoryException(long sharedTo, long appliedTo) {
     super(
-        "this node's state has records up to "
+        "this node applied records up to "
             + appliedTo
-            + ", and the primary's history is another one behind "
+            + ", but the primary's history differs after "
             + sharedTo
-            + " (an operator forced a node, or all hosts lost their power): launch the replica"
-            + " again, and it begins from what the primary has; what it had is kept in 'given-up'"
-            + " in its directory");
+            + ", so the operations in between are LOST. The cause is a forced promotion, or a power"
+            + " failure of all hosts. Launch the replica again: it re-initializes itself from the"
+            + " primary, and keeps its old files in 'given-up' in its directory");
     this.sharedTo = sharedTo;
     this.appliedTo = appliedTo;
   }

@@ -45,7 +45,7 @@ public record PipelineSettings(
   public record Waits(long sendPatienceNs, long ackHoldNs, long secondAnswerNs, long turnNs) {
     public Waits {
       if (turnNs < 1) {
-        throw new IllegalArgumentException("turnNs " + turnNs + ": 1 or more");
+        throw new IllegalArgumentException("turnNs " + turnNs + " must be 1 or more");
       }
       if (sendPatienceNs < 0 || ackHoldNs < 0 || secondAnswerNs < 0) {
         throw new IllegalArgumentException(
@@ -62,7 +62,7 @@ public record PipelineSettings(
     int longest = terms.operationMaxLength();
     if (longest < 512 || longest > pendingCapacity / 16) {
       throw new IllegalArgumentException(
-          "operationMaxLength " + longest + ": 512 to " + pendingCapacity / 16);
+          "operationMaxLength " + longest + " must be 512 to " + pendingCapacity / 16);
     }
     if (maxSessions < 1 || sessionTimeoutNs < 1 || terms.digestInterval() < 1) {
       throw new IllegalArgumentException(
@@ -79,7 +79,8 @@ public record PipelineSettings(
 
   private static void requirePowerOfTwo(String name, int value, int least) {
     if (value < least || !BitUtil.isPowerOfTwo(value)) {
-      throw new IllegalArgumentException(name + " " + value + ": a power of two from " + least);
+      throw new IllegalArgumentException(
+          name + " " + value + " must be a power of two, at least " + least);
     }
   }
 }

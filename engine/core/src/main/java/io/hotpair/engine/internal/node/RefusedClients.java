@@ -19,7 +19,8 @@ final class RefusedClients {
   /** After that a client is gone, or asks again. */
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
-  private static final String ALL_TAKEN = "the nodes have as many sessions as they can: close some";
+  private static final String ALL_TAKEN =
+      "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
 
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
@@ -52,8 +53,7 @@ final class RefusedClients {
     long untilNs = clock.nanoTime() + PATIENCE_NS;
     AnswerChannel channel = opener.open(responseStreamId, responseChannel);
     String lack = sharedRole.lackForClients();
-    String reason =
-        lack == null ? ALL_TAKEN : "the primary has no room for another client: " + lack;
+    String reason = lack == null ? ALL_TAKEN : "the primary cannot accept another client: " + lack;
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;

@@ -9,6 +9,6 @@ public final class ReplacedProcessException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public ReplacedProcessException(String why) {
-    super("this process was replaced: " + why + "; launch the replica again, and it asks anew");
+    super("this process was replaced: " + why + ". Launch the replica again to register it again");
   }
 }

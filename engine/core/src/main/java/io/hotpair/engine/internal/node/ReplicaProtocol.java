@@ -57,7 +57,8 @@ public final class ReplicaProtocol implements AdoptedView {
    */
   public void letIn(long given) {
     if (given <= self.incarnation() || isMember()) {
-      throw new IllegalStateException("this process is let in already, as " + self.incarnation());
+      throw new IllegalStateException(
+          "this process is already registered, as incarnation " + self.incarnation());
     }
     self = new Member(self.nodeId(), given);
   }
@@ -171,7 +172,7 @@ public final class ReplicaProtocol implements AdoptedView {
    */
   void onReset(long sequence) {
     if (!isOutside()) {
-      throw new IllegalStateException("invariant: a snapshot in place of a member's journal");
+      throw new IllegalStateException("invariant: a snapshot must not replace a member's journal");
     }
     tail.moveTo(epochs.lastEpoch(), sequence);
     alignment.startCatchUp();

@@ -60,9 +60,9 @@ public class OperatorRequests {
           throw new NotDoneException(
               "not "
                   + done
-                  + ": nobody has answered within "
+                  + ": no response within "
                   + seconds
-                  + " s: see that the process of this directory runs");
+                  + " s. Check that the process that uses this directory is running");
         }
         LockSupport.parkNanos(LOOK_NS);
       }
@@ -73,7 +73,7 @@ public class OperatorRequests {
       }
       return said;
     } catch (IOException e) {
-      throw new NotDoneException(request.getParent() + " cannot be written to: " + e, e);
+      throw new NotDoneException(request.getParent() + " is not writable: " + e, e);
     }
   }
 
@@ -112,7 +112,7 @@ public class OperatorRequests {
       return "not " + done + ": the request cannot be read: " + text;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return "not " + done + ": the watchdog ends";
+      return "not " + done + ": the watchdog is shutting down";
     }
   }
 

@@ -35,7 +35,7 @@ public final class WireRequests extends OperatorRequests {
         "raised",
         said -> {
           watchdog.raise(Math.toIntExact(said[0]), said[1]).get();
-          return "raised: the pair's version of the wire is " + said[0];
+          return "raised: the cluster's wire protocol version is " + said[0];
         },
         log);
   }

@@ -101,7 +101,7 @@ final class LateFeed {
             + from
             + " on, "
             + CAUSES
-            + ": undo what followed from there, then follow behind output "
+            + ". Undo the effects of those outputs, then resume after output "
             + (from - 1));
   }
 
@@ -112,8 +112,8 @@ final class LateFeed {
             + latest
             + " on, or from an earlier one, "
             + CAUSES
-            + ": undo what followed from all outputs since the backup or the failure, then follow"
-            + " behind the last output before them");
+            + ". Undo the effects of all outputs since the backup or the failure, then resume after"
+            + " the last output before them");
   }
 
   /** Goes back to the number that is wanted; false if the follower is stopped. */
@@ -179,7 +179,7 @@ final class LateFeed {
   private void read(long position) {
     cursor.seek(position);
     if (!cursor.next()) {
-      throw new JournalException("output " + position + " was cut just now");
+      throw new JournalException("output " + position + " was just truncated");
     }
     output.wrap(cursor);
   }

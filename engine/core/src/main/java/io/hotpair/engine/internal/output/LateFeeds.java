@@ -63,7 +63,7 @@ public final class LateFeeds {
       return late.advance();
     } catch (JournalException | IllegalArgumentException e) {
       // The log was cut or pruned there meanwhile; else the other nodes have it.
-      onTrouble.accept("a follower is not served from here on: " + e.getMessage());
+      onTrouble.accept("this node stopped serving a subscriber: " + e.getMessage());
       return true;
     }
   }

@@ -128,8 +128,8 @@ public final class OutputMerge {
       stop(
           "the nodes differ in output "
               + output.number()
-              + ": their states have diverged, or history is another since; look at the nodes'"
-              + " events, and compare their output logs");
+              + ": their states have diverged, or the history has changed. Check the nodes' event"
+              + " logs, and compare their output logs");
     }
   }
 
@@ -200,9 +200,9 @@ public final class OutputMerge {
               + from
               + " to "
               + (first - 1)
-              + " are gone: no node keeps them any more (hotpair.output.log.bytes); follow behind "
-              + (first - 1)
-              + " to go on");
+              + " are gone: all nodes have deleted them (hotpair.output.log.bytes). To continue"
+              + " without them, resume after output "
+              + (first - 1));
     }
   }
 

@@ -284,21 +284,23 @@ public final class OutputSender {
 
   private String whyNoRoom() {
     if (lack != null) {
-      return "this node has no room for another follower: " + lack;
+      return "this node cannot accept another subscriber: " + lack;
     }
     long served = followers.stream().filter(follower -> follower.refusal == null).count();
     return served < maxFollowers
         ? null
-        : "the nodes have as many followers as they can (" + maxFollowers + "): close some";
+        : "the node has reached its limit of "
+            + maxFollowers
+            + " subscribers (hotpair.clients.max). Close unused subscribers";
   }
 
   private String whyRefused(FollowRequest request, long streamId) {
     if (streams == null) {
-      return "the service of this pair has no outputs";
+      return "this cluster's service has no outputs";
     }
     boolean isUnknown = !request.streamName().isEmpty() && streamId == 0;
     return isUnknown
-        ? "there is no stream '" + request.streamName() + "': follow one of " + streams.names()
+        ? "there is no stream '" + request.streamName() + "'. The streams are " + streams.names()
         : null;
   }
 
@@ -314,11 +316,11 @@ public final class OutputSender {
         Follower former = isLater(other.latest, newcomer.latest) ? newcomer : other;
         Follower later = former == other ? newcomer : other;
         former.refusal =
-            "another client states owner "
+            "another client has claimed owner "
                 + newcomer.feed.streamId()
-                + " since, and listens on "
+                + ", and listens on "
                 + later.latest.responseChannel()
-                + ": one can at a time";
+                + ". An owner can have only one client at a time";
         settle(former);
       }
     }

@@ -20,7 +20,8 @@ public final class QueryDesk {
   private static final int INITIAL_CAPACITY = 4096;
   private static final int LONGEST_REASON = 1000;
   private static final String TOO_EARLY =
-      "a node runs a build that does not know sequenced questions: upgrade it, or ask without";
+      "a node runs a build that does not support sequenced queries. Upgrade it, or send an"
+          + " unsequenced query";
 
   private final ReplicatedState state;
   private final Clients clients;

@@ -196,7 +196,7 @@ public final class NodeRehearsal implements AutoCloseable {
   private void await(BooleanSupplier condition) {
     for (int turns = 0; !condition.getAsBoolean(); turns++) {
       if (turns == MOST_TURNS || Thread.currentThread().isInterrupted()) {
-        throw new IllegalStateException("the rehearsal did not come to its end, in " + view);
+        throw new IllegalStateException("the warm-up did not finish, in " + view);
       }
       nowNs += TURN_NS;
       network.deliver();

@@ -27,11 +27,11 @@ final class RehearsedService implements ReplicatedService {
 
   @Override
   public void writeSnapshot(SnapshotOutput output) {
-    throw new UnsupportedOperationException("a rehearsal takes no snapshots");
+    throw new UnsupportedOperationException("the warm-up takes no snapshots");
   }
 
   @Override
   public void readSnapshot(SnapshotInput input) {
-    throw new UnsupportedOperationException("a rehearsal takes no snapshots");
+    throw new UnsupportedOperationException("the warm-up takes no snapshots");
   }
 }

@@ -57,7 +57,10 @@ public final class OutputStreams implements Outputs {
       if (!NAME.matcher(name).matches()
           || this.names.indexOf(name) != this.names.lastIndexOf(name)) {
         throw new IllegalArgumentException(
-            "stream '" + name + "': each has another name, of lower-case letters, digits, . and -");
+            "stream '"
+                + name
+                + "': names must be unique, and may contain only lower-case letters, digits, . and"
+                + " -");
       }
     }
   }
@@ -82,7 +85,7 @@ public final class OutputStreams implements Outputs {
   @Override
   public long toOwner(long owner, int length) {
     if (owner < 0) {
-      throw new IllegalArgumentException("owner " + owner + ": 0 or more");
+      throw new IllegalArgumentException("owner " + owner + " must not be negative");
     }
     return say(owner, length);
   }
@@ -91,7 +94,11 @@ public final class OutputStreams implements Outputs {
   public long toStream(int stream, int length) {
     if (stream < 1 || stream > names.size()) {
       throw new IllegalArgumentException(
-          "stream " + stream + ": the service named 1 to " + names.size() + " at its start");
+          "stream "
+              + stream
+              + " does not exist: the service declared streams 1 to "
+              + names.size()
+              + " in onStart");
     }
     return say(-stream, length);
   }
@@ -99,7 +106,11 @@ public final class OutputStreams implements Outputs {
   private long say(long streamId, int length) {
     if (length < 0 || length > MAX_LENGTH) {
       throw new IllegalArgumentException(
-          "an output of " + length + " bytes: 0 to " + MAX_LENGTH + "; say it in parts");
+          "the output has "
+              + length
+              + " bytes, but must have 0 to "
+              + MAX_LENGTH
+              + ". Publish it in parts");
     }
     if (!isCarried) {
       return 0;

@@ -215,7 +215,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
       events.onSkipped(whole.path, e.getMessage());
       deleteQuietly(whole);
     } catch (IOException | UncheckedIOException e) {
-      events.onSkipped(whole.path, "it cannot be kept, and is fetched again: " + e);
+      events.onSkipped(whole.path, "it cannot be stored, and is fetched again: " + e);
       deleteQuietly(whole);
     }
     isPartialVoid = true;
@@ -234,15 +234,15 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private void requireOwn(SnapshotHeader header) {
     if (!header.cluster().equals(cluster) || !header.service().equals(service)) {
       throw new IllegalStateException(
-          "the primary's snapshot is of cluster '"
+          "the primary's snapshot belongs to cluster '"
               + header.cluster()
               + "' and service '"
               + header.service()
-              + "', this node is of '"
+              + "', but this node has '"
               + cluster
               + "' and '"
               + service
-              + "': run the same build and settings on all nodes");
+              + "'. Run the same build and settings on all nodes");
     }
   }
 

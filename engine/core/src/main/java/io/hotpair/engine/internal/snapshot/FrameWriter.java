@@ -37,7 +37,10 @@ final class FrameWriter {
   void frame(int kind, DirectBuffer body, int offset, int bodyLength) throws IOException {
     if (bodyLength < 1 || bodyLength > FrameKind.MAX_BODY_LENGTH) {
       throw new IllegalArgumentException(
-          "snapshot frame of " + bodyLength + " bytes: 1 to " + FrameKind.MAX_BODY_LENGTH);
+          "the snapshot frame has "
+              + bodyLength
+              + " bytes, but must have 1 to "
+              + FrameKind.MAX_BODY_LENGTH);
     }
     int frameLength = FrameKind.BODY_OFFSET + bodyLength;
     if (length + frameLength > pending.capacity()) {

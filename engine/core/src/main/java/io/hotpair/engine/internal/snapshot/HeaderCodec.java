@@ -72,7 +72,7 @@ final class HeaderCodec {
             .wrapAndApplyHeader(reader.buffer(), reader.offset(), headerDecoder);
     if (decoder.frames() != reader.framesBefore()
         || decoder.checksum() != reader.headsChecksumBefore()) {
-      throw reader.damaged("frames are missing, or not in their order");
+      throw reader.damaged("frames are missing or out of order");
     }
   }
 
@@ -90,7 +90,7 @@ final class HeaderCodec {
     headerDecoder.wrap(reader.buffer(), reader.offset());
     if (headerDecoder.schemaId() != MessageHeaderDecoder.SCHEMA_ID
         || headerDecoder.templateId() != template) {
-      throw reader.damaged("it does not begin, or end, as a snapshot does");
+      throw reader.damaged("its first or last frame is not that of a snapshot");
     }
     int version = headerDecoder.version();
     if (version > MessageHeaderDecoder.SCHEMA_VERSION) {

@@ -31,7 +31,7 @@ public record LeftOutOperation(
               + journal.firstSequence()
               + " to "
               + journal.lastSequence()
-              + ", and not "
+              + ", which do not include "
               + sequence);
     }
     SnapshotStore store = new SnapshotStore(directory);
@@ -55,7 +55,9 @@ public record LeftOutOperation(
       return e;
     }
     throw new SnapshotException(
-        "the service applies record " + sequence + " as it should: nothing is left out");
+        "the service applies record "
+            + sequence
+            + " without an exception, so it must not be skipped");
   }
 
   private ShadowState stateBefore(long sequence, SnapshotStore store) {
@@ -67,7 +69,7 @@ public record LeftOutOperation(
     if (base != null) {
       if (base.sequence() >= sequence) {
         throw new SnapshotException(
-            "the node goes on from a snapshot behind record " + sequence + " already");
+            "the node already starts from a snapshot after record " + sequence);
       }
       state.restore(base, Pacer.none());
     }

@@ -92,7 +92,7 @@ final class PartialFile implements AutoCloseable {
     try {
       file.force(true);
     } catch (IOException e) {
-      throw new SnapshotException("the disk does not take " + path + ": " + e, e);
+      throw new SnapshotException("cannot write " + path + ": " + e, e);
     }
   }
 

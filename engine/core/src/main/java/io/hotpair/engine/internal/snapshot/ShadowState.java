@@ -71,7 +71,7 @@ final class ShadowState {
       record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
       if (record.kind() != RecordKind.OPERATION) {
         throw new SnapshotException(
-            "record " + record.sequence() + " is no operation: it cannot be left out");
+            "record " + record.sequence() + " is not an operation, so it cannot be skipped");
       }
       state.at(record.epoch(), record.sequence(), record.timestampNs());
       state.leaveOut(player.operation());

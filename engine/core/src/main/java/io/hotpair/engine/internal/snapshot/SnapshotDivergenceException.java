@@ -14,7 +14,7 @@ public final class SnapshotDivergenceException extends RuntimeException {
             + sequence
             + " the live state's digest is "
             + Long.toHexString(liveDigest)
-            + ", that of a replay of the same journal "
+            + ", but a replay of the same journal gives "
             + Long.toHexString(replayedDigest)
             + ": the service is not deterministic; no snapshot was written");
     this.sequence = sequence;

@@ -75,7 +75,7 @@ public final class SnapshotFile implements StateSnapshot {
       throws IOException {
     HeaderCodec codec = new HeaderCodec();
     if (reader.next() != FrameKind.HEADER) {
-      throw reader.damaged("it does not begin as a snapshot does");
+      throw reader.damaged("its first frame is not that of a snapshot");
     }
     try {
       SnapshotHeader header = codec.readHeader(reader);
@@ -91,7 +91,7 @@ public final class SnapshotFile implements StateSnapshot {
       }
       codec.checkEnd(reader);
       if (reader.next() != 0) {
-        throw reader.damaged("there is something behind its end");
+        throw reader.damaged("there is data after its end");
       }
       return new SnapshotFile(path, Files.size(path), header, sessions);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -154,7 +154,7 @@ public final class SnapshotFile implements StateSnapshot {
   private void require(String what, String found, String wanted) {
     if (!found.equals(wanted)) {
       throw new SnapshotException(
-          "snapshot " + path + " is of " + what + " '" + found + "', not of '" + wanted + "'");
+          "snapshot " + path + " belongs to " + what + " '" + found + "', not to '" + wanted + "'");
     }
   }
 
@@ -179,21 +179,21 @@ public final class SnapshotFile implements StateSnapshot {
       throw new SnapshotException(
           "snapshot "
               + path
-              + " is whole, but the service refuses it: "
+              + " is intact, but the service rejects it: "
               + e.getMessage()
-              + "; run the build that wrote it, or delete it if the journal still has all records",
+              + ". Run the build that wrote it, or delete it if the journal still has all records",
           e);
     }
     if (state.digest() != header.digest()) {
       throw new SnapshotException(
           "snapshot "
               + path
-              + " gives the digest "
+              + " restores to the digest "
               + Long.toHexString(state.digest())
               + " instead of "
               + Long.toHexString(header.digest())
-              + ": the service does not restore what it wrote; delete it if the journal still has"
-              + " all records");
+              + ": the service does not restore what it wrote. Fix the service, or delete the"
+              + " snapshot if the journal still has all records");
     }
   }
 

@@ -142,18 +142,18 @@ public final class Drains implements Agent {
       left = watch.ask(scheduler -> scheduler.primariesOn(host));
     }
     if (left.isEmpty()) {
-      return "drained: no primary is on host " + host + ", until its node is started anew";
+      return "drained: no primary is on host " + host + " until its node is restarted";
     }
     end(host);
-    return "not drained: nobody else can carry "
+    return "not drained: no other host can take over "
         + String.join(", ", left)
-        + " now; each needs another replica that is hot, on a host that is not drained (hotpair"
-        + " status)";
+        + " now. Each component needs a hot standby on a host that is not drained. See 'hotpair"
+        + " status'";
   }
 
   private String end(String host) {
     watch.tell(scheduler -> scheduler.endDrain(host));
-    return "host " + host + " may carry primaries";
+    return "host " + host + " may run primaries again";
   }
 
   @Override

@@ -102,8 +102,8 @@ public final class FileRegister implements Register, AutoCloseable {
       throw new RegisterException(
           "register "
               + file
-              + " exists already: start without hotpair.register.create (--create), or,"
-              + " only if this is to be another cluster, give another hotpair.dir");
+              + " exists already. Start without --create (hotpair.register.create). To create a"
+              + " second cluster, give it another hotpair.dir");
     }
   }
 
@@ -215,7 +215,7 @@ public final class FileRegister implements Register, AutoCloseable {
               + header.cluster()
               + "', not to '"
               + cluster
-              + "': give the right file or the right cluster name");
+              + "'. Correct hotpair.dir or hotpair.cluster");
     }
   }
 
@@ -389,7 +389,7 @@ public final class FileRegister implements Register, AutoCloseable {
 
   private void write(View view, List<Member> besideIt, KeptLedger kept) {
     if (isBroken) {
-      throw new RegisterException("register " + file + " failed before: open it afresh");
+      throw new RegisterException("register " + file + " failed earlier and must be reopened");
     }
     RegisterSlot next = new RegisterSlot(current.sequence() + 1, view, besideIt, kept);
     ByteBuffer page = next.toPage();
@@ -408,7 +408,7 @@ public final class FileRegister implements Register, AutoCloseable {
               + file
               + ": "
               + e
-              + "; mend the disk and start the watchdog again: nobody was told that version",
+              + ". That view was not sent to any node. Repair the disk and restart the watchdog",
           e);
     }
     isBroken = false;

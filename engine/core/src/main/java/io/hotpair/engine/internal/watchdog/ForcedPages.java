@@ -54,7 +54,7 @@ final class ForcedPages implements AutoCloseable {
     page.put(bytes.duplicate().clear());
     page.flip();
     if (channel.write(page, offset) != page.limit()) {
-      throw new IOException("only a part of a page was written at " + offset);
+      throw new IOException("only part of a page was written at " + offset);
     }
   }
 

@@ -55,7 +55,7 @@ final class LedgerCodec {
     throw new RegisterException(
         "the register has no room for "
             + kept.ledger().seats().size()
-            + " processes of nodes: name their hosts by shorter names, or by number");
+            + " node registrations. Use shorter host names, or IP addresses");
   }
 
   private void put(KeptLedger kept) {

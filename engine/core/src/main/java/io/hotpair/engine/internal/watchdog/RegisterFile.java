@@ -80,9 +80,9 @@ final class RegisterFile implements AutoCloseable {
     return new RegisterException(
         "register "
             + path
-            + " is in use: another watchdog runs with it, process "
+            + " is in use by another watchdog, process "
             + pid
-            + "; stop that one first");
+            + ". Stop that watchdog first");
   }
 
   /**
@@ -110,7 +110,7 @@ final class RegisterFile implements AutoCloseable {
     }
     if (header == null) {
       throw unusable(
-          "has no sound header (" + channel.size() + " bytes): it is damaged, or not a register");
+          "has no valid header (" + channel.size() + " bytes): it is corrupt, or not a register");
     }
   }
 
@@ -121,7 +121,7 @@ final class RegisterFile implements AutoCloseable {
       slots[i] = isRead ? RegisterSlot.fromPage(page, header.format()) : null;
     }
     if (slots[0] == null && slots[1] == null) {
-      throw unusable("is damaged in both slots");
+      throw unusable("is corrupt in both slots");
     }
   }
 
@@ -190,7 +190,7 @@ final class RegisterFile implements AutoCloseable {
     if (isMoved) {
       throw new RegisterException(
           lists
-              + ", and is in another place than it was: set the former nodes until that is"
+              + ", and it has been moved. Keep the former hotpair.nodes until the move is"
               + " confirmed");
     }
     RegisterSlot newest = newest();
@@ -198,10 +198,10 @@ final class RegisterFile implements AutoCloseable {
     if (!missing.isEmpty()) {
       throw new RegisterException(
           lists
-              + ", and needs node "
+              + ", and still needs node "
               + missing.get(0)
-              + ": give the right file or the right nodes; one that is to go is stopped while the"
-              + " others serve, and then left out");
+              + ". Correct hotpair.dir or hotpair.nodes. To remove a node, stop it while the others"
+              + " are running, then remove it from hotpair.nodes");
     }
     Header next = RegisterLayout.header(header.cluster(), nodeIds, header.clusterId());
     Set<Integer> leftOut = new HashSet<>(header.nodeIds());

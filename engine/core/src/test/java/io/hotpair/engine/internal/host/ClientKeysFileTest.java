@@ -56,9 +56,9 @@ class ClientKeysFileTest {
     assertTrue(refusal(key).contains("without a name"));
     assertTrue(refusal("retail " + key, "market " + key).contains("twice"));
     String owners = refusal("retail " + key + " 1..9");
-    assertTrue(owners.contains("'1..9' of client retail"), owners);
+    assertTrue(owners.contains("'1..9' for client retail"), owners);
     assertFalse(owners.contains(key), owners);
     // Both have the same hash, by which sessions are told apart.
-    assertTrue(refusal("Aa " + key, "BB " + KeyFile.newKey()).contains("another name"));
+    assertTrue(refusal("Aa " + key, "BB " + KeyFile.newKey()).contains("Rename one of them"));
   }
 }

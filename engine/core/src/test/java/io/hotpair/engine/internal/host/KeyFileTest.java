@@ -91,7 +91,7 @@ class KeyFileTest {
   @Test
   void shouldSayWhatIsWrongWithAFileAndNotWhatIsInIt() throws IOException {
     Path file = directory.resolve("pair.key");
-    assertTrue(refusal(settings(file)).contains("'./hotpair key " + file + "' makes a key"));
+    assertTrue(refusal(settings(file)).contains("'./hotpair key " + file + "' creates it"));
     KeyFile.write(file, List.of(KeyFile.newKey()));
     String key = KeyFile.digits(file).get(0);
     Files.writeString(file, "# nothing yet\n");

@@ -118,7 +118,8 @@ class LifelinesTest {
     long atNs = nowNs.get();
     runUntil(() -> nowNs.get() > atNs + 5 * SECOND_NS);
     assertEquals(
-        List.of("the watchdog does not take it on TCP localhost:" + address.getPort()), missing);
+        List.of("the watchdog does not accept connections on TCP localhost:" + address.getPort()),
+        missing);
   }
 
   @Test

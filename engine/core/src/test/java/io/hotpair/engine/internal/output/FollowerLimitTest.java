@@ -86,7 +86,8 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
     assertEquals(MOST + 1, told.size());
     assertEquals("OUTPUTS_UP_TO", told.get((long) MOST));
     assertEquals(
-        "OUTPUTS_REFUSED the nodes have as many followers as they can (1024): close some",
+        "OUTPUTS_REFUSED the node has reached its limit of 1024 subscribers (hotpair.clients.max)."
+            + " Close unused subscribers",
         told.get(MOST + 1L));
   }
 
@@ -98,7 +99,7 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
     follow(3, 1); // another node serves it
     sender.poll(LATER_NS, true, "no files");
     assertEquals("OUTPUTS_UP_TO", told.get(1L));
-    assertTrue(told.get(2L).endsWith("no room for another follower: no files"), told::toString);
+    assertTrue(told.get(2L).endsWith("cannot accept another subscriber: no files"), told::toString);
     assertEquals(null, told.get(3L));
     follow(3, 0);
     sender.poll(2 * LATER_NS, true, null);

@@ -189,7 +189,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   void shouldNameTheFirstDifferentOutputToASubscriberAtOrBeyondTheEnd(long taken) {
     follow(OWNER, taken, 4).say(0);
     assertEquals(List.of(-26L), sent);
-    assertTrue(refusal.endsWith("follow behind output 25"), refusal);
+    assertTrue(refusal.endsWith("resume after output 25"), refusal);
   }
 
   @Test
@@ -212,7 +212,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
     assertEquals("", refusal);
     state.at(6, COUNT + 1, COUNT + 1);
     look(sender, 70, 5, 0);
-    assertTrue(refusal.endsWith("follow behind output 50"), refusal);
+    assertTrue(refusal.endsWith("resume after output 50"), refusal);
   }
 
   @Test

@@ -282,7 +282,7 @@ class FileRegisterTest {
     bytes[4096 + 10] ^= 1;
     bytes[8192 + 10] ^= 1;
     Files.write(file, bytes);
-    assertTrue(refusal().contains(file + " is damaged in both slots"), refusal());
+    assertTrue(refusal().contains(file + " is corrupt in both slots"), refusal());
   }
 
   @Test
@@ -291,7 +291,7 @@ class FileRegisterTest {
     byte[] whole = Files.readAllBytes(file);
     for (int length = 0; length < whole.length; length += 61) {
       Files.write(file, Arrays.copyOf(whole, length));
-      assertTrue(refusal().contains("has no sound header (" + length + " bytes)"), refusal());
+      assertTrue(refusal().contains("has no valid header (" + length + " bytes)"), refusal());
     }
   }
 
@@ -350,7 +350,7 @@ class FileRegisterTest {
   void shouldBeOpenedByOneAtATime() {
     try (FileRegister register = open()) {
       assertEquals(View.NONE, register.read());
-      assertTrue(refusal().contains("is in use: another watchdog"), refusal());
+      assertTrue(refusal().contains("is in use by another watchdog"), refusal());
     }
     assertEquals(View.NONE, readAgain());
   }

@@ -93,7 +93,7 @@ class NodeListTest {
   @Test
   void shouldNotChangeWhatMayBeACopy() throws IOException {
     Path copy = Files.copy(file, directory.resolve("copy"));
-    assertTrue(refusal(copy, 1, 2, 3, 4).contains("is in another place than it was"));
+    assertTrue(refusal(copy, 1, 2, 3, 4).contains("it has been moved"));
     try (FileRegister register = open(copy, 1, 2, 3)) {
       register.takeOver(
           register.id() + 1,

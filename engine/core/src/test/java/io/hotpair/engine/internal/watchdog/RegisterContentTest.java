@@ -48,7 +48,7 @@ class RegisterContentTest {
     String message =
         assertThrows(RegisterException.class, () -> RegisterFile.open(file), name).getMessage();
 
-    assertTrue(message.startsWith("register " + file), message);
+    assertTrue(message.startsWith("REGISTER_CORRUPT: The register " + file), message);
     assertTrue(message.contains("empty hotpair.dir"), message);
   }
 }

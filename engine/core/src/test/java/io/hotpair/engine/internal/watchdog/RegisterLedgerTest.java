@@ -154,7 +154,8 @@ class RegisterLedgerTest {
       Ledger tooLong = ledger(16, "x".repeat(250));
       String message =
           assertThrows(RegisterException.class, () -> register.keep(tooLong)).getMessage();
-      assertTrue(message.contains("32 processes") && message.contains("shorter names"), message);
+      assertTrue(
+          message.contains("32 node registrations") && message.contains("shorter host names"), message);
       assertEquals(Ledger.NEW, register.ledger());
       register.keep(ledger(2, "10.0.0."));
     }

@@ -133,7 +133,8 @@ public final class PrimaryScheduler {
       public String objection(int nodeId) {
         String host = placed.hosts.get(nodeId);
         return drained.containsKey(host)
-            ? "host %1$s is drained: start its node anew, or say 'drain %1$s --end'".formatted(host)
+            ? "host %1$s is drained. Restart its node, or run 'hotpair drain %1$s --end'"
+                .formatted(host)
             : "";
       }
     };

@@ -93,7 +93,7 @@ class PrimarySchedulerTest {
     assertTrue(scheduler.successors("risk").isPreferred(2, 0), "host a carries matching");
     assertEquals("", scheduler.successors("matching").objection(2));
     scheduler.drain("c");
-    assertTrue(scheduler.successors("matching").objection(2).contains("'drain c --end'"));
+    assertTrue(scheduler.successors("matching").objection(2).contains("'hotpair drain c --end'"));
     assertFalse(scheduler.successors("matching").isPreferred(2, 1), "host c is to be rebooted");
   }
 
