@@ -161,9 +161,9 @@ public final class ChronicleJournal implements Journal {
     failures.requireUsable();
     if (length < RecordLayout.PAYLOAD_OFFSET || length > maxRecordLength) {
       throw new IllegalArgumentException(
-          "record of "
+          "the record has "
               + length
-              + " bytes: "
+              + " bytes, but must have "
               + RecordLayout.PAYLOAD_OFFSET
               + " to "
               + maxRecordLength);
@@ -208,7 +208,7 @@ public final class ChronicleJournal implements Journal {
     long last = lastSequence();
     if (sequence < firstSequence() - 1 || sequence > last) {
       throw new IllegalArgumentException(
-          "cannot cut to " + sequence + ": records are " + firstSequence() + " to " + last);
+          "cannot truncate to " + sequence + ": records are " + firstSequence() + " to " + last);
     }
     if (sequence == last) {
       return;
@@ -218,7 +218,7 @@ public final class ChronicleJournal implements Journal {
     epochs.cut(sequence);
     corrupt.onTruncated(sequence);
     publishedEpochs = epochs.copy();
-    failures.shield("cut to " + sequence, () -> segments.cut(epochs, sequence));
+    failures.shield("truncate to " + sequence, () -> segments.cut(epochs, sequence));
     rollPlan.onSegment(sequence + 1);
   }
 
@@ -260,7 +260,7 @@ public final class ChronicleJournal implements Journal {
     RollPlan.Next next = rollPlan.next();
     boolean isNear = lastSequence() >= next.prepareAt();
     beside(
-        "make its next segment",
+        "create its next segment",
         () -> segments.maintain(publishedEpochs, next.firstSequence(), isNear));
   }
 
@@ -304,7 +304,7 @@ public final class ChronicleJournal implements Journal {
 
   @Override
   public void forceUpTo(long sequence) {
-    beside("be forced to record " + sequence, () -> segments.forceUpTo(sequence));
+    beside("be fsynced to record " + sequence, () -> segments.forceUpTo(sequence));
   }
 
   /**
@@ -318,7 +318,7 @@ public final class ChronicleJournal implements Journal {
     try {
       return segments.forceAppended(this::lastSequence);
     } catch (IOException e) {
-      throw new JournalException("journal " + context.directory + " cannot be forced: " + e, e);
+      throw new JournalException("journal " + context.directory + " cannot be fsynced: " + e, e);
     }
   }
 
@@ -339,7 +339,7 @@ public final class ChronicleJournal implements Journal {
 
   @Override
   public void prune(long upToSequence) {
-    beside("let old segments go", () -> segments.prune(Math.min(upToSequence, lastSequence())));
+    beside("prune old segments", () -> segments.prune(Math.min(upToSequence, lastSequence())));
   }
 
   @Override
@@ -355,7 +355,7 @@ public final class ChronicleJournal implements Journal {
               + lastSequence());
     }
     failures.shield(
-        "go on behind record " + history.lastSequence(), () -> segments.beginAnew(history));
+        "continue after record " + history.lastSequence(), () -> segments.beginAnew(history));
     rollPlan.onSegment(history.lastSequence() + 1);
     epochs.resetTo(history);
     publishedEpochs = epochs.copy();
@@ -404,7 +404,7 @@ public final class ChronicleJournal implements Journal {
     try {
       if (!failures.isFailed()) {
         force();
-        failures.shield("remove what a cut left", segments::removeSuperseded);
+        failures.shield("remove truncated segments", segments::removeSuperseded);
       }
     } finally {
       failures.close();
@@ -441,18 +441,22 @@ public final class ChronicleJournal implements Journal {
     public Context conclude() {
       require(directory != null, "directory is not set");
       require(clusterName != null && !clusterName.isBlank(), "clusterName is not set");
-      require(nodeId >= 0, "nodeId is " + nodeId + ": 0 or more");
+      require(nodeId >= 0, "nodeId is " + nodeId + ", but must be 0 or more");
       require(
           blockBytes >= LEAST_BLOCK_BYTES
               && blockBytes <= GREATEST_BLOCK_BYTES
               && Integer.bitCount(blockBytes) == 1,
-          "blockBytes is " + blockBytes + ": a power of two from 256 KiB to 1 GiB");
-      require(minFreeBytes >= 0, "minFreeBytes is " + minFreeBytes + ": 0 or more");
+          "blockBytes is " + blockBytes + ", but must be a power of two from 256 KiB to 1 GiB");
+      require(minFreeBytes >= 0, "minFreeBytes is " + minFreeBytes + ", but must be 0 or more");
       require(
           segmentMaxRecords > 0 && segmentMaxRecords <= SegmentQueues.MAX_RECORDS,
-          "segmentMaxRecords is " + segmentMaxRecords + ": 1 to " + SegmentQueues.MAX_RECORDS);
+          "segmentMaxRecords is "
+              + segmentMaxRecords
+              + ", but must be 1 to "
+              + SegmentQueues.MAX_RECORDS);
       require(
-          segmentTargetBytes > 0, "segmentTargetBytes is " + segmentTargetBytes + ": 1 or more");
+          segmentTargetBytes > 0,
+          "segmentTargetBytes is " + segmentTargetBytes + ", but must be 1 or more");
       return this;
     }
 

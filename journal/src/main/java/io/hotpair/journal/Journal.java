@@ -91,7 +91,7 @@ public interface Journal extends AutoCloseable {
    * @param history epochs of the records up to the last that is in the snapshot.
    */
   default void resetTo(EpochTable history) {
-    throw new UnsupportedOperationException("this journal cannot go on behind a snapshot");
+    throw new UnsupportedOperationException("this journal cannot continue after a snapshot");
   }
 
   /**

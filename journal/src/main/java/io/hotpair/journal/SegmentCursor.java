@@ -106,19 +106,19 @@ final class SegmentCursor implements JournalCursor {
     long least = now.leastFirstSequenceAfter(map.lastOrdinal());
     if (least < nextSequence) {
       throw new JournalException(
-          "the journal was cut to record "
+          "the journal was truncated to record "
               + (least - 1)
-              + " behind a cursor that is at "
+              + ", but this cursor is at "
               + (nextSequence - 1)
-              + ": open another cursor");
+              + ". Open another cursor");
     }
     if (nextSequence < now.firstSequence()) {
       throw new JournalException(
           "the journal was pruned up to record "
               + (now.firstSequence() - 1)
-              + ", and a cursor is at "
+              + ", but this cursor is at "
               + (nextSequence - 1)
-              + ": open another cursor");
+              + ". Open another cursor");
     }
     map = now;
     closeTailer();
@@ -160,9 +160,9 @@ final class SegmentCursor implements JournalCursor {
     if (view.isGone(segment)) {
       return new JournalException(
           view.path(segment)
-              + " went away before record "
+              + " was truncated or pruned before record "
               + nextSequence
-              + " was read: the node cut or pruned its journal; refresh, then open another cursor",
+              + " was read. Refresh, then open another cursor",
           cause);
     }
     return JournalException.ofDamage(nextSequence, view.path(segment), how, cause);

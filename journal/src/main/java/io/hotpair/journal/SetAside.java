@@ -43,7 +43,7 @@ public final class SetAside {
       DurableFiles.replace(directory.resolve(ORDER_NAME), KeyValueFile.format(values));
       return target(directory, number);
     } catch (IOException e) {
-      throw new JournalException("cannot give up the journal " + directory + ": " + e, e);
+      throw new JournalException("cannot move the journal " + directory + " aside: " + e, e);
     }
   }
 

@@ -134,7 +134,7 @@ class JournalRaceTest {
       } catch (IllegalArgumentException e) {
         // cut between the look at the last sequence and the opening
       } catch (JournalException e) {
-        assertTrue(e.getMessage().contains("was cut"), e.toString());
+        assertTrue(e.getMessage().contains("was truncated"), e.toString());
       }
     } while (!last);
     return read;

@@ -294,9 +294,9 @@ public final class IngressAdapter implements ControlledFragmentHandler {
             follow,
             "client "
                 + speaker.name()
-                + " may not state owner "
+                + " may not claim owner "
                 + owner
-                + ": hotpair.client.keys of the nodes says which it may")
+                + ". See hotpair.client.keys on the nodes")
         : handler.onFollow(follow);
   }
 

@@ -47,7 +47,8 @@ class JvmOptionsTest {
   void shouldTellAProgramThatWasStartedWithoutThemHowToHaveThem()
       throws IOException, InterruptedException {
     String refusal = run(JAVA, "-cp", CLASS_PATH, Program.class.getName());
-    Matcher way = Pattern.compile("java (-cp .* >java-options)\\. .*: java (@\\S+)").matcher(refusal);
+    Matcher way =
+        Pattern.compile("java (-cp .* >java-options)\\. .*: java (@\\S+)").matcher(refusal);
     assertTrue(way.find(), refusal);
     run("sh", "-c", "'" + JAVA + "' " + way.group(1));
     assertEquals(

@@ -114,7 +114,7 @@ class KeyedPairTest implements AnswerListener {
       assertEquals(100, client.add(100));
       started.kill(started.primary());
       assertEquals(200, client.add(100));
-      assertRefused(started, own, 10, "client retail may not state owner 10: ");
+      assertRefused(started, own, 10, "client retail may not claim owner 10. ");
       assertRefused(started, own, 12, "this cluster's service has no outputs");
     }
   }

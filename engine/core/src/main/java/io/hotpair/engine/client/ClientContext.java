@@ -168,18 +168,20 @@ public final class ClientContext {
    */
   public ClientContext conclude() {
     if (listener == null) {
-      throw new IllegalStateException("set the listener that takes the answers");
+      throw new IllegalStateException("the answer listener is not set");
     }
     if (sendAgainAfterNs <= 0) {
       throw new IllegalArgumentException("sendAgainAfterNs must be positive: " + sendAgainAfterNs);
     }
     if (owner < NO_OWNER || lastNumber < 0 || lastEpoch < 0) {
-      throw new IllegalArgumentException("owner, number and epoch of outputs are 0 or more");
+      throw new IllegalArgumentException(
+          "the owner, output number and output epoch must not be negative");
     }
     if (observerId != NO_OBSERVER
         && !TopologySettings.observersOf(settings).containsKey(observerId)) {
       throw settings.refuse(
-          Setting.OBSERVERS, "does not name observer " + observerId + ", which is to be asked");
+          Setting.OBSERVERS,
+          "does not list observer " + observerId + ", which this client is set to query");
     }
     return this;
   }

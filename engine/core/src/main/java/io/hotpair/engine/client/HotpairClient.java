@@ -59,8 +59,8 @@ public final class HotpairClient implements AutoCloseable {
   private static final long STANDSTILL_NS = TimeUnit.SECONDS.toNanos(3);
 
   private static final String WHAT_TO_CHECK =
-      "check that the watchdog and the nodes run, and that cluster, channel, group, ports and"
-          + " interface are the same in their settings and here";
+      "check that the watchdog and the nodes are running, and that they use the same cluster,"
+          + " channel, group, ports and interface as this client";
 
   private enum State {
     OPENING,
@@ -187,7 +187,7 @@ public final class HotpairClient implements AutoCloseable {
       if (clock.nanoTime() - deadlineNs > 0) {
         String why = standstill() == null ? WHAT_TO_CHECK : standstill();
         throw new IllegalStateException(
-            "no primary has opened a session within " + timeoutMs + " ms: " + why);
+            "no primary opened a session within " + timeoutMs + " ms: " + why);
       }
       if (guard.isShut()) {
         throw new IllegalStateException("the session was not opened: this client was closed");
@@ -230,11 +230,10 @@ public final class HotpairClient implements AutoCloseable {
     }
     if (length > terms.maxOperationLength()) {
       throw new IllegalArgumentException(
-          "operation of "
+          "the operation has "
               + length
-              + " bytes: at most "
-              + terms.maxOperationLength()
-              + " (hotpair.operation.max.length of the pair)");
+              + " bytes, but the cluster's hotpair.operation.max.length is "
+              + terms.maxOperationLength());
     }
     long nowNs = clock.nanoTime();
     sayAnswered(true, nowNs);
@@ -290,7 +289,8 @@ public final class HotpairClient implements AutoCloseable {
     }
     int most = terms.maxOperationLength() - QueryEncoder.BLOCK_LENGTH;
     if (length > most) {
-      throw new IllegalArgumentException("question of " + length + " bytes: at most " + most);
+      throw new IllegalArgumentException(
+          "the query has " + length + " bytes, but the maximum is " + most);
     }
     long number = queries.ask(buffer, offset, length, isSequenced, clock.nanoTime());
     return number == 0 ? BACK_PRESSURED : number;
@@ -549,7 +549,7 @@ public final class HotpairClient implements AutoCloseable {
         }
       }
       case SESSION_REFUSED -> lose(payload.getStringWithoutLengthUtf8(offset, length));
-      case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> lose("the nodes closed it");
+      case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> lose("the cluster closed the session");
     }
   }
 

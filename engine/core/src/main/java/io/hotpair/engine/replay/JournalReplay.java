@@ -278,15 +278,18 @@ public final class JournalReplay implements AutoCloseable {
       require(service != null, "service is not set");
       require(
           BitUtil.isPowerOfTwo(sessionWindow),
-          "sessionWindow is " + sessionWindow + ": a power of two");
-      require(fromSequence >= 1, "fromSequence is " + fromSequence + ": 1 or more");
+          "sessionWindow is " + sessionWindow + ", but must be a power of two");
+      require(fromSequence >= 1, "fromSequence is " + fromSequence + ", but must be 1 or more");
       require(
           toSequence >= fromSequence,
-          "toSequence is " + toSequence + ": not below fromSequence " + fromSequence);
+          "toSequence is " + toSequence + ", but must not be below fromSequence " + fromSequence);
       if (snapshot != null) {
         require(
             toSequence >= snapshot.sequence(),
-            "toSequence is " + toSequence + ": not below the snapshot's " + snapshot.sequence());
+            "toSequence is "
+                + toSequence
+                + ", but must not be below the snapshot's sequence "
+                + snapshot.sequence());
         require(
             untilNs >= snapshot.timestampNs(),
             "untilNs is before the snapshot of record " + snapshot.sequence());
@@ -294,9 +297,8 @@ public final class JournalReplay implements AutoCloseable {
             fromSequence == 1 || fromSequence > snapshot.sequence(),
             "fromSequence is "
                 + fromSequence
-                + ": the snapshot of record "
-                + snapshot.sequence()
-                + " leaves nothing to be told of it");
+                + ", but must be after the snapshot of record "
+                + snapshot.sequence());
       }
       return this;
     }

@@ -111,7 +111,7 @@ public final class ReplayStart {
               + snapshot.path()
               + " ends with record "
               + snapshot.sequence()
-              + ": take a newer one");
+              + ". Use a newer snapshot");
     }
     snapshot.requireOf(scan.clusterName(), state.serviceName());
     snapshot.restore(state);

@@ -88,9 +88,9 @@ class WaitingPairTest {
         PairHarness.await("it is told why", client, () -> client.standstill() != null);
         String name = pair.settings(0).get(Setting.CLUSTER);
         assertEquals(
-            "there is no pair 'others', but '"
+            "no cluster 'others' was found, but cluster '"
                 + name
-                + "' is here: if that is meant, set hotpair.cluster to it",
+                + "' is at this address. To use it, set hotpair.cluster to that name",
             client.standstill());
         assertFalse(client.isOpen());
       }

@@ -99,7 +99,11 @@ class EmbeddedWatchdogTest {
                     .settings(settings().with(Setting.REGISTER_CREATE, true))
                     .noticeListener((notice, isOver) -> told.complete(notice.text())))) {
       String notice = told.get(10, TimeUnit.SECONDS);
-      assertTrue(notice.contains("no lifelines on TCP"), notice);
+      assertTrue(
+          notice.contains(
+              "LIVENESS_CONNECTION_DOWN: The watchdog cannot listen for liveness connections on"
+                  + " TCP"),
+          notice);
       assertTrue(notice.contains(String.valueOf(taken.getLocalPort())), notice);
       assertTrue(watchdog.isRunning());
     }

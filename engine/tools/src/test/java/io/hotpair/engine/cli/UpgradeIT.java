@@ -217,7 +217,9 @@ class UpgradeIT {
     end(STANDBY);
     start(afterNext, "node-1", "node");
     awaitStatus(
-        "node-1", "this node is not let in: node 1 (", "and the pair's version is " + VERSION);
+        "node-1",
+        "The watchdog refuses to register this node, so it does not serve: node 1 (",
+        "and the pair's version is " + VERSION);
     awaitStatus(WATCHDOG, "'hotpair wire " + NEXT + " --without 1,watchdog-1'");
     String[] wire = {
       "wire", "" + NEXT, "--without", "1,watchdog-1", "--config", settings(WATCHDOG).toString()

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.adapter;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.node.FollowedRegister;
 import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
@@ -164,8 +165,14 @@ public final class Registration {
       open.put(answer.clusterId(), answer);
     } else if (open.isEmpty()) {
       isTurnedAway = true;
-      whyNobodyServes = "node " + own().nodeId() + " is not let in: " + answer.reason();
-      log.notices().raise(NOTICE, "this node is not let in: " + answer.reason());
+      whyNobodyServes =
+          "the watchdog refuses to register node " + own().nodeId() + ": " + answer.reason();
+      log.notices()
+          .raise(
+              NoticeCode.REGISTRATION_REFUSED,
+              NOTICE,
+              "The watchdog refuses to register this node, so it does not serve: "
+                  + answer.reason());
     }
   }
 
@@ -181,13 +188,13 @@ public final class Registration {
     if (open.size() > 1) {
       log.notices()
           .raise(
+              NoticeCode.CLUSTER_AMBIGUOUS,
               NOTICE,
-              "two pairs named "
+              "Two clusters named "
                   + claim.clusterName()
                   + " are on this network ("
                   + String.join(", ", open.keySet().stream().map(ClusterId::text).toList())
-                  + "), and both would let this new node in: give each pair a hotpair.cluster of"
-                  + " its own");
+                  + "). This new node joins neither. Give each cluster its own hotpair.cluster.");
       open.clear();
       return;
     }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.adapter;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.session.AnswerChannel;
 import java.nio.charset.StandardCharsets;
@@ -67,11 +68,11 @@ final class UnservedClients implements AutoCloseable {
     boolean isOfOtherPair = !wantedName.isEmpty() && !wantedName.equals(clusterName);
     if (isOfOtherPair) {
       String why =
-          "there is no pair '"
+          "no cluster '"
               + wantedName
-              + "', but '"
+              + "' was found, but cluster '"
               + clusterName
-              + "' is here: if that is meant, set hotpair.cluster to it";
+              + "' is at this address. To use it, set hotpair.cluster to that name";
       onAsking(id, streamId, channel, why, nowNs);
       if (!isWaiting) {
         logOnce(wantedName);
@@ -86,7 +87,8 @@ final class UnservedClients implements AutoCloseable {
     return whyNobodyServes.isEmpty()
         ? "a node of '"
             + clusterName
-            + "' runs, but has heard from no watchdog what its place is: see that the watchdog runs"
+            + "' is running, but no watchdog has given it a role. Check that the watchdog is"
+            + " running"
         : whyNobodyServes;
   }
 
@@ -95,14 +97,16 @@ final class UnservedClients implements AutoCloseable {
       log.event("otherClient", "looksFor", wantedName, "cluster", clusterName);
       log.notices()
           .raise(
+              NoticeCode.CLIENT_WRONG_CLUSTER,
               "client.of." + wantedName,
-              "a client looks for cluster '"
+              "A client asked for cluster '"
                   + wantedName
-                  + "' where '"
+                  + "', but this is '"
                   + clusterName
-                  + "' is, and is not heard; if it is to be, set its hotpair.cluster to '"
+                  + "', so it gets no session. If it should use this cluster, set its"
+                  + " hotpair.cluster to '"
                   + clusterName
-                  + "'");
+                  + "'.");
     }
   }
 

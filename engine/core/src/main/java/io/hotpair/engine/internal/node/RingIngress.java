@@ -76,11 +76,10 @@ final class RingIngress implements InProcessIngress {
   void requireClaimable(int length) {
     if (length < 0 || length > ring.maxPayloadLength()) {
       throw new IllegalArgumentException(
-          "operation of " + length + " bytes: 0 to " + ring.maxPayloadLength());
+          "the operation has " + length + " bytes, but must have 0 to " + ring.maxPayloadLength());
     }
     if (position != NOTHING) {
-      throw new IllegalStateException(
-          "the operation claimed before is neither committed nor aborted");
+      throw new IllegalStateException("the previous claim was neither committed nor aborted");
     }
     requireNotClosed();
   }

@@ -235,11 +235,11 @@ public final class ReplicatedState implements ServiceContext {
     RuleVersions applicable = new RuleVersions(RULES, service.rulesVersion());
     if (!applicable.covers(next)) {
       throw new IllegalStateException(
-          "the records from here on go by the rules "
+          "the next records need version "
               + next
-              + ", this build can apply those up to "
+              + " (Hotpair.service), but this build supports only up to "
               + applicable
-              + ": run the newer build on this node");
+              + "; run the newer build on this node");
     }
     if (next.service() != rules.service()) {
       isServiceRunning = true;
@@ -349,7 +349,7 @@ public final class ReplicatedState implements ServiceContext {
   @Override
   public Outputs outputs(String... streams) {
     if (outputs != null) {
-      throw new IllegalStateException("the service asks for its outputs once, in onStart");
+      throw new IllegalStateException("a service may declare its outputs only once, in onStart");
     }
     outputs = new OutputStreams(output, digest, streams);
     carryOutputs();

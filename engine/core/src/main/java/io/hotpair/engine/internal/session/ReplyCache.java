@@ -86,7 +86,7 @@ public final class ReplyCache {
       String why =
           "the answer has "
               + length
-              + " bytes, a client can be given "
+              + " bytes, but the maximum is "
               + ReplicatedService.MAX_ANSWER_LENGTH;
       byte[] text = why.getBytes(StandardCharsets.UTF_8);
       keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true);

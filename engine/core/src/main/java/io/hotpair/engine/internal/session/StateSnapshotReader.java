@@ -64,7 +64,7 @@ final class StateSnapshotReader {
     SnapshotOutput handler = this::onFrame;
     while (rules == null) {
       if (!input.poll(handler)) {
-        throw new IllegalArgumentException("it ends before the sessions and timers do");
+        throw new IllegalArgumentException("it ends in the middle of the sessions and timers");
       }
     }
     return rules;
@@ -75,7 +75,7 @@ final class StateSnapshotReader {
     int template = header.templateId();
     if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID
         || (repliesLeft > 0) != (template == ReplyStateDecoder.TEMPLATE_ID)) {
-      throw new IllegalArgumentException("a frame of the sessions and timers is out of place");
+      throw new IllegalArgumentException("a session or timer frame is out of order");
     }
     int body = offset + MessageHeaderDecoder.ENCODED_LENGTH;
     switch (template) {
@@ -174,7 +174,7 @@ final class StateSnapshotReader {
   private void onOutputStreams(DirectBuffer buffer, int body) {
     if (streams == null) {
       throw new IllegalArgumentException(
-          "it is of a service that says something unasked, and this one asks for no outputs");
+          "it belongs to a service with outputs, but this service declares none");
     }
     outputStreams.wrap(buffer, body, header.blockLength(), header.version());
     for (OutputStreamsDecoder.StreamsDecoder row : outputStreams.streams()) {
@@ -191,7 +191,7 @@ final class StateSnapshotReader {
     stateEnd.wrap(buffer, body, header.blockLength(), header.version());
     if (stateEnd.sessions() != sessions.size() || stateEnd.timers() != timers.size()) {
       throw new IllegalArgumentException(
-          "it says it has "
+          "it declares "
               + stateEnd.sessions()
               + " sessions and "
               + stateEnd.timers()

@@ -130,11 +130,11 @@ final class FrameReader implements AutoCloseable {
     return new CorruptSnapshotException(
         "snapshot "
             + path
-            + " is damaged at byte "
+            + " is corrupt at byte "
             + (windowPosition + next)
             + " ("
             + how
-            + "): an older one is used if there is one; delete it",
+            + "). An older snapshot is used if there is one. Delete this file",
         cause);
   }
 
@@ -144,9 +144,9 @@ final class FrameReader implements AutoCloseable {
             + path
             + " has format "
             + version
-            + ", this build reads up to "
+            + ", but this build reads up to "
             + known
-            + ": run the newer build, or delete the snapshot if the journal still has all records");
+            + ". Run the newer build, or delete the snapshot if the journal still has all records");
   }
 
   @Override

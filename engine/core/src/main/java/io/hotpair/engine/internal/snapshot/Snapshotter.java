@@ -179,9 +179,9 @@ public final class Snapshotter {
       throw new SnapshotException(
           "the journal begins with record "
               + source.journal().firstSequence()
-              + ", and there is no whole snapshot in "
+              + ", and "
               + store.directory()
-              + " from which to go on there");
+              + " has no intact snapshot that covers the earlier records");
     }
     return shadow;
   }

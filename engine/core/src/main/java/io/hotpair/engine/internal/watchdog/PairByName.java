@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.watchdog;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.ClusterId;
 import java.util.Set;
@@ -36,13 +37,14 @@ final class PairByName {
     firstHeardNs = heard.isEmpty() ? nowNs : firstHeardNs;
     if (heard.size() < MAX_NAMED && heard.add(ClusterId.text(clusterId)) && heard.size() > 1) {
       notices.raise(
+          NoticeCode.CLUSTER_AMBIGUOUS,
           NOTICE,
-          "two pairs named "
+          "Two clusters named "
               + name
               + " are on this network ("
               + String.join(", ", heard)
-              + "), and this watchdog has no register that says which is its own: start it with"
-              + " --create-for ID");
+              + "). This watchdog has no register, so it joins neither. Select one by starting it"
+              + " with --create-for ID.");
     }
     if (heard.size() == 1 && nowNs - firstHeardNs >= discoveryNs) {
       cluster.set(clusterId);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.OtherClusters;
@@ -159,13 +160,14 @@ final class WatchdogAgent implements Agent, LifelineHandler {
       log.event("noLifelines", "address", address, "why", e.getMessage());
       log.notices()
           .raise(
+              NoticeCode.LIVENESS_CONNECTION_DOWN,
               "lifelines",
-              "no lifelines on TCP "
+              "The watchdog cannot listen for liveness connections on TCP "
                   + address
                   + " ("
                   + e.getMessage()
-                  + "): the end of a node's process is found by its silence only; see"
-                  + " hotpair.watchdog.host and hotpair.port.base");
+                  + "). A crashed node is detected only by timeout, so failover is slower. Check"
+                  + " hotpair.watchdog.host and hotpair.port.base.");
       return null;
     }
   }

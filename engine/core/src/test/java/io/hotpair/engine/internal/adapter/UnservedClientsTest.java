@@ -153,8 +153,8 @@ class UnservedClientsTest {
 
     assertEquals(
         List.of(
-            "client TAKES_NOTHING there is no pair 'other', but 'mine' is here: if that is meant,"
-                + " set hotpair.cluster to it"),
+            "client TAKES_NOTHING no cluster 'other' was found, but cluster 'mine' is at this"
+                + " address. To use it, set hotpair.cluster to that name"),
         said);
   }
 }

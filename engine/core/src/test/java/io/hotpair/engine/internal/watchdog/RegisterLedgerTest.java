@@ -155,7 +155,8 @@ class RegisterLedgerTest {
       String message =
           assertThrows(RegisterException.class, () -> register.keep(tooLong)).getMessage();
       assertTrue(
-          message.contains("32 node registrations") && message.contains("shorter host names"), message);
+          message.contains("32 node registrations") && message.contains("shorter host names"),
+          message);
       assertEquals(Ledger.NEW, register.ledger());
       register.keep(ledger(2, "10.0.0."));
     }
