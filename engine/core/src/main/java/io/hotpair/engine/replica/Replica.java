@@ -32,7 +32,9 @@ import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
+import io.hotpair.engine.pipeline.NamedIngress;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.SetAside;
@@ -147,8 +149,25 @@ public final class Replica implements AutoCloseable {
    */
   public InProcessIngress ingress(InProcessAnswers answers) {
     Objects.requireNonNull(answers, "answers");
-    long sessionId = ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
-    return node.inProcessIngress(sessionId, new GuardedAnswers(answers, log), driver::wake);
+    return node.inProcessIngress(newSessionId(), new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  /**
+   * Creates an in-process ingress whose session has a durable name. Nothing is opened, and nobody
+   * is fenced, until {@link NamedIngress#tryOpen} is called while this node is the primary.
+   *
+   * @param name the name, and which cached answers to deliver.
+   * @param answers called by the apply thread; must not block.
+   * @return the ingress, for one thread.
+   */
+  public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(answers, "answers");
+    return node.namedIngress(newSessionId(), name, new GuardedAnswers(answers, log), driver::wake);
+  }
+
+  private static long newSessionId() {
+    return ThreadLocalRandom.current().nextLong(LinkSession.END_OF_IDS, 0);
   }
 
   /**
