@@ -49,7 +49,7 @@ public final class Drill {
     followers = new OutputFollowers(listeners(), system.site());
     mortals = new MortalClients(plan, system);
     kills = new KillDriver(plan, system, screen, clients.get(0));
-    faults = new FaultDriver(plan, system, mortals, screen);
+    faults = new FaultDriver(plan, system, mortals, screen, this::trouble);
     progress = new ProgressView(plan, screen, system.entry());
   }
 

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Does a fault, waits until the pair is whole again, and so on. What it kills the {@link
@@ -29,6 +32,8 @@ final class FaultDriver {
   private final MortalClients mortals;
   private final Screen screen;
   private final SplittableRandom random;
+  private final Consumer<String> onProblem;
+  private final Optional<ProgressCheck> progress;
   private final List<AnswerGap> gaps = new ArrayList<>();
   private State state = State.CALM;
   private List<String> names = List.of();
@@ -45,12 +50,20 @@ final class FaultDriver {
   }
 
   /** Without a fault in the plan it is done from the start. */
-  FaultDriver(DrillPlan plan, DrilledSystem system, MortalClients mortals, Screen screen) {
+  FaultDriver(
+      DrillPlan plan,
+      DrilledSystem system,
+      MortalClients mortals,
+      Screen screen,
+      Consumer<String> onProblem) {
     this.plan = plan;
     fault = plan.fault().orElse(null);
     this.system = system;
     this.mortals = mortals;
     this.screen = screen;
+    this.onProblem = onProblem;
+    long intervalNs = TimeUnit.SECONDS.toNanos(plan.clients()) / plan.rate();
+    progress = plan.fault().flatMap(it -> ProgressCheck.of(it, plan.settings(), intervalNs));
     random = new SplittableRandom(plan.seed());
   }
 
@@ -97,11 +110,21 @@ final class FaultDriver {
                   (double) (nowNs - healedAtNs) / NS_PER_MS,
                   fault,
                   gap.lengthMs()));
+          checkProgress(answers);
           state = State.CALM;
           isScheduled = false;
         }
       }
     }
+  }
+
+  private void checkProgress(AnswerLog answers) {
+    // A kill is done at once, but the process stays away until it is restarted.
+    long awayNs = fault.action() == Action.KILL ? plan.restartAfterMs() * NS_PER_MS : 0;
+    long endNs = healedAtNs + awayNs;
+    progress
+        .flatMap(check -> check.problem(startedAtNs, endNs, answers.longestGap(endNs, endNs)))
+        .ifPresent(onProblem);
   }
 
   private void start(long nowNs) {

@@ -1,0 +1,82 @@
+package io.hotpair.engine.drill;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.drill.proof.AnswerGap;
+import io.hotpair.engine.internal.host.TopologySettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Checks that service resumes while a fault lasts (L1), and not only after the drill has ended it.
+ *
+ * @param boundNs the longest silence that may reach to the end of the fault.
+ */
+record ProgressCheck(Fault fault, long boundNs) {
+  /** For a register write, a client's retransmission, and a busy machine. */
+  private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  /** The watchdog waits twice as long for a node from which its peer still receives. */
+  private static final int DETECTION_TIMEOUTS = 2;
+
+  /**
+   * Returns the check for a fault, or nothing if no service is promised during that fault.
+   *
+   * @param intervalNs the time between two operations of the client.
+   */
+  static Optional<ProgressCheck> of(Fault fault, Settings settings, long intervalNs) {
+    if (!leavesService(fault, TopologySettings.nodesOf(settings).size())) {
+      return Optional.empty();
+    }
+    long detectionNs = settings.getDuration(Setting.PATIENCE_CEILING_US).toNanos();
+    long boundNs = DETECTION_TIMEOUTS * detectionNs + MARGIN_NS + intervalNs;
+    if (fault.isOfLinks() && mayHideFromWatchdog(fault)) {
+      boundNs += settings.getDuration(Setting.PROGRESS_TIMEOUT_MS).toNanos();
+    }
+    return Optional.of(new ProgressCheck(fault, boundNs));
+  }
+
+  private static boolean leavesService(Fault fault, int nodes) {
+    List<String> targets = fault.targets();
+    return switch (fault.action()) {
+      case KILL, STOP -> {
+        long lostNodes = targets.stream().filter(ProgressCheck::isNode).count();
+        yield lostNodes == 0 || (lostNodes < nodes && !targets.contains(Fault.WATCHDOG));
+      }
+      case STORM -> false; // a series of kills, not one fault that stays
+      case CUT -> !targets.isEmpty() && !targets.equals(List.of(Fault.CLIENT));
+      case LOSS, DELAY, DUPLICATE, REORDER -> true;
+    };
+  }
+
+  /** If both nodes keep sending heartbeats, only their lack of progress shows the fault. */
+  private static boolean mayHideFromWatchdog(Fault fault) {
+    return fault.action() != Fault.Action.CUT
+        || fault.targets().stream().filter(ProgressCheck::isNode).count() == 2;
+  }
+
+  private static boolean isNode(String target) {
+    return target.equals(Fault.PRIMARY) || target.equals(Fault.HOT);
+  }
+
+  /**
+   * Returns what is wrong, if anything. A fault that is shorter than the bound always passes.
+   *
+   * @param atEnd the client's silence around the end of the fault.
+   */
+  Optional<String> problem(long startNs, long endNs, AnswerGap atEnd) {
+    long silentNs = atEnd.isKnown() ? endNs - Math.max(startNs, atEnd.fromNs()) : 0;
+    if (silentNs <= boundNs) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "service did not resume during "
+            + fault
+            + ": the client had no answer for the last "
+            + TimeUnit.NANOSECONDS.toMillis(silentNs)
+            + " ms of the fault, and the limit is "
+            + TimeUnit.NANOSECONDS.toMillis(boundNs)
+            + " ms");
+  }
+}
