@@ -357,4 +357,16 @@
     <field name="sequence" id="5" type="int64" description="of the record that carries the operation"/>
     <data name="payload" id="10" type="bytes"/>
   </sbe:message>
+
+  <sbe:message name="Relayed" id="10280" sinceVersion="5" description="hot standby to primary, on the catch-up stream: a client's message that the primary has not received">
+    <field name="nodeId" id="1" type="int32"/>
+    <field name="targetId" id="2" type="int32"/>
+    <data name="frame" id="10" type="bytes" description="an ingress message with its header; the standby has checked the client's key"/>
+  </sbe:message>
+
+  <sbe:message name="RelayRequest" id="10537" sinceVersion="5" description="primary to all hot standbys, on the catch-up stream: start or stop relaying a session">
+    <field name="nodeId" id="1" type="int32"/>
+    <field name="sessionId" id="2" type="int64"/>
+    <field name="isWanted" id="3" type="uint8" description="1: the client is silent; 0: its messages arrive directly"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -1,14 +1,18 @@
 package io.hotpair.transport;
 
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.hotpair.transport.sbe.CatchUpDecoder;
+import io.hotpair.transport.sbe.RelayRequestDecoder;
+import io.hotpair.transport.sbe.RelayedDecoder;
 import io.hotpair.transport.sbe.SnapshotChunkDecoder;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Turns frames of the catch-up stream, records and pieces of snapshots, into calls. A frame that is
- * not exactly as it must be is counted and dropped. Polling thread only.
+ * Decodes the catch-up stream: records, pieces of snapshots, and the client relay. An invalid frame
+ * is counted and dropped. Polling thread only.
  */
 public final class CatchUpAdapter implements ControlledFragmentHandler {
   private final CatchUpHandler handler;
@@ -18,6 +22,8 @@ public final class CatchUpAdapter implements ControlledFragmentHandler {
   private final Reassembly reassembly;
   private final CatchUpDecoder catchUp = new CatchUpDecoder();
   private final SnapshotChunkDecoder chunk = new SnapshotChunkDecoder();
+  private final RelayedDecoder relayed = new RelayedDecoder();
+  private final RelayRequestDecoder request = new RelayRequestDecoder();
 
   /**
    * Creates it.
@@ -55,15 +61,46 @@ public final class CatchUpAdapter implements ControlledFragmentHandler {
    */
   public Action onFrame(DirectBuffer buffer, int offset, int length) {
     int templateId = check.templateOf(buffer, offset, length);
-    if (templateId == SnapshotChunkDecoder.TEMPLATE_ID) {
-      onSnapshotChunk(buffer, offset, length);
+    Action action = Action.CONTINUE;
+    switch (templateId) {
+      case CatchUpDecoder.TEMPLATE_ID -> action = onCatchUp(buffer, offset, length);
+      case SnapshotChunkDecoder.TEMPLATE_ID -> onSnapshotChunk(buffer, offset, length);
+      case RelayedDecoder.TEMPLATE_ID -> action = onRelayed(buffer, offset, length);
+      case RelayRequestDecoder.TEMPLATE_ID -> onRelayRequest(buffer, offset, length);
+      default -> check.unknownTemplate(templateId);
+    }
+    return action;
+  }
+
+  private Action onRelayed(DirectBuffer buffer, int offset, int length) {
+    if (!check.blockAndData(buffer, offset, length, RelayedDecoder.BLOCK_LENGTH)) {
       return Action.CONTINUE;
     }
-    if (templateId != CatchUpDecoder.TEMPLATE_ID) {
-      check.unknownTemplate(templateId);
+    relayed.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    int frameOffset = check.dataOffset(offset);
+    int frameLength = check.dataLength(buffer, offset);
+    if (!check.node(relayed.nodeId())
+        || !check.node(relayed.targetId())
+        || !check.field(frameLength >= FrameCheck.HEADER_LENGTH + Long.BYTES)) {
       return Action.CONTINUE;
     }
-    return onCatchUp(buffer, offset, length);
+    // Every ingress message begins with the session id.
+    long sessionId =
+        buffer.getLong(frameOffset + FrameCheck.HEADER_LENGTH, ByteOrder.LITTLE_ENDIAN);
+    boolean taken =
+        handler.onRelayed(
+            relayed.nodeId(), relayed.targetId(), sessionId, buffer, frameOffset, frameLength);
+    return taken ? Action.CONTINUE : Action.ABORT;
+  }
+
+  private void onRelayRequest(DirectBuffer buffer, int offset, int length) {
+    if (!check.block(length, RelayRequestDecoder.BLOCK_LENGTH)) {
+      return;
+    }
+    request.wrap(buffer, offset + FrameCheck.HEADER_LENGTH, check.blockLength(), check.version());
+    if (check.node(request.nodeId())) {
+      handler.onRelayRequest(request.nodeId(), request.sessionId(), request.isWanted() != 0);
+    }
   }
 
   private Action onCatchUp(DirectBuffer buffer, int offset, int length) {

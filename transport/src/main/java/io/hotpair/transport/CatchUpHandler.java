@@ -56,4 +56,29 @@ public interface CatchUpHandler {
       DirectBuffer buffer,
       int offset,
       int length) {}
+
+  /**
+   * A hot standby relays a client's message. Ignored by default.
+   *
+   * @param nodeId of the standby.
+   * @param targetId of the node that the standby knows as the primary.
+   * @param sessionId that the message names.
+   * @param buffer that contains the ingress frame, not yet validated; valid during the call.
+   * @param offset where the frame begins.
+   * @param length of the frame in bytes.
+   * @return false if there is no room now, so the message must be delivered again.
+   */
+  default boolean onRelayed(
+      int nodeId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
+    return true;
+  }
+
+  /**
+   * The primary asks the standbys to start or to stop relaying a session. Ignored by default.
+   *
+   * @param nodeId of the primary.
+   * @param sessionId of the session.
+   * @param isWanted true to start, false to stop.
+   */
+  default void onRelayRequest(int nodeId, long sessionId, boolean isWanted) {}
 }

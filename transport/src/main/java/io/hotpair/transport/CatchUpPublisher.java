@@ -3,13 +3,15 @@ package io.hotpair.transport;
 import io.aeron.ExclusivePublication;
 import io.hotpair.transport.sbe.CatchUpEncoder;
 import io.hotpair.transport.sbe.MessageHeaderEncoder;
+import io.hotpair.transport.sbe.RelayRequestEncoder;
 import io.hotpair.transport.sbe.SnapshotChunkEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends records out of the journal, or pieces of a snapshot, to one follower. One thread; allocates
- * nothing.
+ * Writes a node's catch-up stream. A primary sends journal records and pieces of a snapshot to a
+ * joining replica. A hot standby has no such traffic, and uses the stream to relay client messages.
+ * One thread; allocates nothing.
  */
 public final class CatchUpPublisher implements AutoCloseable {
   private static final int PREFIX_LENGTH =
@@ -22,12 +24,19 @@ public final class CatchUpPublisher implements AutoCloseable {
           + SnapshotChunkEncoder.BLOCK_LENGTH
           + SnapshotChunkEncoder.pieceHeaderLength();
 
+  private static final int REQUEST_LENGTH =
+      MessageHeaderEncoder.ENCODED_LENGTH + RelayRequestEncoder.BLOCK_LENGTH;
+
   private final FrameSink sink;
   private final UnsafeBuffer prefix = new UnsafeBuffer(new byte[PREFIX_LENGTH]);
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final CatchUpEncoder catchUp = new CatchUpEncoder();
   private final UnsafeBuffer chunkPrefix = new UnsafeBuffer(new byte[CHUNK_PREFIX_LENGTH]);
   private final SnapshotChunkEncoder chunk = new SnapshotChunkEncoder();
+  private final UnsafeBuffer requestFrame = new UnsafeBuffer(new byte[REQUEST_LENGTH]);
+  private final RelayRequestEncoder request = new RelayRequestEncoder();
+  private final RelaySink relaySink;
+  private final IngressPublisher relay;
 
   /**
    * Creates it.
@@ -46,6 +55,8 @@ public final class CatchUpPublisher implements AutoCloseable {
    */
   public CatchUpPublisher(FrameSink sink) {
     this.sink = sink;
+    relaySink = new RelaySink(sink);
+    relay = new IngressPublisher(relaySink);
   }
 
   /**
@@ -117,6 +128,35 @@ public final class CatchUpPublisher implements AutoCloseable {
         .pieceOffset(pieceOffset);
     FrameCheck.putDataLength(chunkPrefix, CHUNK_PREFIX_LENGTH, length);
     return sink.offer(chunkPrefix, CHUNK_PREFIX_LENGTH, piece, 0, length);
+  }
+
+  /**
+   * Returns a publisher whose client messages are relayed to the primary.
+   *
+   * @param nodeId of the sender.
+   * @param targetId of the primary.
+   * @return the same publisher each time, addressed until the next call.
+   */
+  public IngressPublisher relay(int nodeId, int targetId) {
+    relaySink.address(nodeId, targetId);
+    return relay;
+  }
+
+  /**
+   * Asks all standbys to start or to stop relaying a session.
+   *
+   * @param nodeId of the sender.
+   * @param sessionId of the session.
+   * @param isWanted true to start, false to stop.
+   * @return whether it was sent.
+   */
+  public SendResult requestRelay(int nodeId, long sessionId, boolean isWanted) {
+    request
+        .wrapAndApplyHeader(requestFrame, 0, header)
+        .nodeId(nodeId)
+        .sessionId(sessionId)
+        .isWanted((short) (isWanted ? 1 : 0));
+    return sink.offer(requestFrame, 0, REQUEST_LENGTH);
   }
 
   @Override

@@ -199,7 +199,8 @@ class FrameRefusalTest {
       case "SessionOpen", "Offer", "KeepAlive", "Answered", "SessionName", "SessionClose" ->
           ingress.onFrame(buffer, MARGIN, frame.length);
       case "Answer" -> answers.onFrame(buffer, MARGIN, frame.length);
-      case "CatchUp", "SnapshotChunk" -> catchUp.onFrame(buffer, MARGIN, frame.length);
+      case "CatchUp", "SnapshotChunk", "Relayed", "RelayRequest" ->
+          catchUp.onFrame(buffer, MARGIN, frame.length);
       default -> control.onFrame(buffer, MARGIN, frame.length);
     }
   }
@@ -218,6 +219,18 @@ class FrameRefusalTest {
       byte[] bytes = new byte[length];
       buffer.getBytes(offset, bytes);
       return Arrays.toString(bytes);
+    }
+
+    @Override
+    public boolean onRelayed(
+        int nodeId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
+      hear(nodeId, targetId, sessionId, bytes(buffer, offset, length));
+      return true;
+    }
+
+    @Override
+    public void onRelayRequest(int nodeId, long sessionId, boolean isWanted) {
+      hear(nodeId, sessionId, isWanted);
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.hotpair.transport.sbe.MessageHeaderEncoder;
 import io.hotpair.transport.sbe.OfferEncoder;
 import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
+import io.hotpair.transport.sbe.RelayRequestEncoder;
+import io.hotpair.transport.sbe.RelayedEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
@@ -221,6 +223,13 @@ final class FrameSamples {
     OfferEncoder offer = new OfferEncoder().wrapAndApplyHeader(buffer, 0, header);
     offer.sessionId(1).clientSequence(2).putOperation(new byte[] {4, 5}, 0, 2);
     keep("Offer", buffer, offer.encodedLength());
+    byte[] inner = frames.get("Offer");
+    RelayedEncoder relayed = new RelayedEncoder().wrapAndApplyHeader(buffer, 0, header);
+    relayed.nodeId(1).targetId(0).putFrame(inner, 0, inner.length);
+    keep("Relayed", buffer, relayed.encodedLength());
+    RelayRequestEncoder request = new RelayRequestEncoder().wrapAndApplyHeader(buffer, 0, header);
+    keep(
+        "RelayRequest", buffer, request.nodeId(0).sessionId(1).isWanted((short) 1).encodedLength());
     KeepAliveEncoder keepAlive = new KeepAliveEncoder().wrapAndApplyHeader(buffer, 0, header);
     keep("KeepAlive", buffer, keepAlive.sessionId(1).encodedLength());
     AnsweredEncoder answered = new AnsweredEncoder().wrapAndApplyHeader(buffer, 0, header);

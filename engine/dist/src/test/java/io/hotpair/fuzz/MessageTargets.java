@@ -57,6 +57,8 @@ import io.hotpair.transport.sbe.PrepareEncoder;
 import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.QueryEncoder;
+import io.hotpair.transport.sbe.RelayRequestEncoder;
+import io.hotpair.transport.sbe.RelayedEncoder;
 import io.hotpair.transport.sbe.SessionCloseEncoder;
 import io.hotpair.transport.sbe.SessionNameEncoder;
 import io.hotpair.transport.sbe.SessionOpenEncoder;
@@ -145,6 +147,14 @@ public final class MessageTargets {
                     new CatchUpEncoder()::wrapAndApplyHeader,
                     CatchUpEncoder::limit,
                     e -> e.putRecord(PAYLOAD, 0, 3)),
+                encode(
+                    new RelayedEncoder()::wrapAndApplyHeader,
+                    RelayedEncoder::limit,
+                    e -> e.putFrame(new byte[16], 0, 16)),
+                encode(
+                    new RelayRequestEncoder()::wrapAndApplyHeader,
+                    RelayRequestEncoder::limit,
+                    e -> e.sessionId(1)),
                 encode(
                     new SnapshotChunkEncoder()::wrapAndApplyHeader,
                     SnapshotChunkEncoder::limit,
@@ -442,6 +452,17 @@ public final class MessageTargets {
       take(
           Target.copy(payload, offset, length),
           status == AnswerStatus.SESSION_NAME ? NameReply.decode(payload, offset, length) : null);
+    }
+
+    @Override
+    public boolean onRelayed(
+        int nodeId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
+      return take(Target.copy(buffer, offset, length));
+    }
+
+    @Override
+    public void onRelayRequest(int nodeId, long sessionId, boolean isWanted) {
+      take(sessionId);
     }
 
     @Override

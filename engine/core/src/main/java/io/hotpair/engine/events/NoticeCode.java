@@ -198,6 +198,12 @@ public enum NoticeCode {
       "Make that directory writable, and free space in it."),
 
   // Network, clients and keys
+  CLIENT_PATH_BROKEN(
+      "The primary receives nothing from a client. A hot standby relays that client's messages.",
+      "The client is served, with one more network hop. If that standby fails, the client"
+          + " gets no service.",
+      "Check the network, the firewalls and `hotpair.nodes` between the client's host and the"
+          + " primary. Do not restart the standby until the notice has cleared."),
   CLIENTS_REFUSED(
       "This node lacks a resource for further clients, such as shared memory or file"
           + " descriptors.",

@@ -19,6 +19,7 @@ final class LoggedNodeEvents implements NodeEvents {
   private static final String UNREADABLE_NOTICE = "recordUnreadable";
 
   private static final String DIVERGENCE = "divergence";
+  private static final String CLIENT_PATH = "clientPath";
   private static final String RULES = "rules";
 
   private final EventLog log;
@@ -154,6 +155,32 @@ final class LoggedNodeEvents implements NodeEvents {
             NoticeCode.LINK_STOPPED,
             "link." + source,
             "This component receives no more input from " + source + ": " + reason);
+  }
+
+  @Override
+  public void onClientPathBroken(
+      String responseChannel, int primaryId, int standbyId, int clients) {
+    // The channel is aeron:udp?endpoint=ADDRESS:PORT, and may have further parameters.
+    String address = responseChannel.replaceFirst(".*endpoint=([^|]*).*", "$1");
+    log.notices()
+        .raise(
+            NoticeCode.CLIENT_PATH_BROKEN,
+            CLIENT_PATH,
+            "The path from the client at "
+                + address
+                + " to the primary, node "
+                + primaryId
+                + ", is broken"
+                + (clients > 1 ? " (" + clients + " clients are affected)" : "")
+                + ". Node "
+                + standbyId
+                + " relays the client's messages, so it is served as long as that node is a hot"
+                + " standby. Check the network between the client's host and this host.");
+  }
+
+  @Override
+  public void onClientPathsRestored() {
+    log.notices().clear(CLIENT_PATH);
   }
 
   @Override

@@ -151,12 +151,13 @@ final class ReplicaAgent implements Agent {
   }
 
   /**
-   * What clients say is urgent to who sequences it, and to an observer that is asked. The others
-   * only remember it, and are woken by the record that follows.
+   * Client messages are urgent for the primary, for an observer, and for a standby that relays
+   * them. Any other standby only stores them, and is woken by the record that follows.
    */
   private void chooseWhatWakes(long nowNs) {
     NodeRole role = node.protocol().role();
-    clientPorts.onDuty(role == NodeRole.PRIMARY || role == NodeRole.OBSERVER, nowNs);
+    clientPorts.onDuty(
+        role == NodeRole.PRIMARY || role == NodeRole.OBSERVER || node.relay().isActive(), nowNs);
     peerPorts.onDuty(node.isAwaitingPeers(), nowNs);
   }
 

@@ -46,6 +46,7 @@ public final class NodeAdapters implements AutoCloseable {
         claim.isObserver()
             ? new ObserverIngress(node)
             : new ClientAdapter(node, unserved, parts.clock());
+    peers.passRelayedTo(clients);
     handlers = new NodeHandlers(peers, peers, peers, clients);
   }
 

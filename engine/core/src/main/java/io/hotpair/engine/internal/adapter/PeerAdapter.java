@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.transport.CatchUpHandler;
 import io.hotpair.transport.ControlHandler;
+import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.RecordHandler;
 import io.hotpair.transport.Topology;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
@@ -34,6 +35,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   private final DivergenceHandler onDivergence;
   private final HostClocks hostClocks;
   private final NanoClock clock;
+  private RelayedIngress relayed;
 
   /** Stops this node, because its state differs from the primary's. */
   @FunctionalInterface
@@ -56,6 +58,11 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     this.onDivergence = onDivergence;
     this.hostClocks = hostClocks;
     this.clock = clock;
+  }
+
+  /** Sets the handler for relayed client messages, before the catch-up stream is polled. */
+  void passRelayedTo(IngressHandler clients) {
+    relayed = new RelayedIngress(node.relayInbox(), clients);
   }
 
   @Override
@@ -189,6 +196,17 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
       int length) {
     return !isForThis(targetId, targetIncarnation)
         || node.onCatchUpRecord(epoch, buffer, offset, length);
+  }
+
+  @Override
+  public boolean onRelayed(
+      int fromId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
+    return targetId != nodeId || relayed.onFrame(fromId, sessionId, buffer, offset, length);
+  }
+
+  @Override
+  public void onRelayRequest(int fromId, long sessionId, boolean isWanted) {
+    node.relay().onRequest(fromId, sessionId, isWanted);
   }
 
   private boolean isForThis(int targetId, long targetIncarnation) {

@@ -5,12 +5,16 @@ import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.session.AnswerChannel.Result;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
+import io.hotpair.engine.kv.sbe.Status;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.transport.AnswerSender;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.IngressPublisher;
 import io.hotpair.transport.NodeStreams;
 import io.hotpair.transport.SendResult;
 import io.hotpair.transport.sbe.AnswerStatus;
@@ -24,6 +28,7 @@ public final class TransportPeerOutput implements PeerOutput {
 
   private final int nodeId;
   private final MutableDirectBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
+  private final UnsafeBuffer relayedBytes = new UnsafeBuffer(0, 0);
   private final Runnable driver;
   private ReplicaProtocol protocol;
   private NodeStreams transport;
@@ -103,6 +108,51 @@ public final class TransportPeerOutput implements PeerOutput {
                 piece.bytes(),
                 piece.bytes().capacity())
         == SendResult.SENT;
+  }
+
+  @Override
+  public boolean relayOperation(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    return relay().offer(sessionId, clientSequence, buffer, offset, length) == SendResult.SENT;
+  }
+
+  @Override
+  public boolean relayQuery(
+      long sessionId, long number, DirectBuffer buffer, int offset, int length) {
+    relayedBytes.wrap(buffer, offset, length);
+    // Marked as a repeat, so that every member answers: the client may reach only this one.
+    return relay().query(sessionId, number, IngressHandler.SEQUENCED, true, relayedBytes, length)
+        == SendResult.SENT;
+  }
+
+  @Override
+  public boolean relaySessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    return relay().sessionOpen(sessionId, responseStreamId, responseChannel) == SendResult.SENT;
+  }
+
+  @Override
+  public boolean relaySessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    relayedBytes.wrap(buffer, offset, length);
+    return relay().sessionName(sessionId, relayedBytes) == SendResult.SENT;
+  }
+
+  @Override
+  public boolean relayKeepAlive(long sessionId) {
+    return relay().keepAlive(sessionId) == SendResult.SENT;
+  }
+
+  @Override
+  public boolean relaySessionClose(long sessionId) {
+    return relay().sessionClose(sessionId) == SendResult.SENT;
+  }
+
+  private IngressPublisher relay() {
+    return transport.catchUps().relay(nodeId, protocol.view().primaryId());
+  }
+
+  @Override
+  public void requestRelay(long sessionId, boolean isWanted) {
+    transport.catchUps().requestRelay(nodeId, sessionId, isWanted);
   }
 
   @Override

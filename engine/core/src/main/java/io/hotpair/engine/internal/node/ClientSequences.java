@@ -16,6 +16,7 @@ public final class ClientSequences {
 
   private final Long2LongHashMap lastOf = new Long2LongHashMap(UNKNOWN);
   private final Long2LongHashMap seenOf = new Long2LongHashMap(UNKNOWN);
+  private final Long2LongHashMap lastQueryOf = new Long2LongHashMap(UNKNOWN);
   private final ClosedSessions closed = new ClosedSessions();
 
   /**
@@ -24,6 +25,11 @@ public final class ClientSequences {
    */
   public long last(long sessionId) {
     return lastOf.get(sessionId);
+  }
+
+  /** The highest number of a session's queries that this node has seen in a record, if any. */
+  long lastQuery(long sessionId) {
+    return lastQueryOf.get(sessionId);
   }
 
   /**
@@ -56,6 +62,7 @@ public final class ClientSequences {
   void clear() {
     lastOf.clear();
     seenOf.clear();
+    lastQueryOf.clear();
     closed.clear();
   }
 
@@ -98,6 +105,9 @@ public final class ClientSequences {
         closed.add(sessionId);
       }
       seenOf.remove(sessionId);
+      lastQueryOf.remove(sessionId);
+    } else if (kind == RecordKind.QUERY && lastOf.containsKey(sessionId)) {
+      lastQueryOf.put(sessionId, Math.max(lastQuery(sessionId), clientSequence));
     }
   }
 

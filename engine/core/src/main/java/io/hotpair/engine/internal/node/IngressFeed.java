@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.session.LinkSession;
 import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.journal.sbe.QueryEncoder;
 import io.hotpair.journal.sbe.RecordKind;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
@@ -32,6 +33,7 @@ public final class IngressFeed implements LinkIngress {
   private final ReplicaProtocol protocol;
   private final ClientSequences clientSequences;
   private final PendingOperations pending;
+  private final ClientRelay relay;
   private final SlotPublisher publisher;
   private final int maxOperationLength;
   private final LongConsumer hear;
@@ -46,6 +48,9 @@ public final class IngressFeed implements LinkIngress {
   private long nowNs;
   private Standstill standstill;
 
+  /** True while the message in hand comes from a standby instead of its client. */
+  private boolean isRelayed;
+
   /** The predicate says whether a session's client is in this process, and may still offer. */
   public IngressFeed(
       OperationRing ring,
@@ -53,6 +58,7 @@ public final class IngressFeed implements LinkIngress {
       ClientSequences clientSequences,
       LongPredicate isLive,
       SharedRole sharedRole,
+      RelayOutput relayOutput,
       PipelineSettings settings,
       StageObserver observer) {
     this.protocol = protocol;
@@ -61,6 +67,7 @@ public final class IngressFeed implements LinkIngress {
     this.sharedRole = sharedRole;
     pending = new PendingOperations(settings.pendingCapacity(), clientSequences);
     maxSessions = settings.maxSessions();
+    relay = new ClientRelay(protocol, clientSequences, pending, relayOutput, maxSessions);
     sessionTimeoutNs = settings.sessionTimeoutNs();
     this.observer = observer;
     publisher = new SlotPublisher(ring);
@@ -81,7 +88,8 @@ public final class IngressFeed implements LinkIngress {
     heardAtNs.put(sessionId, nowNs);
     observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
     if (clientSequence <= last) {
-      if (clientSequences.onSeen(sessionId, clientSequence)) {
+      // A relayed copy is no sign that the client has missed its answer.
+      if (!isRelayed && clientSequences.onSeen(sessionId, clientSequence)) {
         publisher.repeatRequest(sessionId, clientSequence);
       }
       return true;
@@ -91,14 +99,16 @@ public final class IngressFeed implements LinkIngress {
     }
     if (protocol.isSequencing()) {
       boolean isDone = sequence(sessionId, clientSequence, buffer, offset, length);
-      if (isDone) {
+      if (isDone && !isRelayed) {
         clientSequences.onSeen(sessionId, clientSequence);
       }
       return isDone;
     }
-    if (!clientSequences.onSeen(sessionId, clientSequence)) {
+    boolean isRepeat = clientSequences.onSeen(sessionId, clientSequence);
+    if (!isRepeat) {
       pending.add(sessionId, clientSequence, buffer, offset, length);
     }
+    relay.onOperation(sessionId, clientSequence, isRepeat, buffer, offset, length);
     return true;
   }
 
@@ -156,11 +166,12 @@ public final class IngressFeed implements LinkIngress {
 
   /** A client opens a session, whose id it has chosen above 0, or repeats that. */
   public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    if (onKeepAlive(sessionId)) {
+    if (noteAlive(sessionId)) {
       publisher.repeatRequest(sessionId, 0);
       return true;
     }
     if (!protocol.isSequencing()) {
+      relay.onSessionOpen(sessionId, responseStreamId, responseChannel);
       return true;
     }
     if (standstill != null) {
@@ -198,27 +209,30 @@ public final class IngressFeed implements LinkIngress {
       int offset,
       int length) {
     if (hearQuery(sessionId, length)) {
-      publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isAgain, buffer, offset, length);
+      // A relayed client may not reach the standby that normally answers first.
+      boolean isDue = isAgain || relay.isRelayed(sessionId);
+      publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);
     }
   }
 
-  /**
-   * A client asks something that changes nothing, and wants an answer that is no older than the
-   * question. The primary gives it a place in the order of operations; on the others it is not
-   * remembered, as it comes again.
-   */
+  /** A client sends a linearizable query, which the primary sequences like an operation. */
   public boolean onSequencedQuery(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
-    return !hearQuery(sessionId, length)
-        || !protocol.isSequencing()
-        || standstill != null
+    if (!hearQuery(sessionId, length)) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onQuery(sessionId, number, isAgain, buffer, offset, length);
+      return true;
+    }
+    return standstill != null
         || publisher.query(
             SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length);
   }
 
   /** Whether there is a session for it, and room in a record. */
   private boolean hearQuery(long sessionId, int queryLength) {
-    return onKeepAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
+    return noteAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
   }
 
   /**
@@ -226,15 +240,25 @@ public final class IngressFeed implements LinkIngress {
    * the client repeats the request until it gets a reply.
    */
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
-    if (!onKeepAlive(sessionId) || !protocol.isSequencing() || standstill != null) {
+    if (!noteAlive(sessionId) || standstill != null) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onSessionName(sessionId, buffer, offset, length);
       return true;
     }
     NameRequest request = NameRequest.decode(buffer, offset, length);
     return request == null || publisher.sessionName(sessionId, request);
   }
 
-  /** A client is alive; returns whether it has a session. */
+  /** A client sends a keep-alive message; returns whether it has a session. */
   public boolean onKeepAlive(long sessionId) {
+    relay.onKeepAlive(sessionId);
+    return noteAlive(sessionId);
+  }
+
+  /** Any message of a client has arrived; returns whether it has a session. */
+  boolean noteAlive(long sessionId) {
     boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
     if (isKnown) {
       heardAtNs.put(sessionId, nowNs);
@@ -245,7 +269,11 @@ public final class IngressFeed implements LinkIngress {
   /** A client closes its session. */
   public boolean onSessionClose(long sessionId) {
     long last = clientSequences.last(sessionId);
-    if (last == ClientSequences.UNKNOWN || !protocol.isSequencing()) {
+    if (last == ClientSequences.UNKNOWN) {
+      return true;
+    }
+    if (!protocol.isSequencing()) {
+      relay.onSessionClose(sessionId);
       return true;
     }
     if (standstill != null || !publisher.sessionClose(sessionId, last)) {
@@ -254,6 +282,30 @@ public final class IngressFeed implements LinkIngress {
     heardAtNs.remove(sessionId);
     clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
     return true;
+  }
+
+  ClientRelay relay() {
+    return relay;
+  }
+
+  /** A new primary sequences its pending operations before it takes relayed ones. */
+  boolean isReadyForRelayed() {
+    return protocol.isSequencing() && pending.isEmpty();
+  }
+
+  /** Runs a delivery that passes one relayed message to this class, and returns its result. */
+  boolean takeRelayed(BooleanSupplier delivery) {
+    isRelayed = true;
+    try {
+      return delivery.getAsBoolean();
+    } finally {
+      isRelayed = false;
+    }
+  }
+
+  /** When the last message of a session arrived, directly or relayed. */
+  long receivedAtNs(long sessionId) {
+    return heardAtNs.get(sessionId);
   }
 
   /** Nothing is to be sequenced for clients now, and this tells them why; null if all is. */
@@ -311,6 +363,7 @@ public final class IngressFeed implements LinkIngress {
   /** Ends the sessions of clients that were silent for too long, on the primary; now and then. */
   public void expireSessions() {
     if (!protocol.isSequencing()) {
+      forgetClosedSessions();
       return;
     }
     clientSequences.forEachSession(hearInProcess);
@@ -324,6 +377,16 @@ public final class IngressFeed implements LinkIngress {
           clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
           entries.remove();
         }
+      }
+    }
+  }
+
+  /** A standby does not expire sessions, so its table would otherwise grow with each of them. */
+  private void forgetClosedSessions() {
+    Long2LongHashMap.KeyIterator ids = heardAtNs.keySet().iterator();
+    while (ids.hasNext()) {
+      if (clientSequences.last(ids.nextValue()) == ClientSequences.UNKNOWN) {
+        ids.remove();
       }
     }
   }

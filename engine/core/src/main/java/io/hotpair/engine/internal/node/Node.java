@@ -60,6 +60,7 @@ public final class Node implements AutoCloseable {
   private final Admitter admitter;
   private final JournalAligner aligner;
   private final SnapshotInstaller snapshots;
+  private final RelayInbox relayInbox;
   private OutputSender outputs;
   private KeptRegister register;
   private ViewRelay viewRelay;
@@ -94,6 +95,7 @@ public final class Node implements AutoCloseable {
     admitter = new Admitter(parts);
     aligner = new JournalAligner(parts);
     snapshots = new SnapshotInstaller(parts);
+    relayInbox = new RelayInbox(parts);
   }
 
   /**
@@ -177,6 +179,7 @@ public final class Node implements AutoCloseable {
     turn.begin();
     work += catchUp.poll(nowNs);
     role.publish();
+    relayInbox.onDuty(nowNs);
     return work;
   }
 
@@ -188,6 +191,7 @@ public final class Node implements AutoCloseable {
       aligner.onTick(nowNs);
     }
     parts.rules.onTick();
+    ingress.relay().onTick(nowNs);
     snapshots.installReceived();
     if (!isTimeKnown || nowNs - nextExpiryNs >= 0) {
       nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
@@ -220,6 +224,7 @@ public final class Node implements AutoCloseable {
     int work = applyStage.poll();
     if (applyStage.isWhole()) {
       parts.links.tellPositions(replicated());
+      relayInbox.report(replicated());
       work += egress.poll() + parts.timers.poll(applied(), applyStage.timestampNs());
     }
     return work;
@@ -340,12 +345,22 @@ public final class Node implements AutoCloseable {
     return ingress;
   }
 
+  /** The hot standby's side of the client relay (L4). */
+  public ClientRelay relay() {
+    return ingress.relay();
+  }
+
+  /** The primary's side of the client relay. */
+  public RelayInbox relayInbox() {
+    return relayInbox;
+  }
+
   /**
    * A client has all answers up to one, and had the last of them from a node first; only to be
    * called within {@link #pollIngress}.
    */
   public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
-    ingress.onKeepAlive(sessionId);
+    ingress.noteAlive(sessionId);
     egress.onAnswered(sessionId, clientSequence, byNodeId == parts.nodeId);
   }
 

@@ -54,6 +54,19 @@ public interface NodeEvents {
   default void onLinkStopped(String source, String reason) {}
 
   /**
+   * The primary receives some clients only through a standby's relay. Apply thread.
+   *
+   * @param responseChannel of one of those clients.
+   * @param standbyId the node that relays for that client.
+   * @param clients how many there are.
+   */
+  default void onClientPathBroken(
+      String responseChannel, int primaryId, int standbyId, int clients) {}
+
+  /** No client depends on the relay any more. Apply thread. */
+  default void onClientPathsRestored() {}
+
+  /**
    * Two nodes have different digests at one sequence. The operation that made the difference came
    * after {@code agreedSequence}, the last at which another node's digest was the same; 0 if none
    * was in this life.

@@ -81,7 +81,14 @@ final class NodeParts {
 
     ingress =
         new IngressFeed(
-            ring, protocol, clientSequences, inProcess::isLive, sharedRole, settings, observer);
+            ring,
+            protocol,
+            clientSequences,
+            inProcess::isLive,
+            sharedRole,
+            output,
+            settings,
+            observer);
     links = new LinkFeeds(ingress, events::onLinkStopped, terms.operationMaxLength());
     records = new RecordFeed(ring, protocol, observer);
     replay = new ReplayFeed(ring, journal, turn);

@@ -75,6 +75,11 @@ public final class OperationRing {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
   }
 
+  /** How often {@link #tryClaimForClient} would succeed now. */
+  long freeForClients() {
+    return Math.max(0, ring.remainingCapacity() - keptFree + 1);
+  }
+
   /**
    * Claims the next slot for a request that concerns this node only; it must be published, or the
    * ring stands still. Such requests get an eighth of the ring at most, because the records of

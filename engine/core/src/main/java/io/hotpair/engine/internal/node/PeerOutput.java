@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
  * no room is lost unless it says otherwise, because the protocol repeats what matters. Sequencing
  * thread.
  */
-public interface PeerOutput extends CatchUpOutput {
+public interface PeerOutput extends CatchUpOutput, RelayOutput {
   /** Says what this node holds. Returns false if there was no room. */
   boolean ack(long epoch, long held, long committed);
 

@@ -1,21 +1,30 @@
 package io.hotpair.engine.internal.node;
 
 import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.ControlledMessageHandler.Action;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RecordDescriptor;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * Operations that arrived from clients and that no record has carried yet, in order of arrival:
- * what a hot node sequences at once when it is promoted. Bounded; what finds no room is forgotten,
- * which its client makes good by repeating it. Sequencing thread.
+ * Client messages that have arrived at a standby and that no record has carried yet, in order of
+ * arrival. The standby sequences the operations at once if it is promoted, and {@link ClientRelay}
+ * forwards the messages that stay here. The queue is bounded: a message that finds no room is
+ * dropped, and its client retransmits it. Sequencing thread.
  */
 public final class PendingOperations {
-  private static final int TYPE = 1;
+  private static final Kind[] KINDS = Kind.values();
+
+  /** Marks an entry as obsolete, because no session has this id. */
+  private static final long NO_SESSION = 0;
+
+  private static final DirectBuffer NO_BYTES = new UnsafeBuffer(0, 0);
   private static final int SESSION_OFFSET = 0;
   private static final int CLIENT_SEQUENCE_OFFSET = 8;
   private static final int BYTES_OFFSET = 16;
@@ -26,6 +35,42 @@ public final class PendingOperations {
   private final ControlledMessageHandler drainer = this::onDrain;
   private Taker taker;
   private boolean isRefused;
+
+  /** Only operations are kept for a promotion. The other kinds are kept for the relay. */
+  enum Kind {
+    OPERATION(1),
+    QUERY(2),
+    CLOSE(3);
+
+    /** The message type in the ring buffer. */
+    private final int type;
+
+    Kind(int type) {
+      this.type = type;
+    }
+
+    private static Kind of(int type) {
+      return KINDS[type - 1];
+    }
+  }
+
+  /** Looks at pending messages without removing them. */
+  @FunctionalInterface
+  interface Visitor {
+    /**
+     * Returns false to stop at this message.
+     *
+     * @param number the client sequence of an operation, or the number of a query.
+     */
+    boolean onPending(
+        long position,
+        Kind kind,
+        long sessionId,
+        long number,
+        DirectBuffer buffer,
+        int offset,
+        int length);
+  }
 
   /** Takes operations that are to be sequenced. */
   @FunctionalInterface
@@ -49,10 +94,18 @@ public final class PendingOperations {
   /** Remembers a copy of an operation. */
   public void add(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
-    int index = queue.tryClaim(TYPE, BYTES_OFFSET + length);
+    add(Kind.OPERATION, sessionId, clientSequence, buffer, offset, length);
+  }
+
+  void addClose(long sessionId) {
+    add(Kind.CLOSE, sessionId, 0, NO_BYTES, 0, 0);
+  }
+
+  void add(Kind kind, long sessionId, long number, DirectBuffer buffer, int offset, int length) {
+    int index = queue.tryClaim(kind.type, BYTES_OFFSET + length);
     if (index >= 0) {
       queue.buffer().putLong(index + SESSION_OFFSET, sessionId);
-      queue.buffer().putLong(index + CLIENT_SEQUENCE_OFFSET, clientSequence);
+      queue.buffer().putLong(index + CLIENT_SEQUENCE_OFFSET, number);
       queue.buffer().putBytes(index + BYTES_OFFSET, buffer, offset, length);
       queue.commit(index);
     }
@@ -64,10 +117,58 @@ public final class PendingOperations {
   }
 
   private Action onTrim(int type, MutableDirectBuffer buffer, int index, int length) {
-    long last = clientSequences.last(buffer.getLong(index + SESSION_OFFSET));
-    boolean isCarried =
-        last == ClientSequences.UNKNOWN || buffer.getLong(index + CLIENT_SEQUENCE_OFFSET) <= last;
-    return isCarried ? Action.CONTINUE : Action.ABORT;
+    return isSequenced(Kind.of(type), buffer, index) ? Action.CONTINUE : Action.ABORT;
+  }
+
+  /** Also true if the session is over, so that the message never will be. */
+  private boolean isSequenced(Kind kind, DirectBuffer buffer, int index) {
+    long sessionId = buffer.getLong(index + SESSION_OFFSET);
+    long number = buffer.getLong(index + CLIENT_SEQUENCE_OFFSET);
+    long last = clientSequences.last(sessionId);
+    return last == ClientSequences.UNKNOWN
+        || (kind == Kind.OPERATION && number <= last)
+        || (kind == Kind.QUERY && number <= clientSequences.lastQuery(sessionId));
+  }
+
+  /**
+   * Visits the messages that are not sequenced yet, from a position on. A query or a close that the
+   * visitor accepts is discarded.
+   *
+   * @param from 0, or a result of this method.
+   * @param limit the most entries to look at.
+   * @return the position at which to continue.
+   */
+  long scan(long from, int limit, Visitor visitor) {
+    MutableDirectBuffer buffer = queue.buffer();
+    long position = Math.max(from, queue.consumerPosition());
+    for (int i = 0; i < limit && position < end(); i++) {
+      int record = (int) position & (queue.capacity() - 1);
+      int recordLength = buffer.getInt(RecordDescriptor.lengthOffset(record));
+      int type = buffer.getInt(RecordDescriptor.typeOffset(record));
+      int index = RecordDescriptor.encodedMsgOffset(record);
+      if (type != RingBuffer.PADDING_MSG_TYPE_ID && !isSequenced(Kind.of(type), buffer, index)) {
+        if (!visitor.onPending(
+            position,
+            Kind.of(type),
+            buffer.getLong(index + SESSION_OFFSET),
+            buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
+            buffer,
+            index + BYTES_OFFSET,
+            recordLength - RecordDescriptor.HEADER_LENGTH - BYTES_OFFSET)) {
+          break;
+        }
+        if (type != Kind.OPERATION.type) {
+          buffer.putLong(index + SESSION_OFFSET, NO_SESSION);
+        }
+      }
+      position += BitUtil.align(recordLength, RecordDescriptor.ALIGNMENT);
+    }
+    return position;
+  }
+
+  /** The position after the last message. Positions only grow. */
+  long end() {
+    return queue.producerPosition();
   }
 
   /**
@@ -86,12 +187,13 @@ public final class PendingOperations {
 
   private Action onDrain(int type, MutableDirectBuffer buffer, int index, int length) {
     boolean isTaken =
-        taker.onPending(
-            buffer.getLong(index + SESSION_OFFSET),
-            buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
-            buffer,
-            index + BYTES_OFFSET,
-            length - BYTES_OFFSET);
+        type != Kind.OPERATION.type
+            || taker.onPending(
+                buffer.getLong(index + SESSION_OFFSET),
+                buffer.getLong(index + CLIENT_SEQUENCE_OFFSET),
+                buffer,
+                index + BYTES_OFFSET,
+                length - BYTES_OFFSET);
     isRefused = !isTaken;
     return isTaken ? Action.CONTINUE : Action.ABORT;
   }

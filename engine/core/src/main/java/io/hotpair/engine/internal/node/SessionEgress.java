@@ -159,6 +159,11 @@ final class SessionEgress {
       count++;
     }
     ReplyCache replies = session.replies();
+    if (firstUnsent != 0) {
+      // A client that was unreachable for days must not cost a step for each evicted answer.
+      int window = terms.getInt(0);
+      firstUnsent = Math.max(firstUnsent, session.lastClientSequence() - window + 1);
+    }
     while (firstUnsent != 0 && firstUnsent <= lastDue) {
       if (replies.contains(firstUnsent) && isLeft(sendKept(Status.OK, firstUnsent))) {
         return count;

@@ -1,0 +1,285 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.protocol.NodeRole;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Relays client messages from a hot standby to a primary that does not receive them (L4).
+ *
+ * <p>A session is either direct, which is the normal case, or relayed. It becomes relayed when
+ *
+ * <ul>
+ *   <li>one of its messages stays in {@link PendingOperations} for {@link #DELAY_NS} although the
+ *       primary is alive,
+ *   <li>its client repeats a request that the primary should have sequenced, or
+ *   <li>the primary reports that the client is silent.
+ * </ul>
+ *
+ * <p>The messages of a relayed session are forwarded as they arrive, until the primary reports that
+ * it receives them directly again ({@link RelayInbox}).
+ *
+ * <p>The relay is only another network path. It may lose or duplicate messages: the client
+ * retransmits, and the primary sequences each operation once. Sequencing thread.
+ */
+public final class ClientRelay {
+  /** Far above the time that a record takes to arrive, and far below a client's timeout. */
+  static final long DELAY_NS = 10_000_000;
+
+  /** The most clients without a session that the relay keeps track of. */
+  static final int MAX_OPENING = 1024;
+
+  private static final long SWEEP_INTERVAL_NS = 1_000_000_000;
+
+  /** Pending messages per tick, so that a long backlog does not delay acks and heartbeats. */
+  private static final int SCAN_LIMIT = 512;
+
+  private static final long ABSENT = Long.MIN_VALUE;
+
+  private final ReplicaProtocol protocol;
+  private final ClientSequences sequences;
+  private final PendingOperations pending;
+  private final RelayOutput output;
+  private final int maxRelayed;
+  private final PendingOperations.Visitor visitor = this::onPending;
+
+  /** The relayed sessions, each with the highest client sequence that was forwarded. */
+  private final Long2LongHashMap forwardedUpTo = new Long2LongHashMap(ABSENT);
+
+  /** When each client that has no session yet first asked for one. */
+  private final Long2LongHashMap openingSinceNs = new Long2LongHashMap(ABSENT);
+
+  /** The epoch in which this node is a hot standby, or 0. */
+  private long epoch;
+
+  private long nowNs;
+  private long nextSweepNs;
+  private boolean hasForwarded;
+
+  /** All pending messages before this position are sequenced or forwarded. */
+  private long cursor;
+
+  /** When the cursor reached its position. */
+  private long cursorSinceNs;
+
+  /** The end of the pending messages at that time, or 0 if the cursor is not waiting. */
+  private long waitingEnd;
+
+  /** The pending messages before this position have waited for {@link #DELAY_NS}. */
+  private long overdueEnd;
+
+  ClientRelay(
+      ReplicaProtocol protocol,
+      ClientSequences sequences,
+      PendingOperations pending,
+      RelayOutput output,
+      int maxSessions) {
+    this.protocol = protocol;
+    this.sequences = sequences;
+    this.pending = pending;
+    this.output = output;
+    maxRelayed = maxSessions + MAX_OPENING;
+  }
+
+  /** Forwards the pending messages that are overdue. Called in every role. */
+  void onTick(long timeNs) {
+    nowNs = timeNs;
+    long standbyEpoch = isStandby() ? protocol.view().epoch() : 0;
+    if (standbyEpoch != epoch) {
+      restart(standbyEpoch);
+    }
+    if (epoch == 0) {
+      return;
+    }
+    if (nowNs - nextSweepNs >= 0) {
+      sweep();
+    }
+    if (waitingEnd != 0 && isPrimaryAliveAfter(cursorSinceNs + DELAY_NS)) {
+      overdueEnd = waitingEnd;
+    }
+    long next = pending.scan(cursor, SCAN_LIMIT, visitor);
+    // A busy primary is late, but it moves the cursor. Relaying would only add to its load.
+    if (next != cursor || waitingEnd == 0) {
+      cursor = next;
+      cursorSinceNs = nowNs;
+      waitingEnd = next < pending.end() ? pending.end() : 0;
+    }
+  }
+
+  /** What is known about one primary's clients says nothing about the next one's. */
+  private void restart(long standbyEpoch) {
+    epoch = standbyEpoch;
+    if (!forwardedUpTo.isEmpty()) {
+      forwardedUpTo.clear();
+    }
+    cursor = 0;
+    waitingEnd = 0;
+    overdueEnd = 0;
+    nextSweepNs = nowNs;
+    hasForwarded = false;
+  }
+
+  /** Forgets the sessions that are closed or were never opened. */
+  private void sweep() {
+    nextSweepNs = nowNs + SWEEP_INTERVAL_NS;
+    hasForwarded = false;
+    openingSinceNs.clear();
+    Long2LongHashMap.KeyIterator ids = forwardedUpTo.keySet().iterator();
+    while (ids.hasNext()) {
+      if (sequences.last(ids.nextValue()) == ClientSequences.UNKNOWN) {
+        ids.remove();
+      }
+    }
+  }
+
+  /** A primary that is stalled or dead explains the wait, and the relay could not help. */
+  private boolean isPrimaryAliveAfter(long timeNs) {
+    return protocol.peers().silentNs(protocol.view().primaryId(), nowNs) <= nowNs - timeNs;
+  }
+
+  private boolean onPending(
+      long position,
+      PendingOperations.Kind kind,
+      long sessionId,
+      long number,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (sessionId <= 0) {
+      return true; // the primary reads a link's stream itself
+    }
+    if (position < overdueEnd) {
+      start(sessionId);
+    }
+    if (!isRelayed(sessionId)) {
+      return false;
+    }
+    return switch (kind) {
+      // Skip what was forwarded on arrival, and what follows a gap: the primary would drop it.
+      case OPERATION ->
+          number != nextToForward(sessionId) || forward(sessionId, number, buffer, offset, length);
+      case QUERY -> note(output.relayQuery(sessionId, number, buffer, offset, length));
+      case CLOSE -> note(output.relaySessionClose(sessionId));
+    };
+  }
+
+  /** An operation that is not sequenced yet has arrived, for the first time or again. */
+  void onOperation(
+      long sessionId,
+      long clientSequence,
+      boolean isRepeat,
+      DirectBuffer buffer,
+      int offset,
+      int length) {
+    if (isRepeat && clientSequence == sequences.last(sessionId) + 1) {
+      start(sessionId);
+    }
+    // A later one has to follow the backlog, which the cursor forwards in order.
+    if (isRelayed(sessionId) && clientSequence <= nextToForward(sessionId)) {
+      forward(sessionId, clientSequence, buffer, offset, length);
+    }
+  }
+
+  private long nextToForward(long sessionId) {
+    return Math.max(forwardedUpTo.get(sessionId), sequences.last(sessionId)) + 1;
+  }
+
+  private boolean forward(
+      long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    if (!note(output.relayOperation(sessionId, clientSequence, buffer, offset, length))) {
+      return false;
+    }
+    forwardedUpTo.put(sessionId, Math.max(forwardedUpTo.get(sessionId), clientSequence));
+    return true;
+  }
+
+  /** A linearizable query has arrived. */
+  void onQuery(
+      long sessionId, long number, boolean isRepeat, DirectBuffer buffer, int offset, int length) {
+    if (isRepeat) {
+      start(sessionId);
+    }
+    boolean isForwarded =
+        isRelayed(sessionId) && note(output.relayQuery(sessionId, number, buffer, offset, length));
+    if (!isForwarded && !isRepeat && isStandby()) {
+      pending.add(PendingOperations.Kind.QUERY, sessionId, number, buffer, offset, length);
+    }
+  }
+
+  /** A client asks for a session that does not exist. It repeats the request until it has one. */
+  void onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
+    if (!isStandby()) {
+      return;
+    }
+    long sinceNs = openingSinceNs.get(sessionId);
+    if (sinceNs == ABSENT && openingSinceNs.size() < MAX_OPENING) {
+      openingSinceNs.put(sessionId, nowNs);
+    } else if (sinceNs == ABSENT || nowNs - sinceNs >= DELAY_NS) {
+      if (forwardedUpTo.size() < maxRelayed) {
+        start(sessionId);
+      }
+      note(output.relaySessionOpen(sessionId, responseStreamId, responseChannel));
+    }
+  }
+
+  /** The client repeats a request about its name until it has a reply. */
+  void onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
+    if (isRelayed(sessionId)) {
+      note(output.relaySessionName(sessionId, buffer, offset, length));
+    }
+  }
+
+  void onKeepAlive(long sessionId) {
+    if (isRelayed(sessionId)) {
+      note(output.relayKeepAlive(sessionId));
+    }
+  }
+
+  /** The close is queued, so that it cannot overtake the session's last operations. */
+  void onSessionClose(long sessionId) {
+    if (isStandby()) {
+      pending.addClose(sessionId);
+    }
+  }
+
+  /** A node reports that it needs, or no longer needs, a session's messages. */
+  public void onRequest(int fromId, long sessionId, boolean isWanted) {
+    if (fromId != protocol.view().primaryId()) {
+      return;
+    }
+    if (!isWanted) {
+      forwardedUpTo.remove(sessionId);
+    } else if (sequences.last(sessionId) != ClientSequences.UNKNOWN) {
+      start(sessionId);
+    }
+  }
+
+  private void start(long sessionId) {
+    if (isStandby() && !forwardedUpTo.containsKey(sessionId)) {
+      forwardedUpTo.put(sessionId, 0);
+    }
+  }
+
+  private boolean note(boolean isSent) {
+    hasForwarded |= isSent;
+    return isSent;
+  }
+
+  private boolean isStandby() {
+    return protocol.role() == NodeRole.HOT;
+  }
+
+  boolean isRelayed(long sessionId) {
+    return !forwardedUpTo.isEmpty() && isStandby() && forwardedUpTo.containsKey(sessionId);
+  }
+
+  /** Whether a message was forwarded recently, so that the next one should wake this node. */
+  public boolean isActive() {
+    return hasForwarded;
+  }
+
+  /** The number of entries in the relay's tables. */
+  public int size() {
+    return forwardedUpTo.size() + openingSinceNs.size();
+  }
+}

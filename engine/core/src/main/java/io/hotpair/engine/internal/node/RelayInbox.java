@@ -1,0 +1,198 @@
+package io.hotpair.engine.internal.node;
+
+import io.hotpair.engine.internal.protocol.NodeRole;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.session.Session;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * The primary's side of the client relay (L4, {@link ClientRelay}). It admits relayed messages,
+ * tells the standbys when to start and to stop, and reports the clients that it cannot receive.
+ *
+ * <p>Direct messages do not pass through this class. It detects them by a change in the time at
+ * which {@link IngressFeed} last received from the session. Sequencing thread, except {@link
+ * #report}.
+ */
+public final class RelayInbox {
+  /** A path is reported as broken after only relayed messages have arrived for this long. */
+  static final long BROKEN_AFTER_NS = 1_000_000_000;
+
+  /** Three keep-alive intervals of a client. */
+  private static final long MAX_SILENCE_NS = 1_500_000_000;
+
+  /** The same as for direct messages. */
+  private static final int MAX_PER_CYCLE = 512;
+
+  private final int nodeId;
+  private final ReplicaProtocol protocol;
+  private final ClientSequences sequences;
+  private final IngressFeed ingress;
+  private final OperationRing ring;
+  private final SharedRole sharedRole;
+  private final RelayOutput output;
+  private final NodeEvents events;
+  private final long silenceNs;
+  private final LongConsumer requestIfSilent = this::requestIfSilent;
+
+  /** One entry for each open session of which a relayed message has arrived. */
+  private final Long2ObjectHashMap<Route> routes = new Long2ObjectHashMap<>();
+
+  private long nowNs;
+  private long nextCheckNs;
+  private boolean isTimeKnown;
+  private int takenInCycle;
+  private volatile Broken broken = Broken.NONE;
+
+  /** Apply thread. */
+  private Broken reported = Broken.NONE;
+
+  private static final class Route {
+    private int standbyId;
+
+    /** {@link IngressFeed#receivedAtNs} after the last relayed message. */
+    private long relayedAtNs;
+
+    /** Since when no direct message has arrived. */
+    private long onlyRelayedSinceNs;
+  }
+
+  /** How many clients are cut off, and the one with the lowest session id as an example. */
+  private record Broken(int clients, long sessionId, int standbyId) {
+    static final Broken NONE = new Broken(0, 0, 0);
+  }
+
+  RelayInbox(NodeParts parts) {
+    nodeId = parts.nodeId;
+    protocol = parts.protocol;
+    sequences = parts.clientSequences;
+    ingress = parts.ingress;
+    ring = parts.ring;
+    sharedRole = parts.sharedRole;
+    output = parts.output;
+    events = parts.events;
+    // Leaves time for a relayed keep-alive before the session expires.
+    silenceNs = Math.min(MAX_SILENCE_NS, parts.settings.sessionTimeoutNs() / 3);
+  }
+
+  /**
+   * Takes a message that a standby has relayed.
+   *
+   * @param delivery passes the message to {@link IngressFeed}, and returns false if there is no
+   *     room.
+   * @return false if the caller must come again with the same message.
+   */
+  public boolean onRelayed(int standbyId, long sessionId, BooleanSupplier delivery) {
+    if (protocol.role() != NodeRole.PRIMARY || sharedRole.isIntakeStopped()) {
+      return true; // the client retransmits
+    }
+    // Relayed messages are polled first. Half of the free slots is left for the other clients.
+    if (!ingress.isReadyForRelayed()
+        || takenInCycle >= Math.min(MAX_PER_CYCLE, ring.freeForClients())) {
+      return false;
+    }
+    long lastBefore = sequences.last(sessionId);
+    long receivedBeforeNs = ingress.receivedAtNs(sessionId);
+    boolean isTaken = ingress.takeRelayed(delivery);
+    takenInCycle++;
+    long last = sequences.last(sessionId);
+    if (last != ClientSequences.UNKNOWN) {
+      boolean isDirect = updateRoute(standbyId, sessionId, receivedBeforeNs);
+      // Direct operations that overtake the relay are dropped as out of order. So the relay must
+      // continue until one of its messages turns out to be unnecessary.
+      if (isTaken && isDirect && last == lastBefore) {
+        output.requestRelay(sessionId, false);
+      }
+    }
+    return isTaken;
+  }
+
+  /** Returns whether a direct message has arrived since the previous relayed one. */
+  private boolean updateRoute(int standbyId, long sessionId, long receivedBeforeNs) {
+    Route route = routes.get(sessionId);
+    boolean isDirect = route == null || route.relayedAtNs != receivedBeforeNs;
+    if (route == null) {
+      route = new Route();
+      routes.put(sessionId, route);
+    }
+    route.relayedAtNs = ingress.receivedAtNs(sessionId);
+    if (isDirect) {
+      route.standbyId = standbyId;
+      route.onlyRelayedSinceNs = route.relayedAtNs;
+    }
+    return isDirect;
+  }
+
+  /** Called in every duty cycle, in every role. */
+  void onDuty(long timeNs) {
+    takenInCycle = 0;
+    if (isTimeKnown && timeNs - nextCheckNs < 0) {
+      return;
+    }
+    isTimeKnown = true;
+    nowNs = timeNs;
+    nextCheckNs = nowNs + silenceNs / 3;
+    if (protocol.isSequencing() && protocol.view().members().size() > 1) {
+      sequences.forEachSession(requestIfSilent);
+    }
+    checkRoutes();
+  }
+
+  /** An idle client leaves nothing pending on the standby, so only the primary can miss it. */
+  private void requestIfSilent(long sessionId) {
+    if (sessionId > 0 && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
+      output.requestRelay(sessionId, true);
+    }
+  }
+
+  private void checkRoutes() {
+    int clients = 0;
+    long example = Long.MAX_VALUE;
+    Long2ObjectHashMap<Route>.KeyIterator ids = routes.keySet().iterator();
+    while (ids.hasNext()) {
+      long sessionId = ids.nextLong();
+      if (!protocol.isSequencing() || sequences.last(sessionId) == ClientSequences.UNKNOWN) {
+        ids.remove();
+      } else if (isBroken(sessionId, routes.get(sessionId))) {
+        clients++;
+        example = Math.min(example, sessionId);
+      }
+    }
+    if (clients == 0) {
+      broken = Broken.NONE;
+    } else if (clients != broken.clients() || example != broken.sessionId()) {
+      broken = new Broken(clients, example, routes.get(example).standbyId);
+    }
+  }
+
+  private boolean isBroken(long sessionId, Route route) {
+    return route.relayedAtNs == ingress.receivedAtNs(sessionId)
+        && route.relayedAtNs - route.onlyRelayedSinceNs >= BROKEN_AFTER_NS
+        && nowNs - route.relayedAtNs < MAX_SILENCE_NS;
+  }
+
+  /** Reports a change. Apply thread, because the clients' addresses are in the replicated state. */
+  @SuppressWarnings("ReferenceEquality") // each change is a new object
+  void report(ReplicatedState state) {
+    Broken current = broken;
+    if (current == reported) {
+      return;
+    }
+    Session example = state.session(current.sessionId());
+    if (current.clients() == 0) {
+      events.onClientPathsRestored();
+    } else if (example != null) {
+      events.onClientPathBroken(
+          example.responseChannel(), nodeId, current.standbyId(), current.clients());
+    } else {
+      return; // the session is not applied yet, or was just closed
+    }
+    reported = current;
+  }
+
+  /** The number of entries in this class's table. */
+  public int size() {
+    return routes.size();
+  }
+}

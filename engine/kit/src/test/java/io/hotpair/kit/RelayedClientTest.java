@@ -1,0 +1,175 @@
+package io.hotpair.kit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.ClientContext;
+import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.host.KeyFile;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.engine.session.SessionName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A client with its own key whose settings have a wrong address for the primary, so that it reaches
+ * only the hot standby from its start.
+ */
+@Tag("slow")
+class RelayedClientTest implements AnswerListener {
+  private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final int OWNER = 7;
+  private static final int OPERATIONS = 2_000;
+
+  @TempDir private Path directory;
+  private long answered;
+  private long queried;
+  private long outputs;
+
+  /** Counts operations, and publishes each count to {@link #OWNER}. */
+  private static final class Counter implements ReplicatedService {
+    private Outputs published;
+    private long count;
+
+    @Override
+    public void onStart(ServiceContext context) {
+      published = context.outputs();
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      published.buffer().putLong(0, ++count);
+      published.toOwner(OWNER, Long.BYTES);
+      return onQuery(operation.buffer(), 0, 0, answer);
+    }
+
+    @Override
+    public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+      answer.putLong(0, count);
+      return Long.BYTES;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {
+      UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
+      frame.putLong(0, count);
+      output.frame(frame, 0, Long.BYTES);
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      input.poll((buffer, offset, length) -> count = buffer.getLong(offset));
+    }
+  }
+
+  @Test
+  void shouldServeAClientThatReachesOnlyTheHotStandby() throws IOException {
+    Path clusterKey = directory.resolve("pair.key");
+    KeyFile.write(clusterKey, List.of(KeyFile.newKey()));
+    Path ownKey = directory.resolve("retail.key");
+    KeyFile.write(ownKey, List.of("retail " + KeyFile.newKey()));
+    Path clientKeys = directory.resolve("clients");
+    Files.copy(ownKey, clientKeys, StandardCopyOption.COPY_ATTRIBUTES);
+    Files.writeString(clientKeys, KeyFile.digits(ownKey).get(0) + " " + OWNER);
+    try (TestPair pair =
+        TestPair.of(Counter::new)
+            .set(Setting.CHANNEL, "unicast")
+            .set(Setting.DIR, directory)
+            .set(Setting.KEY_FILE, clusterKey)
+            .set(Setting.CLIENT_KEYS, clientKeys)
+            .set(Setting.PATIENCE_FLOOR_US, 2_000_000)
+            .set(Setting.PATIENCE_CEILING_US, 2_000_000)
+            .start()) {
+      int primary = pair.primary();
+      ClientContext context =
+          new ClientContext()
+              .settings(pair.settings())
+              .set(Setting.KEY_FILE, ownKey)
+              .set(Setting.NODES, primary + "=127.0.0.9," + (1 - primary) + "=127.0.0.1")
+              .sessionName(SessionName.of("gateway"))
+              .owner(OWNER, output -> outputs++)
+              .listener(this);
+      try (HotpairClient client = HotpairClient.connect(context)) {
+        client.awaitOpen(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS));
+        use(client);
+        await(client, "the notice", () -> events(primary).contains("CLIENT_PATH_BROKEN"));
+        assertTrue(
+            events(primary).contains("to the primary, node " + primary + ", is broken"),
+            () -> events(primary));
+      }
+      assertEquals(primary, pair.primary());
+    }
+  }
+
+  private void use(HotpairClient client) {
+    UnsafeBuffer bytes = new UnsafeBuffer(new byte[2_000]);
+    for (int i = 0; i < OPERATIONS; i++) {
+      int length = i % 100 == 0 ? bytes.capacity() : 8; // some need several datagrams
+      await(client, "room", () -> client.offer(bytes, 0, length) > 0);
+    }
+    await(client, "all answers", () -> answered == OPERATIONS);
+    await(client, "all outputs", () -> outputs == OPERATIONS);
+    assertTrue(client.query(bytes, 0, 1) > 0);
+    await(client, "the query", () -> queried == 1);
+    assertTrue(client.queryLinearizable(bytes, 0, 1) > 0);
+    await(client, "the linearizable query", () -> queried == 2);
+  }
+
+  private void await(HotpairClient client, String what, BooleanSupplier condition) {
+    long startNs = System.nanoTime();
+    IdleStrategy idle = new SleepingMillisIdleStrategy(1);
+    while (!condition.getAsBoolean()) {
+      assertTrue(
+          System.nanoTime() - startNs < TIMEOUT_NS,
+          () -> "waiting for " + what + " after " + answered + " answers, " + outputs + " outputs");
+      idle.idle(client.poll());
+    }
+  }
+
+  private String events(int nodeId) {
+    try {
+      return Files.readString(directory.resolve("node-" + nodeId).resolve("events.jsonl"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void onAnswer(
+      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    assertEquals(++answered, buffer.getLong(offset));
+  }
+
+  @Override
+  public void onQueryAnswer(
+      long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+    assertEquals(OPERATIONS, buffer.getLong(offset));
+    queried++;
+  }
+
+  @Override
+  public void onSessionLost(String reason) {
+    throw new AssertionError("the session was lost: " + reason);
+  }
+}
