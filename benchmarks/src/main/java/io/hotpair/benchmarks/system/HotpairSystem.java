@@ -91,7 +91,7 @@ public record HotpairSystem(
 
   /**
    * The same for a crowd of this many sessions and subscribers. Unless they are given, it has the
-   * timeouts that docs/deploy.md recommends, and idle threads that leave the cores to the crowd.
+   * timeouts that docs/tuning.md recommends, and idle threads that leave the cores to the crowd.
    */
   public HotpairSystem forCrowd(int count) {
     Settings settings = pair.with(Setting.CLIENTS_MAX, count);

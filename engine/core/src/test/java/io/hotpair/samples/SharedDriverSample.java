@@ -6,7 +6,7 @@ import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
 
-/** What docs/deploy.md shows of a program with many clients. */
+/** What docs/client.md shows of a program with many clients. */
 public final class SharedDriverSample {
   private SharedDriverSample() {}
 

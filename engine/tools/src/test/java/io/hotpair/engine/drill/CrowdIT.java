@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A pair at its limit of sessions and subscribers. As root, each node has only the shared memory
- * that docs/deploy.md names for them. {@code hotpair bench crowd} does the same with 1,024 of each.
+ * that docs/tuning.md names for them. {@code hotpair bench crowd} does the same with 1,024 of each.
  */
 class CrowdIT implements Testbed {
   private static final int LIMIT = 8;
