@@ -152,6 +152,9 @@ public enum Break {
   /** True time: a record's time is that of the primary's host, whatever the others' clocks show. */
   BELIEVE_ONE_CLOCK(
       "true time", atNodes(NodeBreaks::withOwnClock), Fault.CLOCK_HOURS_OFF, Fault.CRASH),
+  /** C2: a session name is opened whichever generation the request names. */
+  SKIP_THE_GENERATION_CHECK("C2", atNodes(NodeBreaks::ofCurrentGeneration), Fault.CLIENT_CRASH),
+
   /** Exactly once: an operation that is offered again gets no answer. */
   FORGET_THE_REPLY_CACHE("exactly once", fromNodes(NodeBreaks::withoutRepeats));
 

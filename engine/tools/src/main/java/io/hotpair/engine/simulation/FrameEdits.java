@@ -23,6 +23,7 @@ import io.hotpair.transport.sbe.PromiseDecoder;
 import io.hotpair.transport.sbe.PromiseEncoder;
 import io.hotpair.transport.sbe.QueryDecoder;
 import io.hotpair.transport.sbe.QueryEncoder;
+import io.hotpair.transport.sbe.SessionNameDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
 import io.hotpair.transport.sbe.ViewEncoder;
 import java.util.Set;
@@ -178,6 +179,12 @@ final class FrameEdits {
   static Frame output(Frame frame, Consumer<UnsafeBuffer> edit) {
     int offset = BODY + AnswerDecoder.BLOCK_LENGTH + AnswerDecoder.payloadHeaderLength();
     return isAnswer(frame, AnswerStatus.OUTPUT) ? payload(frame, offset, edit) : frame;
+  }
+
+  /** Edits the request in a SessionName message in place. */
+  static Frame nameRequest(Frame frame, Consumer<UnsafeBuffer> edit) {
+    int offset = BODY + SessionNameDecoder.BLOCK_LENGTH + SessionNameDecoder.requestHeaderLength();
+    return frame.is(SessionNameDecoder.TEMPLATE_ID) ? payload(frame, offset, edit) : frame;
   }
 
   static boolean isAnswer(Frame frame, AnswerStatus status) {

@@ -20,6 +20,7 @@ final class History {
   private final Known states = new Known();
   private final Known guestStates = new Known();
   private final Long2ObjectHashMap<SessionHistory> sessions = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<SessionHistory> names = new Long2ObjectHashMap<>();
   private final Long2ObjectHashMap<Known> outputs = new Long2ObjectHashMap<>();
   private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
   private long answered;
@@ -143,6 +144,11 @@ final class History {
           "outputs-are-history",
           name + " takes output " + number + " of record " + madeBy + ", it was of " + known);
     }
+  }
+
+  /** A named client's session continues its earlier ones, so they share one history. */
+  void continues(long sessionId, int client) {
+    sessions.put(sessionId, names.computeIfAbsent(client, key -> new SessionHistory()));
   }
 
   private SessionHistory session(long sessionId) {

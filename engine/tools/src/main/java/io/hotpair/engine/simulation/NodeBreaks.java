@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Seat;
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.simulation.FrameEdits.Ack;
@@ -11,6 +12,7 @@ import io.hotpair.engine.simulation.FrameEdits.SentView;
 import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.RecordWriter;
 import io.hotpair.journal.sbe.AdmitEncoder;
+import io.hotpair.journal.sbe.NameRequestEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.IngressHandler;
@@ -137,6 +139,17 @@ final class NodeBreaks {
             writer.stamp(output.epoch(), output.sequence(), output.timestampNs()).seal();
             buffer.putBytes(0, changed, 0, changed.capacity());
           }
+        });
+  }
+
+  /** Every request to open a name seems to replace the name's current generation. */
+  static Frame ofCurrentGeneration(SimNode node, Frame frame) {
+    return FrameEdits.nameRequest(
+        frame,
+        buffer -> {
+          String name = NameRequest.decode(buffer, 0, buffer.capacity()).name();
+          long current = node.pipeline().replicated().generationOf(name);
+          new NameRequestEncoder().wrap(buffer, 0).generation(current);
         });
   }
 

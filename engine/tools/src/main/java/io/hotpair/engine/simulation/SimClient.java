@@ -3,6 +3,9 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.client.AnsweredPolicy;
 import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.SendAgainPolicy;
+import io.hotpair.engine.internal.session.NameRequest;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.journal.sbe.NameAction;
 import io.hotpair.transport.AnswerAdapter;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.FrameReceiver;
@@ -21,6 +24,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A client by the rules of the production one: it opens a session, offers within the window, sends
  * again what {@link SendAgainPolicy} says, in pieces of any size, takes the first answer, and says
  * that it has it when {@link AnsweredPolicy} says so.
+ *
+ * <p>A named client also plays its callers, who outlive its crashes: they repeat every request that
+ * the reopened session reports as not applied. So request n always has client sequence n, and
+ * {@link History} checks all sessions of the name as one.
  */
 final class SimClient {
   private static final long MS = 1_000_000;
@@ -30,6 +37,7 @@ final class SimClient {
   private static final int LIMIT = 64;
   private static final int FIRST = 4;
   private static final long MEAN_LATE_NS = 50 * MS;
+  private static final double DEATH_WHILE_OPENING = 0.2;
 
   private final World world;
   private final int index;
@@ -38,6 +46,10 @@ final class SimClient {
   private final Chance chance;
   private final SimFollower follower;
   private final SimQuestions questions;
+
+  /** Null for an anonymous client. */
+  private final SimName sessionName;
+
   private final long[] atLeast = new long[Swarm.SESSION_WINDOW];
   private final boolean[] isAnswered = new boolean[Swarm.SESSION_WINDOW];
   private final byte[][] operations = new byte[Swarm.SESSION_WINDOW][];
@@ -52,10 +64,11 @@ final class SimClient {
   private boolean isUp;
   private boolean isOpen;
   private boolean isStopped;
+  private boolean isDelayingFrames;
   private int starts;
   private long sessionId;
-  private long oldest;
-  private long next;
+  private long oldest = 1;
+  private long next = 1;
   private long number;
   private long nextNs;
   private long nextOpenNs;
@@ -64,7 +77,8 @@ final class SimClient {
   private long lastAnswerNs;
   private long lost;
 
-  SimClient(World world, int index, int endpoint, boolean isAsking, Chance chance) {
+  SimClient(
+      World world, int index, int endpoint, boolean isAsking, boolean isNamed, Chance chance) {
     this.world = world;
     this.index = index;
     this.endpoint = endpoint;
@@ -76,6 +90,7 @@ final class SimClient {
     receiver = new FrameReceiver(new AnswerAdapter(this::onFrame, world.rejections(), cluster));
     follower = new SimFollower(world, name, index % 2 == 0 ? index : -1);
     questions = isAsking ? new SimQuestions(world, name, chance.split()) : null;
+    sessionName = isNamed ? new SimName(name, this::onNameOpened) : null;
   }
 
   void step() {
@@ -106,8 +121,13 @@ final class SimClient {
     sessionId = index * 1_000_000L + starts;
     first.clear();
     isOpen = false;
-    oldest = 1;
-    next = 1;
+    if (sessionName == null) {
+      oldest = 1;
+    } else {
+      sessionName.onBegin();
+      world.history().continues(sessionId, index);
+    }
+    next = oldest;
     follower.start(sessionId);
     if (questions != null) {
       questions.begin(sessionId);
@@ -125,8 +145,48 @@ final class SimClient {
     }
     if (nowNs >= nextOpenNs) {
       nextOpenNs = nowNs + OPEN_INTERVAL_NS;
-      ingress.sessionOpen(sessionId, 1, channel(), Swarm.CLUSTER_NAME);
+      NameRequest request = sessionName == null ? null : sessionName.request();
+      if (request == null) {
+        ingress.sessionOpen(sessionId, 1, channel(), Swarm.CLUSTER_NAME);
+      } else if (request.action() == NameAction.OPEN && isFaulty(DEATH_WHILE_OPENING)) {
+        sendLate(() -> ingress.sessionName(sessionId, request.encode()));
+        crash(chance.about(OPEN_INTERVAL_NS));
+      } else {
+        ingress.sessionName(sessionId, request.encode());
+      }
     }
+  }
+
+  private boolean isFaulty(double probability) {
+    return !isStopped && world.swarm().has(Fault.CLIENT_CRASH) && chance.happens(probability);
+  }
+
+  /** These frames reach the nodes late, probably after the next session has opened the name. */
+  private void sendLate(Runnable sending) {
+    isDelayingFrames = true;
+    sending.run();
+    isDelayingFrames = false;
+  }
+
+  private void onNameOpened(NamedSession session) {
+    next = session.lastApplied() + 1;
+    boolean isConsistent = session.firstRedelivered() == oldest && next <= number + 1;
+    for (long at = next; at <= number; at++) {
+      isConsistent &= at >= oldest && !isAnswered[slot(at)];
+    }
+    if (!isConsistent) {
+      throw new Violation(
+          "names-settle-outcomes",
+          name + " awaits the answers " + oldest + " to " + number + ", but opens " + session);
+    }
+    world.event(name, "opens its name after #", session.lastApplied());
+    sendAgain.begin(oldest, next, world.nowNs());
+    isOpen = true;
+  }
+
+  /** Whether a request that an earlier session did not apply has yet to be offered again. */
+  private boolean hasRetry() {
+    return sessionName != null && next <= number;
   }
 
   private void sayAnswered(boolean isOffering, long nowNs) {
@@ -168,17 +228,25 @@ final class SimClient {
 
   private void offer(long nowNs) {
     boolean isFull = next - oldest >= Swarm.SESSION_WINDOW;
-    if (isStopped
-        || nowNs < nextOfferNs
+    if (nowNs < nextOfferNs
         || isFull
         || sendAgain.isUnderWay(oldest)
-        || !world.offerOne()) {
+        || (!hasRetry() && (isStopped || !world.offerOne()))) {
       return;
     }
     if (oldest == next) {
       sendAgain.onProgress(nowNs);
     }
     nextOfferNs = nowNs + chance.about(world.swarm().thinkNs());
+    if (!hasRetry()) {
+      newOperation();
+    }
+    sayAnswered(true, nowNs);
+    sendOffer(next);
+    next++;
+  }
+
+  private void newOperation() {
     byte[] bytes = new byte[SimService.OPERATION_LENGTH];
     buffer.wrap(bytes);
     buffer.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
@@ -196,9 +264,6 @@ final class SimClient {
     operations[slot] = bytes;
     atLeast[slot] = world.lastHeardAnswer();
     isAnswered[slot] = false;
-    sayAnswered(true, nowNs);
-    sendOffer(next);
-    next++;
   }
 
   private boolean isAsking() {
@@ -215,6 +280,13 @@ final class SimClient {
   }
 
   private SendResult send(Frame frame) {
+    if (isDelayingFrames) {
+      for (int node = 0; node < world.swarm().nodes(); node++) {
+        long atNs = world.nowNs() + chance.about(MEAN_LATE_NS);
+        world.network().stray(endpoint, StreamType.INGRESS, node, List.of(frame), atNs);
+      }
+      return SendResult.SENT;
+    }
     boolean isOfSession =
         !frame.is(KeepAliveDecoder.TEMPLATE_ID) && !frame.is(FollowDecoder.TEMPLATE_ID);
     if (first.size() < FIRST && isOfSession) {
@@ -263,7 +335,18 @@ final class SimClient {
       case QUERY_REFUSED -> {
         // it asks again: not all nodes can apply what is needed yet
       }
-      case SESSION_OPENED -> isOpen = true;
+      case SESSION_OPENED -> {
+        if (sessionName == null) {
+          isOpen = true;
+        } else {
+          sessionName.onSessionOpened(sessionId, oldest - 1);
+        }
+      }
+      case SESSION_NAME -> {
+        if (sessionName.onReply(answer.bytes())) {
+          nextOpenNs = world.nowNs();
+        }
+      }
       case TAKES_NOTHING -> {
         // it waits, and offers again
       }
@@ -312,8 +395,21 @@ final class SimClient {
 
   /** The session is over; what was offered in it and not answered may or may not have happened. */
   private void lose() {
-    lost += next - oldest;
+    abandonUnanswered();
     begin();
+  }
+
+  private void abandonUnanswered() {
+    if (sessionName == null) {
+      lost += next - oldest;
+      oldest = next;
+    } else if (isOpen && isFaulty(0.5)) {
+      // What the old session still has in flight must not be applied after the name is reopened.
+      for (long at = oldest; at < next; at++) {
+        long clientSequence = at;
+        sendLate(() -> sendOffer(clientSequence));
+      }
+    }
   }
 
   /**
@@ -339,11 +435,13 @@ final class SimClient {
     if (!isUp) {
       return;
     }
+    abandonUnanswered();
+    if (sessionName != null) {
+      sessionName.onCrash();
+    }
     isUp = false;
     isOpen = false;
     station.die(chance, world.nowNs());
-    lost += next - oldest;
-    oldest = next;
     starts++;
     nextNs = world.nowNs() + downNs;
     world.event(name, "crashes");
@@ -356,7 +454,7 @@ final class SimClient {
   }
 
   boolean isContent() {
-    return isUp && isOpen && oldest == next && !isAsking();
+    return isUp && isOpen && oldest == next && !hasRetry() && !isAsking();
   }
 
   SimFollower follower() {

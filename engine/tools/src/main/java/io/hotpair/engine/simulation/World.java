@@ -23,6 +23,11 @@ final class World {
   /** In one of so many the builds of processes speak different versions of the wire. */
   private static final int ONE_WITH_MIXED_WIRE = 9;
 
+  /** In one of this many runs, the first client has a named session. */
+  static final int ONE_WITH_A_NAME = 5;
+
+  static final int SEED_WITH_A_NAME = 2;
+
   private static final long WELL_CHECK_NS = 2_000_000;
   private static final long LIVENESS_NS = 5_000_000_000L;
 
@@ -76,7 +81,8 @@ final class World {
     clients = new SimClient[swarm.clients()];
     boolean isAsking = seed % ONE_WITH_QUESTIONS == 1;
     for (int i = 0; i < clients.length; i++) {
-      clients[i] = new SimClient(this, i + 1, nodeCount + 1 + i, isAsking, chance.split());
+      boolean isNamed = i == 0 && seed % ONE_WITH_A_NAME == SEED_WITH_A_NAME;
+      clients[i] = new SimClient(this, i + 1, nodeCount + 1 + i, isAsking, isNamed, chance.split());
     }
     faults = new FaultPlan(this, chance.split());
     lifelines = new SimLifelines(this, chance.split());

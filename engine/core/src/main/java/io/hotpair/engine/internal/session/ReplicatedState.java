@@ -321,6 +321,11 @@ public final class ReplicatedState implements ServiceContext {
     return sessions.get(sessionId);
   }
 
+  /** The current generation of a session name; 0 if there is no such name. */
+  public long generationOf(String name) {
+    return names.generationOf(name);
+  }
+
   /** All sessions: a live collection, in no order that may decide anything. */
   public Iterable<Session> sessions() {
     return sessions.values();

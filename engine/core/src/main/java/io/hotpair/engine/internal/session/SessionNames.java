@@ -66,7 +66,7 @@ final class SessionNames {
               + " used it.");
     }
     // The generation check: a late request of a dead process must not evict a live one.
-    if (request.generation() != (entry == null ? 0 : entry.generation())) {
+    if (request.generation() != generationOf(name)) {
       return entry == null
           ? new NameReply(NameResult.OTHER_GENERATION, 0, 0, 0, "")
           : entry.reply(NameResult.OTHER_GENERATION);
@@ -114,6 +114,11 @@ final class SessionNames {
 
   private static NameReply refused(String name, String why) {
     return NameReply.refused("The session name '" + name + "' was not opened: " + why);
+  }
+
+  long generationOf(String name) {
+    Entry entry = entries.get(name);
+    return entry == null ? 0 : entry.generation();
   }
 
   /** All entries, in the order of their names. */

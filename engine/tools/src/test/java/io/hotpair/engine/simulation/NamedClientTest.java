@@ -1,0 +1,38 @@
+package io.hotpair.engine.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Named clients are killed and restarted, and each request is applied exactly once (C2). */
+@Tag("slow")
+class NamedClientTest {
+  private static final long RUNS = 16;
+  private static final Set<Fault> FAULTS =
+      Set.of(
+          Fault.CLIENT_CRASH,
+          Fault.CLIENT_CLOSE,
+          Fault.CUT_CLIENT,
+          Fault.CRASH,
+          Fault.MOVE,
+          Fault.SNAPSHOT,
+          Fault.LOSS);
+
+  @Test
+  void shouldApplyEachRequestOnceAcrossRestarts() {
+    for (long run = 0; run < RUNS; run++) {
+      long seed = run * World.ONE_WITH_A_NAME + World.SEED_WITH_A_NAME;
+      WorldResult result = Simulator.run(seed, 2, FAULTS, Sabotage.NONE, 0);
+      assertFalse(result.isFailed(), () -> result.seed() + ": " + result.violation());
+    }
+  }
+
+  @Test
+  void shouldNoticeWhenALateOpenEvictsTheLiveClient() {
+    BreakResult result = BreakResult.search(Break.SKIP_THE_GENERATION_CHECK, 2, 1, 500);
+    assertTrue(result.toString().contains("live-clients-keep-their-name"), result::toString);
+  }
+}
