@@ -10,6 +10,7 @@ final class DirectoryLock {
   private DirectoryLock() {}
 
   static LockFile acquire(Path directory) throws IOException {
+    NodeFiles.requireStartable(directory);
     return LockFile.acquire(
         directory.resolve(FILE_NAME),
         pid ->

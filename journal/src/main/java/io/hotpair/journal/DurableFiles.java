@@ -120,8 +120,13 @@ public final class DurableFiles {
     }
   }
 
-  /** Deletes a directory and what is in it. */
-  static void deleteTree(Path directory) throws IOException {
+  /**
+   * Deletes a file, or a directory and what is in it.
+   *
+   * @param directory that exists.
+   * @throws IOException if that fails.
+   */
+  public static void deleteTree(Path directory) throws IOException {
     List<Path> all;
     try (Stream<Path> entries = Files.walk(directory)) {
       all = entries.sorted(Comparator.reverseOrder()).toList();

@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Keeps what lies beside it for one process: a file of its own, which nothing else may open, with
@@ -43,6 +44,24 @@ public final class LockFile implements AutoCloseable {
    */
   public static LockFile acquire(Path file, Function<String, RuntimeException> refusal)
       throws IOException {
+    return acquire(file, refusal, ProcessHandle.current().pid() + "\n");
+  }
+
+  /**
+   * Takes the lock without writing the pid, so the file stays empty and never changes.
+   *
+   * @param file of the lock, created if it is missing; its directory exists.
+   * @param refusal what to throw if the lock is held.
+   * @return the lock.
+   * @throws IOException if the file cannot be used.
+   */
+  public static LockFile acquireAnonymously(Path file, Supplier<RuntimeException> refusal)
+      throws IOException {
+    return acquire(file, pid -> refusal.get(), "");
+  }
+
+  private static LockFile acquire(
+      Path file, Function<String, RuntimeException> refusal, String text) throws IOException {
     Object key = keyOf(file);
     if (!HELD_BY_THIS_PROCESS.add(key)) {
       throw refusal.apply(Long.toString(ProcessHandle.current().pid()));
@@ -55,9 +74,8 @@ public final class LockFile implements AutoCloseable {
         throw refusal.apply(pid.isEmpty() ? "(pid unknown)" : pid);
       }
       // In this order it takes no space that a full disk would refuse.
-      String pid = ProcessHandle.current().pid() + "\n";
-      lock.channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)));
-      lock.channel.truncate(pid.length());
+      lock.channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+      lock.channel.truncate(text.length());
       return lock;
     } catch (IOException | RuntimeException e) {
       lock.close();

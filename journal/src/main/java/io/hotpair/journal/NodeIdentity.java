@@ -19,6 +19,7 @@ record NodeIdentity(String clusterName, int nodeId) {
       throw new JournalException(
           directory + " is not a directory: give a node's journal directory");
     }
+    NodeFiles.requireRestoreComplete(directory);
     KeyValueFile file = KeyValueFile.read(directory.resolve(FILE_NAME));
     file.requireFormat(FORMAT);
     return new NodeIdentity(file.text("cluster"), (int) file.number("node"));

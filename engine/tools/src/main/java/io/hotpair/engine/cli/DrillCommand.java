@@ -6,6 +6,7 @@ import io.hotpair.engine.drill.Drill;
 import io.hotpair.engine.drill.DrillPlan;
 import io.hotpair.engine.drill.Fault;
 import io.hotpair.engine.drill.KillTarget;
+import io.hotpair.engine.drill.RestoreDrill;
 import io.hotpair.engine.drill.TradingSystem;
 import io.hotpair.engine.harness.SystemLayout;
 import io.hotpair.engine.harness.lab.NetworkLab;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,6 +27,7 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Runs the main job: a pair of real processes, a load, a kill, and the proof. */
 @Command(
@@ -51,6 +54,21 @@ final class DrillCommand extends Subcommand {
   private static final int MAX_NODES = 9;
   private static final int MAX_WATCHDOGS = 9;
   private static final String HERE = "127.0.0.1";
+  private static final int RESTORE_FLOW_SECONDS = 5;
+  private static final List<String> NOT_WITH_RESTORE =
+      List.of(
+          "--system",
+          "--kill",
+          "--fault",
+          "--fault-for",
+          "--clients",
+          "--at",
+          "--restart-after",
+          "--repeat",
+          "--json",
+          "--html",
+          "--history",
+          "--netns");
 
   @Mixin private SettingsOptions options;
   @Mixin private ServiceOptions service;
@@ -181,12 +199,34 @@ final class DrillCommand extends Subcommand {
           "Run the watchdog, each node and the client in its own network namespace (needs root).")
   private boolean isNamespaced;
 
+  @Option(
+      names = "--restore",
+      description =
+          "Test backup and restore instead: back up under load and across a failover, delete all"
+              + " directories, restore to an earlier sequence, and check the state and two"
+              + " subscribers.")
+  private boolean isRestoring;
+
   @Override
   public Integer call() throws Exception {
+    if (isRestoring) {
+      checkRestore();
+    }
     DrillPlan plan = plan();
     EndSignals.handle(Thread.currentThread()::interrupt);
+    if (isRestoring) {
+      return RestoreDrill.run(plan, out()) ? 0 : 1;
+    }
     boolean isTerminal = System.getenv("HOTPAIR_TERMINAL") != null;
     return Drill.run(plan, out(), isTerminal).isOk() ? 0 : 1;
+  }
+
+  private void checkRestore() {
+    for (String option : NOT_WITH_RESTORE) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new ParameterException(spec.commandLine(), option + " does not work with --restore");
+      }
+    }
   }
 
   private boolean isOfSystem() {
@@ -282,6 +322,9 @@ final class DrillCommand extends Subcommand {
   }
 
   private long defaultCount(long rate, KillTarget killed) {
+    if (isRestoring) {
+      return Math.min(MAX_COUNT, rate * RESTORE_FLOW_SECONDS);
+    }
     int seconds = killed.isInTurn() ? SECONDS_PER_SUCCESSION : SECONDS_PER_KILL;
     return Math.min(MAX_COUNT, rate * Math.max(FLOW_SECONDS, repeat * seconds));
   }

@@ -30,6 +30,8 @@ import picocli.CommandLine.Command;
       ConsoleCommand.class,
       ShadowCommand.class,
       SnapshotCommand.class,
+      BackupCommand.class,
+      RestoreCommand.class,
       MoveCommand.class,
       DrainCommand.class,
       RulesCommand.class,

@@ -1,5 +1,6 @@
 package io.hotpair.engine.cli;
 
+import io.hotpair.engine.backup.BackupException;
 import io.hotpair.engine.config.SettingsException;
 import io.hotpair.engine.flow.FlowException;
 import io.hotpair.engine.internal.host.NativeAccess;
@@ -70,6 +71,7 @@ public final class OneLineErrors {
 
   private static boolean isForPeople(Throwable error) {
     return error instanceof CommandException
+        || error instanceof BackupException
         || error instanceof FlowException
         || error instanceof JournalException
         || error instanceof NativeAccess.UnavailableException

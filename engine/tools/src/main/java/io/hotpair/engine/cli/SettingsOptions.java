@@ -142,6 +142,11 @@ final class SettingsOptions {
     return settings();
   }
 
+  /** Returns the host that --host names, if any. */
+  Optional<String> host() {
+    return Optional.ofNullable(host);
+  }
+
   /** The host that --host names. */
   String requireHost() {
     if (host == null) {

@@ -1,9 +1,13 @@
 package io.hotpair.engine.tools;
 
+import io.hotpair.engine.backup.SequenceRange;
+import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,7 +25,10 @@ public record JournalVerification(
     long bytes,
     int nodeId,
     String cluster,
-    String tail) {
+    String tail,
+    long records,
+    EpochTable history,
+    List<SequenceRange> gaps) {
 
   /** Verifies the journal in a node's directory from outside the node; throws the first damage. */
   public static JournalVerification of(Path directory) {
@@ -32,16 +39,27 @@ public record JournalVerification(
   static JournalVerification of(Path directory, Consumer<JournalScan> progress) {
     OrderCheck order = new OrderCheck();
     Set<String> segments = new HashSet<>();
+    List<SequenceRange> gaps = new ArrayList<>();
+    long records = 0;
     try (JournalScan scan = JournalScan.open(directory)) {
+      scan.skipGaps(
+          (from, to) -> {
+            gaps.add(new SequenceRange(from, to));
+            order.onGap();
+          });
       try {
         while (scan.next()) {
+          records++;
           order.onRecord(scan);
           segments.add(scan.segmentName());
           progress.accept(scan);
         }
       } catch (JournalException e) {
         throw new JournalException(
-            "DAMAGED after " + range(scan.firstSequence(), scan.sequence()) + ": " + e.getMessage(),
+            "DAMAGED after "
+                + range(scan.firstSequence(), scan.sequence(), records)
+                + ": "
+                + e.getMessage(),
             e);
       }
       return new JournalVerification(
@@ -52,20 +70,22 @@ public record JournalVerification(
           scan.bytesRead(),
           scan.nodeId(),
           scan.clusterName(),
-          scan.tail());
+          scan.tail(),
+          records,
+          scan.epochs(),
+          gaps);
     }
   }
 
   /** The records, in words. */
   String range() {
-    return range(firstSequence, lastSequence);
+    return range(firstSequence, lastSequence, records);
   }
 
-  private static String range(long first, long last) {
+  private static String range(long first, long last, long records) {
     if (last == 0) {
       return "no records";
     }
-    return String.format(
-        Locale.ROOT, "%,d records (sequences %d to %d)", last - first + 1, first, last);
+    return String.format(Locale.ROOT, "%,d records (sequences %d to %d)", records, first, last);
   }
 }

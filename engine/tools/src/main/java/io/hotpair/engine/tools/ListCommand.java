@@ -1,6 +1,7 @@
 package io.hotpair.engine.tools;
 
 import io.hotpair.engine.report.Json;
+import io.hotpair.journal.BackupManifests;
 import io.hotpair.journal.JournalSegments;
 import io.hotpair.journal.SegmentReport;
 import java.io.IOException;
@@ -26,6 +27,10 @@ final class ListCommand extends Tool.OfNode {
 
   @Override
   int run(Lines lines) throws IOException {
+    if (BackupManifests.isBackup(directory)) {
+      BackupListing.print(directory, isJson, lines);
+      return FINE;
+    }
     List<SegmentReport> segments;
     try (ProgressBar bar = progressOf(directory)) {
       segments = JournalSegments.read(directory, bytes -> bar.onRead(bytes, 0));

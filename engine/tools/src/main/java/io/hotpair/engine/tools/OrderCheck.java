@@ -27,8 +27,9 @@ final class OrderCheck {
     RecordFlyweight record = scan.record();
     if (!isBegun) {
       isBegun = true;
-      epoch = scan.epochBeforeSegment();
-      epochs = epoch == 0 ? 0 : 1;
+      long before = scan.epochBeforeSegment();
+      epochs += before == 0 || before == epoch ? 0 : 1;
+      epoch = before;
     }
     if (record.kind() == RecordKind.OUTPUT) {
       onOutput(scan);
@@ -39,6 +40,12 @@ final class OrderCheck {
     }
     epochs += record.epoch() == epoch ? 0 : 1;
     epoch = record.epoch();
+  }
+
+  /** The next record starts a new segment of a backup, and does not follow the previous one. */
+  void onGap() {
+    isBegun = false;
+    streams.clear();
   }
 
   private void onEpochStart(JournalScan scan) {

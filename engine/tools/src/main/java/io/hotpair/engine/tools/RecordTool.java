@@ -134,6 +134,8 @@ abstract class RecordTool extends Tool.OfNode {
     check();
     // Which symbol an order belongs to is known only from its beginning.
     JournalScan scan = JournalScan.open(journal, from == null || symbol != null ? 1 : from);
+    scan.skipGaps(
+        (start, end) -> err().println("note: the backup lacks records " + start + " to " + end));
     long first = scan.firstSequence();
     if (first > (from == null ? 1 : from) && (from != null || to != null)) {
       String pruned =

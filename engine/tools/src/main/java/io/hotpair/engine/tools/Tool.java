@@ -60,7 +60,7 @@ abstract class Tool implements Callable<Integer> {
   abstract static class OfNode extends Tool {
     @Parameters(
         paramLabel = "DIR",
-        description = "directory of a node (hotpair.dir); the node may be running")
+        description = "A node's directory (hotpair.dir), or a backup. The node may be running.")
     Path directory;
   }
 }

@@ -1,40 +1,81 @@
 package io.hotpair.engine.tools;
 
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.journal.BackupFile;
+import io.hotpair.journal.BackupManifest;
+import io.hotpair.journal.BackupManifests;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalScan;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 
 /** Verifies a whole journal. */
 @Command(
     name = "verify",
     description = {
-      "Verifies every record's checksum, that sequences have no gap, and that epochs begin as they"
-          + " must; then the same of the outputs that are in the directory, and its snapshots.",
-      "Exit code 0 if all is whole; 1 with the first damage, its segment and its sequence."
+      "Verifies a node's directory or a backup: the checksums, sequences and epochs of the journal"
+          + " and the outputs, the snapshots, and that all three belong together.",
+      "The exit code is 0 if everything is intact, and 1 at the first damage."
     })
 final class VerifyCommand extends Tool.OfNode {
+  /** Reported after the logs, whose state decides how serious it is. */
+  private RuntimeException snapshotDamage;
 
   @Override
-  int run(Lines lines) {
-    verify(lines, "", directory);
+  int run(Lines lines) throws IOException {
+    BackupManifest manifest = BackupManifests.isBackup(directory) ? verifyManifests() : null;
+    List<SnapshotFile> snapshots = readSnapshots(manifest);
+    BelongTogether together = new BelongTogether(directory, snapshots);
+    together.onJournalEnd(verify(lines, "", directory, together::onRecord));
     Path outputs = Records.outputsIn(directory);
+    long lastOutput = 0;
     if (Files.isDirectory(outputs)) {
-      verify(lines, "outputs ", outputs);
+      lastOutput = verify(lines, "outputs ", outputs, together::onOutput).history().lastSequence();
     }
-    verifySnapshots(lines);
+    if (snapshotDamage != null) {
+      throw snapshotDamage;
+    }
+    together.finish(lastOutput);
+    if (!snapshots.isEmpty()) {
+      lines.print("snapshots whole: " + snapshots.size());
+    }
+    if (manifest != null) {
+      lines.print(BackupListing.summary(directory, manifest));
+    }
     return FINE;
   }
 
-  private void verify(Lines lines, String what, Path journal) {
+  /** Returns the newest manifest. */
+  private BackupManifest verifyManifests() throws IOException {
+    BackupManifest newest = BackupManifests.newest(directory);
+    for (BackupFile file : newest.files()) {
+      file.requirePresent(directory);
+    }
+    for (long number : BackupManifests.numbers(directory)) {
+      try {
+        BackupManifests.read(directory, number);
+      } catch (NoSuchFileException e) {
+        // A running backup has just deleted it.
+      }
+    }
+    return newest;
+  }
 
+  private JournalVerification verify(
+      Lines lines, String what, Path journal, Consumer<JournalScan> check) {
     JournalVerification found;
     try (ProgressBar bar = progressOf(journal)) {
-      found = JournalVerification.of(journal, bar::onRecord);
+      found = JournalVerification.of(journal, check.andThen(bar::onRecord));
     } catch (JournalException e) {
       throw new JournalException(what + e.getMessage(), e);
     }
@@ -47,25 +88,31 @@ final class VerifyCommand extends Tool.OfNode {
         Sizes.text(found.bytes()),
         found.nodeId(),
         found.cluster());
+    found.gaps().forEach(gap -> lines.print("note: the backup lacks " + what + "records " + gap));
     if (!found.tail().isEmpty()) {
       lines.print("note: behind record " + found.lastSequence() + " " + found.tail());
     }
+    return found;
   }
 
-  private void verifySnapshots(Lines lines) {
-    int whole = 0;
+  private List<SnapshotFile> readSnapshots(BackupManifest manifest) throws IOException {
+    if (manifest != null) {
+      for (BackupFile snapshot : manifest.snapshots()) {
+        snapshot.verify(directory);
+      }
+    }
+    List<SnapshotFile> intact = new ArrayList<>();
     for (SnapshotStore.Entry entry : new SnapshotStore(directory).list()) {
       try {
-        SnapshotFile.verify(entry.path(), Pacer.none());
-        whole++;
+        intact.add(SnapshotFile.verify(entry.path(), Pacer.none()));
+      } catch (SnapshotException e) {
+        snapshotDamage = snapshotDamage == null ? e : snapshotDamage;
       } catch (UncheckedIOException e) {
         if (Files.exists(entry.path())) {
           throw e;
         } // else a running node has replaced it
       }
     }
-    if (whole > 0) {
-      lines.print("snapshots whole: " + whole);
-    }
+    return intact;
   }
 }

@@ -55,10 +55,15 @@ public final class OutputLog {
   }
 
   private void beginBehind(long position, long epoch) {
+    journal.resetTo(historyUpTo(position, epoch));
+  }
+
+  /** Returns the epoch table for a log that begins after a position; earlier epochs are unknown. */
+  public static EpochTable historyUpTo(long position, long epoch) {
     EpochTable history = new EpochTable();
     history.restore(epoch, 1);
     history.restoreEnd(position);
-    journal.resetTo(history);
+    return history;
   }
 
   /** The service said something. */

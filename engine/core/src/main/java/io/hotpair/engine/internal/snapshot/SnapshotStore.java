@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.journal.BackupManifests;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.DurableFiles;
 import io.hotpair.journal.EpochTable;
@@ -88,7 +89,7 @@ public final class SnapshotStore {
     List<Entry> entries = new ArrayList<>();
     if (Files.isDirectory(directory)) {
       try {
-        for (Path file : DurableFiles.list(directory)) {
+        for (Path file : files()) {
           Matcher name = NAME.matcher(file.getFileName().toString());
           if (name.matches()) {
             long sequence = Long.parseLong(name.group(1));
@@ -102,6 +103,16 @@ public final class SnapshotStore {
     entries.sort(
         Comparator.comparingLong(Entry::sequence).thenComparingLong(Entry::epoch).reversed());
     return entries;
+  }
+
+  /** A file in a backup counts only if the manifest lists it. */
+  private List<Path> files() throws IOException {
+    Path parent = directory.toAbsolutePath().getParent();
+    return BackupManifests.isBackup(parent)
+        ? BackupManifests.newest(parent).snapshots().stream()
+            .map(snapshot -> parent.resolve(snapshot.name()))
+            .toList()
+        : DurableFiles.list(directory);
   }
 
   /**

@@ -1,0 +1,168 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.JournalException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Copies the committed history of a running node or observer into a directory. It runs on the
+ * node's host, in the node's process or in another one, and the node never waits for it.
+ *
+ * <pre>{@code
+ * try (Backup backup = Backup.open(new BackupContext().settings(settings).to(directory))) {
+ *   backup.run();
+ * }
+ * }</pre>
+ *
+ * <p>Each run adds only what is new. A run that fails or is killed leaves the earlier ones valid.
+ * One thread uses a backup; any thread may call {@link #stop}.
+ */
+@NullMarked
+public final class Backup implements AutoCloseable {
+  private final BackupListener listener;
+  private final List<ClusterBackup> clusters = new ArrayList<>();
+  private final CountDownLatch stopped = new CountDownLatch(1);
+
+  private Backup(BackupContext context, Path target) {
+    listener = context.listener;
+    try {
+      context.nodes.forEach(
+          (name, settings) ->
+              clusters.add(
+                  new ClusterBackup(context, settings, target.resolve(name), this::isStopped)));
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /**
+   * Locks the target directory, and creates it if it is missing.
+   *
+   * @param context with a source and a target; must not be changed afterwards.
+   * @return the backup, which has not copied anything yet.
+   * @throws BackupException if the target contains something else, or another backup has locked it.
+   * @throws IllegalArgumentException if the context lacks the source or the target.
+   */
+  public static Backup open(BackupContext context) {
+    if (context.nodes.isEmpty() || context.target == null) {
+      throw new IllegalArgumentException("a backup needs settings(..) or system(..), and to(..)");
+    }
+    if (!context.nodes.containsKey("") && BackupManifests.isBackup(context.target)) {
+      throw BackupException.refusal(
+          "%s is the backup of a single cluster, not of a system. Choose another directory.",
+          context.target);
+    }
+    return new Backup(context, context.target);
+  }
+
+  /**
+   * Returns the sequences to which a backup can be restored, according to its manifest.
+   *
+   * @param directory of the backup of one cluster.
+   * @return ranges in ascending order; more than one if the backup has gaps.
+   * @throws BackupException if the directory has no complete backup.
+   */
+  public static List<SequenceRange> restorable(Path directory) {
+    try {
+      return Coverage.restorable(BackupManifests.newest(directory));
+    } catch (IOException | JournalException e) {
+      throw BackupException.permanent(BackupException.describe(e), e);
+    }
+  }
+
+  /**
+   * Brings the backup up to the record that the node has applied now.
+   *
+   * @return one result for each cluster.
+   * @throws BackupException if the run fails or is stopped.
+   */
+  public List<BackupResult> run() {
+    try {
+      List<BackupResult> results = new ArrayList<>();
+      for (ClusterBackup cluster : clusters) {
+        results.add(cluster.run(false));
+      }
+      // A restore can use a component's snapshot only if the backups of the components that feed
+      // it reach at least as far. A second, short pass ensures that.
+      if (clusters.size() > 1) {
+        for (int i = 0; i < clusters.size(); i++) {
+          results.set(i, combine(results.get(i), clusters.get(i).run(true)));
+        }
+      }
+      results.forEach(listener::onCompleted);
+      return results;
+    } catch (Throttle.CancelledException e) {
+      throw BackupException.retriable(
+          "The backup was stopped before it was complete. Earlier backups are still valid.", e);
+    }
+  }
+
+  private static BackupResult combine(BackupResult first, BackupResult second) {
+    return new BackupResult(
+        second.cluster(),
+        second.directory(),
+        second.lastSequence(),
+        first.addedRecords() + second.addedRecords(),
+        first.addedBytes() + second.addedBytes(),
+        second.totalBytes(),
+        second.restorable(),
+        Stream.concat(first.missedRecords().stream(), second.missedRecords().stream()).toList(),
+        Stream.concat(first.missedOutputs().stream(), second.missedOutputs().stream()).toList());
+  }
+
+  /**
+   * Runs the backup repeatedly until {@link #stop} is called. A {@linkplain
+   * BackupException#isRetriable retriable} failure, such as a node that is down, goes to {@link
+   * BackupListener#onWarning}, and the next run tries again.
+   *
+   * @param interval the pause between two runs; positive.
+   * @throws BackupException if a failure is not retriable.
+   * @throws InterruptedException if the thread is interrupted.
+   */
+  public void follow(Duration interval) throws InterruptedException {
+    if (interval.isNegative() || interval.isZero()) {
+      throw new IllegalArgumentException("interval must be positive: " + interval);
+    }
+    do {
+      clusters.forEach(this::runOrWarn);
+    } while (!stopped.await(TimeUnit.NANOSECONDS.convert(interval), TimeUnit.NANOSECONDS));
+  }
+
+  private void runOrWarn(ClusterBackup cluster) {
+    try {
+      listener.onCompleted(cluster.run(true));
+    } catch (Throttle.CancelledException e) {
+      // The loop ends at its next wait.
+    } catch (BackupException e) {
+      if (!e.isRetriable()) {
+        throw e;
+      }
+      listener.onWarning(e);
+    }
+  }
+
+  /** Makes {@link #follow} return soon, and a long {@link #run} fail. It cannot be undone. */
+  public void stop() {
+    stopped.countDown();
+  }
+
+  private boolean isStopped() {
+    return stopped.getCount() == 0;
+  }
+
+  /** Unlocks the target directory. Call it after {@link #run} or {@link #follow} has returned. */
+  @Override
+  public void close() {
+    clusters.forEach(ClusterBackup::close);
+    clusters.clear();
+  }
+}

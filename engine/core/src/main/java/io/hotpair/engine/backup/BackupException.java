@@ -1,0 +1,51 @@
+package io.hotpair.engine.backup;
+
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** A backup or a restore failed. The message gives the cause, the impact and the remedy. */
+@NullMarked
+public final class BackupException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean isRetriable;
+
+  private BackupException(String message, @Nullable Throwable cause, boolean isRetriable) {
+    super(message, cause);
+    this.isRetriable = isRetriable;
+  }
+
+  /** The request cannot succeed as it is. */
+  static BackupException refusal(String format, Object... values) {
+    return new BackupException(String.format(Locale.ROOT, format, values), null, false);
+  }
+
+  static BackupException permanent(String message, Throwable cause) {
+    return new BackupException(message, cause, false);
+  }
+
+  static BackupException retriable(String message, @Nullable Throwable cause) {
+    return new BackupException(message, cause, true);
+  }
+
+  /** Hotpair's own exceptions have complete messages. Those of the JDK may only name a file. */
+  static String describe(Exception cause) {
+    Throwable inner = cause instanceof UncheckedIOException ? cause.getCause() : cause;
+    boolean isOnlyPath = inner instanceof FileSystemException file && file.getReason() == null;
+    String text = isOnlyPath || inner.getMessage() == null ? inner.toString() : inner.getMessage();
+    return text.endsWith(".") ? text : text + ".";
+  }
+
+  /**
+   * Returns whether the same request may succeed later, for example once the node is running again
+   * or the disk has space.
+   *
+   * @return false if the request itself has to change.
+   */
+  public boolean isRetriable() {
+    return isRetriable;
+  }
+}

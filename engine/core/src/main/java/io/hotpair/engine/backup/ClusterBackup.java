@@ -1,0 +1,251 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotException;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.status.LastBackup;
+import io.hotpair.journal.BackupFile;
+import io.hotpair.journal.BackupFile.Log;
+import io.hotpair.journal.BackupFile.Snapshot;
+import io.hotpair.journal.BackupManifest;
+import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.JournalException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the backup of one cluster up to date. */
+final class ClusterBackup implements AutoCloseable {
+  /** The work is done in short slices, so a thread that shares the core gets it back soon. */
+  private static final int CPU_PERCENT = 50;
+
+  /** How often a run starts over because the node pruned records before they were copied. */
+  private static final int MAX_INCREMENTS = 5;
+
+  private static final Duration SNAPSHOT_INTERVAL = Duration.ofHours(1);
+
+  private final BackupContext context;
+  private final Settings settings;
+  private final BooleanSupplier isStopped;
+  private final BackupStore store;
+
+  ClusterBackup(BackupContext context, Settings settings, Path target, BooleanSupplier isStopped) {
+    this.context = context;
+    this.settings = settings;
+    this.isStopped = isStopped;
+    try {
+      store = new BackupStore(target, context.diskHook);
+    } catch (IOException | UncheckedIOException e) {
+      throw failure(target, e);
+    }
+  }
+
+  /**
+   * Adds what is new, in one or more increments.
+   *
+   * @param skipsSnapshots whether to copy a new snapshot only if it is worth its space.
+   */
+  BackupResult run(boolean skipsSnapshots) {
+    try {
+      BackupManifest before = store.current();
+      try {
+        return copy(before, skipsSnapshots);
+      } catch (IOException | RuntimeException e) {
+        freeSpace(e);
+        throw e;
+      }
+    } catch (IOException | UncheckedIOException | JournalException | SnapshotException e) {
+      throw failure(store.directory(), e);
+    }
+  }
+
+  private BackupResult copy(@Nullable BackupManifest stored, boolean skipsSnapshots)
+      throws IOException {
+    Throttle throttle =
+        new Throttle(
+            settings.get(Setting.CLUSTER),
+            context.maxBytesPerSecond,
+            new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE),
+            isStopped,
+            context.listener::onProgress);
+    BackupManifest current = stored;
+    for (int i = 0; i < MAX_INCREMENTS; i++) {
+      Instant start = context.clock.instant();
+      SourceNode node = new SourceNode(settings, context.positions);
+      BackupManifest before = current == null ? empty(node) : current;
+      requireContinuation(node, before);
+      store.deleteUnlisted();
+      Increment increment = new Increment(node, store, before, throttle);
+      increment.copy(i > 0, entry -> !skipsSnapshots || isWorthCopying(entry, before, start));
+      node.requireNotRestarted();
+      boolean isCurrent = increment.isComplete() && node.position().isCurrent();
+      BackupManifest after = increment.manifest(isCurrent ? EpochNanos.of(start) : 0);
+      if (after.lastSequence() > 0) {
+        current = commit(after, start, increment.firstRetainedOutput());
+      }
+      if (increment.isComplete() && current != null) {
+        recordOnNode(current);
+        return result(stored == null ? empty(node) : stored, after, current);
+      }
+    }
+    throw BackupException.retriable(
+        "The node prunes its journal faster than the backup copies it, or has no snapshot that the"
+            + " journal continues. The backup is valid, but not current. Raise --rate or"
+            + " hotpair.snapshot.keep, or back up the other node.",
+        null);
+  }
+
+  private static BackupManifest empty(SourceNode node) {
+    return new BackupManifest(
+        node.identity(), new EpochTable(), 0, List.of(), List.of(), List.of());
+  }
+
+  private void requireContinuation(SourceNode node, BackupManifest backup) {
+    BackupManifest.Source own = node.identity();
+    BackupManifest.Source stored = backup.source();
+    if (own.clusterId() != stored.clusterId()) {
+      throw BackupException.refusal(
+          "%s is a backup of another cluster ('%s', id %016x) than this node's ('%s', id %016x)."
+              + " Nothing was written. Choose another directory. A restored cluster needs a new"
+              + " one, too.",
+          store.directory(),
+          stored.clusterName(),
+          stored.clusterId(),
+          own.clusterName(),
+          own.clusterId());
+    }
+    long applied = node.position().applied();
+    long common = Math.min(applied, backup.lastSequence());
+    if (!node.journal().epochs().upTo(common).isSameAs(backup.epochs().upTo(common))) {
+      throw BackupException.refusal(
+          "%s contains committed records that the cluster has lost, after a forced promotion or a"
+              + " power failure of all hosts. Nothing was written. Keep that backup, and back up"
+              + " into a new directory.",
+          store.directory());
+    }
+    if (applied < backup.lastSequence()) {
+      throw BackupException.retriable(
+          "The node has applied only "
+              + applied
+              + " records, and the backup already has "
+              + backup.lastSequence()
+              + ". Run the backup again when the node has caught up.",
+          null);
+    }
+  }
+
+  /** A large state may be snapshotted far more often than a backup needs it. */
+  private boolean isWorthCopying(SnapshotStore.Entry entry, BackupManifest backup, Instant now) {
+    if (backup.snapshots().isEmpty()) {
+      return true;
+    }
+    Snapshot newest = backup.snapshots().get(backup.snapshots().size() - 1);
+    long journalBytes =
+        backup.journal().stream()
+            .filter(segment -> segment.last() > newest.sequence())
+            .mapToLong(BackupFile.Segment::recordBytes)
+            .sum();
+    // History can only be dropped up to a snapshot.
+    Duration interval =
+        context.keep == null
+            ? SNAPSHOT_INTERVAL
+            : Collections.min(List.of(SNAPSHOT_INTERVAL, context.keep.dividedBy(4)));
+    return journalBytes >= entry.path().toFile().length()
+        || !EpochNanos.toInstant(newest.timestampNs()).plus(interval).isAfter(now);
+  }
+
+  private BackupManifest commit(BackupManifest manifest, Instant now, long firstRetainedOutput)
+      throws IOException {
+    BackupManifest kept = manifest;
+    if (context.keep != null) {
+      long cutoffNs = EpochNanos.of(now) - TimeUnit.NANOSECONDS.convert(context.keep);
+      kept = Coverage.since(manifest, cutoffNs, firstRetainedOutput);
+    }
+    if (kept.files().size() < manifest.files().size()) {
+      store.commitAndForgetEarlier(kept);
+    } else {
+      store.commit(kept);
+    }
+    return kept;
+  }
+
+  private void recordOnNode(BackupManifest manifest) {
+    Path directory = SourceNode.directoryOf(settings);
+    Instant time = EpochNanos.toInstant(manifest.untilNs());
+    try {
+      new LastBackup(time, manifest.lastSequence(), store.directory().toAbsolutePath().toString())
+          .write(directory);
+    } catch (IOException e) {
+      context.listener.onWarning(
+          BackupException.retriable(
+              "The backup is complete, but status and the metrics will not show it: "
+                  + BackupException.describe(e)
+                  + " Run the backup as a user who may write to "
+                  + directory
+                  + ".",
+              e));
+    }
+  }
+
+  /** Gaps are taken from {@code after}, because old history may be dropped in the same run. */
+  private BackupResult result(BackupManifest before, BackupManifest after, BackupManifest kept) {
+    Set<BackupFile> known = new HashSet<>(before.files());
+    long records =
+        after.journal().stream()
+            .mapToLong(
+                it -> Math.max(0, it.last() - Math.max(it.first() - 1, before.lastSequence())))
+            .sum();
+    return new BackupResult(
+        kept.source().clusterName(),
+        store.directory(),
+        kept.lastSequence(),
+        records,
+        kept.files().stream().filter(it -> !known.contains(it)).mapToLong(BackupFile::length).sum(),
+        kept.files().stream().mapToLong(BackupFile::length).sum(),
+        Coverage.restorable(kept),
+        Coverage.gapsAfter(after, Log.JOURNAL, before.lastSequence()),
+        Coverage.gapsAfter(after, Log.OUTPUTS, Coverage.lastOutput(before)));
+  }
+
+  private void freeSpace(Exception failure) {
+    try {
+      if (!(failure instanceof BackupException known) || known.isRetriable()) {
+        store.deleteUnlisted();
+      }
+    } catch (IOException | RuntimeException e) {
+      failure.addSuppressed(e); // the next run deletes them
+    }
+  }
+
+  private static BackupException failure(Path target, Exception cause) {
+    boolean isOfNode = cause instanceof JournalException || cause instanceof SnapshotException;
+    return BackupException.retriable(
+        "The backup to "
+            + target
+            + " failed: "
+            + BackupException.describe(cause)
+            + " Earlier backups there are still valid. "
+            + (isOfNode
+                ? "Run the backup again, or back up the other node."
+                : "Check the free space and the permissions, and run the backup again."),
+        cause);
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.quietClose(store);
+  }
+}

@@ -1,0 +1,185 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.engine.config.SystemSettings.Link;
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.snapshot.SnapshotException;
+import io.hotpair.engine.internal.snapshot.SnapshotPositions;
+import io.hotpair.journal.BackupFile;
+import io.hotpair.journal.BackupFile.Log;
+import io.hotpair.journal.BackupFile.Segment;
+import io.hotpair.journal.JournalScan;
+import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.sbe.RecordKind;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Chooses restore points for the components of a system that fit together.
+ *
+ * <p>Each component is backed up at a slightly different moment. So a receiver may have applied an
+ * output that the sender, at its own restore point, has not produced. The receiver is then moved
+ * back to just before that output, which may in turn affect the components that it feeds. The
+ * opposite case is harmless as long as the sender still has the outputs: the link delivers them
+ * after the restore (O9).
+ */
+final class ConsistentCut {
+  private final Map<String, RestorePoint> points;
+  private final List<Link> links = new ArrayList<>();
+  private final Map<String, List<String>> streams = new HashMap<>();
+  private final Map<Path, SnapshotPositions> snapshots = new HashMap<>();
+
+  /** How far a receiver may go: its last record, and the last output that it has applied then. */
+  private record Received(long sequence, long number) {}
+
+  private ConsistentCut(Map<String, RestorePoint> wanted) {
+    points = new LinkedHashMap<>(wanted);
+  }
+
+  /** Returns the latest consistent points that are not after the wanted ones, by component. */
+  static Map<String, RestorePoint> of(
+      Map<String, RestorePoint> wanted, List<Link> links, Function<String, List<String>> streams) {
+    ConsistentCut cut = new ConsistentCut(wanted);
+    cut.links.addAll(links);
+    links.forEach(link -> cut.streams.computeIfAbsent(link.from(), streams));
+    while (cut.moveReceiversBack()) {
+      // Points only move back, so this ends.
+    }
+    links.forEach(cut::keepUndeliveredOutputs);
+    return cut.points;
+  }
+
+  private boolean moveReceiversBack() {
+    boolean hasMoved = false;
+    for (Link link : links) {
+      RestorePoint receiver = points.get(link.to());
+      long limit = received(link, produced(link)).sequence();
+      if (limit < receiver.sequence()) {
+        points.put(
+            link.to(),
+            RestorePoint.find(receiver.backup(), receiver.manifest(), limit, Long.MAX_VALUE)
+                .orElseThrow(() -> inconsistent(link, link.from())));
+        hasMoved = true;
+      }
+    }
+    return hasMoved;
+  }
+
+  /** Returns the number of the sender's last output on the link's stream. */
+  private long produced(Link link) {
+    RestorePoint sender = points.get(link.from());
+    long streamId = streamId(link);
+    long number = sender.base() == null ? 0 : snapshotOf(sender).lastNumber(streamId);
+    OutputRecord output = new OutputRecord();
+    try (JournalScan scan = sender.scan(Log.OUTPUTS, sender.baseOutputs() + 1)) {
+      scan.skipGaps((from, to) -> {}); // a lower number is safe
+      while (scan.next() && wrap(output, scan).madeBy() <= sender.sequence()) {
+        number = output.stream() == streamId ? output.number() : number;
+      }
+    }
+    return number;
+  }
+
+  /** Finds the last record of the receiver that depends on no output above the given number. */
+  private Received received(Link link, long maxNumber) {
+    RestorePoint receiver = points.get(link.to());
+    long sessionId = LinkSession.idOf(link.source());
+    long number = receiver.base() == null ? 0 : snapshotOf(receiver).lastClientSequence(sessionId);
+    if (number > maxNumber) {
+      return new Received(receiver.baseSequence() - 1, 0);
+    }
+    long sequence = receiver.baseSequence();
+    try (JournalScan scan = receiver.scan(Log.JOURNAL, sequence + 1)) {
+      for (; sequence < receiver.sequence() && scan.next(); sequence++) {
+        RecordFlyweight record = scan.record();
+        if (record.kind() == RecordKind.OPERATION && record.sessionId() == sessionId) {
+          if (record.clientSequence() > maxNumber) {
+            break;
+          }
+          number = Math.max(number, record.clientSequence());
+        }
+      }
+    }
+    return new Received(sequence, number);
+  }
+
+  /** Replay recreates the outputs after the sender's snapshot. Earlier ones must be restored. */
+  private void keepUndeliveredOutputs(Link link) {
+    RestorePoint sender = points.get(link.from());
+    long next = received(link, Long.MAX_VALUE).number() + 1;
+    if (sender.base() == null || snapshotOf(sender).lastNumber(streamId(link)) < next) {
+      return;
+    }
+    List<Segment> run = sender.outputRun();
+    for (int i = run.size() - 1; i >= 0; i--) {
+      if (run.get(i).first() <= sender.baseOutputs() && contains(sender, run.get(i), link, next)) {
+        points.put(link.from(), sender.needingOutput(run.get(i).first()));
+        return;
+      }
+    }
+    if (next > 1) {
+      throw inconsistent(link, link.to());
+    }
+    // A link that has delivered nothing starts wherever the sender's log starts.
+    points.put(link.from(), sender.needingOutput(1));
+  }
+
+  private boolean contains(RestorePoint sender, Segment segment, Link link, long number) {
+    OutputRecord output = new OutputRecord();
+    long streamId = streamId(link);
+    try (JournalScan scan = sender.scan(Log.OUTPUTS, segment.first())) {
+      while (scan.sequence() < segment.last() && scan.next()) {
+        if (wrap(output, scan).stream() == streamId && output.number() == number) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static OutputRecord wrap(OutputRecord output, JournalScan scan) {
+    return output.wrap(scan.buffer(), scan.offset(), scan.length());
+  }
+
+  private long streamId(Link link) {
+    int index = streams.get(link.from()).indexOf(link.stream());
+    if (index < 0) {
+      throw BackupException.refusal(
+          "The service of the component '%s' has no stream '%s'. Check system.link.",
+          link.from(), link.stream());
+    }
+    return -1L - index;
+  }
+
+  private SnapshotPositions snapshotOf(RestorePoint point) {
+    BackupFile.Snapshot base = Objects.requireNonNull(point.base());
+    return snapshots.computeIfAbsent(
+        point.backup().resolve(base.name()),
+        path -> {
+          try {
+            base.requirePresent(point.backup());
+            return SnapshotPositions.read(path);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          } catch (SnapshotException e) {
+            throw base.corrupt(point.backup(), "a frame is invalid", e);
+          }
+        });
+  }
+
+  private static BackupException inconsistent(Link link, String lagging) {
+    return BackupException.refusal(
+        "The backups of '%s' and '%s' have no moment in common at or before the restore point: that"
+            + " of '%s' is too old for the link %s. Nothing was written. Use backups of the same"
+            + " period, or choose another time.",
+        link.from(), link.to(), lagging, link.source());
+  }
+}

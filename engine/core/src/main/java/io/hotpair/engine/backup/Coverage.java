@@ -1,0 +1,73 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.journal.BackupFile.Log;
+import io.hotpair.journal.BackupFile.Segment;
+import io.hotpair.journal.BackupFile.Snapshot;
+import io.hotpair.journal.BackupManifest;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Calculates from a manifest what a backup covers. */
+final class Coverage {
+  private Coverage() {}
+
+  /** Returns the sequences that can be restored, in ascending order. */
+  static List<SequenceRange> restorable(BackupManifest manifest) {
+    List<SequenceRange> ranges = new ArrayList<>();
+    long reached = manifest.reachFrom(0);
+    if (reached > 0) {
+      ranges.add(new SequenceRange(1, reached));
+    }
+    for (Snapshot snapshot : manifest.snapshots()) {
+      if (snapshot.sequence() > reached) {
+        reached = manifest.reachFrom(snapshot.sequence());
+        ranges.add(new SequenceRange(snapshot.sequence(), reached));
+      }
+    }
+    return ranges;
+  }
+
+  /** Returns the ranges that a log lacks after a sequence; none if that sequence is 0. */
+  static List<SequenceRange> gapsAfter(BackupManifest manifest, Log log, long sequence) {
+    List<SequenceRange> gaps = new ArrayList<>();
+    long last = sequence;
+    for (Segment segment : manifest.segments(log)) {
+      if (last > 0 && segment.first() > last + 1) {
+        gaps.add(new SequenceRange(last + 1, segment.first() - 1));
+      }
+      last = Math.max(last, segment.last());
+    }
+    if (log == Log.JOURNAL && last > 0 && last < manifest.lastSequence()) {
+      gaps.add(new SequenceRange(last + 1, manifest.lastSequence()));
+    }
+    return gaps;
+  }
+
+  static long lastOutput(BackupManifest manifest) {
+    List<Segment> outputs = manifest.outputs();
+    return outputs.isEmpty() ? 0 : outputs.get(outputs.size() - 1).last();
+  }
+
+  /**
+   * Returns the manifest without the files that only moments before a cutoff need. The outputs that
+   * the node still retains stay, because subscribers and links may need them after a restore.
+   */
+  static BackupManifest since(BackupManifest manifest, long cutoffNs, long firstRetainedOutput) {
+    Snapshot base =
+        manifest.snapshots().stream()
+            .filter(snapshot -> snapshot.timestampNs() <= cutoffNs)
+            .reduce((older, newer) -> newer)
+            .orElse(null);
+    if (base == null) {
+      return manifest;
+    }
+    long firstOutput = Math.min(base.outputs() + 1, firstRetainedOutput);
+    return new BackupManifest(
+        manifest.source(),
+        manifest.epochs(),
+        manifest.untilNs(),
+        manifest.journal().stream().filter(it -> it.last() > base.sequence()).toList(),
+        manifest.outputs().stream().filter(it -> it.last() >= firstOutput).toList(),
+        manifest.snapshots().stream().filter(it -> it.sequence() >= base.sequence()).toList());
+  }
+}

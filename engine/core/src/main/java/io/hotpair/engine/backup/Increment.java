@@ -1,0 +1,220 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.engine.backup.SourceNode.PinnedSnapshot;
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.snapshot.SnapshotException;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.snapshot.SnapshotHeader;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.journal.BackupFile.Log;
+import io.hotpair.journal.BackupFile.Segment;
+import io.hotpair.journal.BackupFile.Snapshot;
+import io.hotpair.journal.BackupManifest;
+import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalReader;
+import io.hotpair.journal.RecordFlyweight;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies what a backup lacks, up to the record that the node had applied at the start.
+ *
+ * <p>The node never waits for this copy. Snapshots are opened first, so they stay readable. The
+ * logs are copied next, because the node may prune them. If it prunes records that are still
+ * needed, the increment ends early, but is consistent all the same.
+ */
+final class Increment {
+  private final SourceNode node;
+  private final BackupStore store;
+  private final Throttle throttle;
+  private final EpochTable epochs;
+  private final List<Segment> journal;
+  private final List<Segment> outputs;
+  private final List<Snapshot> snapshots;
+  private final RecordFlyweight record = new RecordFlyweight();
+
+  /** The last record that the backup can restore. */
+  private long last;
+
+  private long firstRetainedOutput = Long.MAX_VALUE;
+
+  Increment(SourceNode node, BackupStore store, BackupManifest before, Throttle throttle) {
+    this.node = node;
+    this.store = store;
+    this.throttle = throttle;
+    epochs = node.journal().epochs();
+    journal = new ArrayList<>(before.journal());
+    outputs = new ArrayList<>(before.outputs());
+    snapshots = new ArrayList<>(before.snapshots());
+    last = before.lastSequence();
+  }
+
+  /**
+   * Copies the files.
+   *
+   * @param isHurried whether to resume at the newest snapshot after a gap, and not at the oldest.
+   * @param isWanted decides whether to copy a snapshot that the backup could do without.
+   */
+  void copy(boolean isHurried, Predicate<SnapshotStore.Entry> isWanted) throws IOException {
+    long first = node.journal().firstSequence();
+    JournalReader archive = last > 0 && first > last + 1 ? node.archiveFrom(last + 1) : null;
+    boolean needsBase = first > last + 1 && archive == null;
+    List<SnapshotStore.Entry> available = node.snapshots();
+    try (PinnedSnapshot base = needsBase ? pinBase(available, isHurried) : null;
+        PinnedSnapshot newest = pinNewest(available, isWanted)) {
+      if (needsBase && base == null) {
+        return; // the node has just replaced its snapshots
+      }
+      if (archive != null) {
+        copyJournal(archive, last + 1, first - 1);
+      }
+      long from = base != null && isHurried ? base.entry().sequence() + 1 : last + 1;
+      last = base == null ? last : base.entry().sequence();
+      copyJournal(node.journal(), Math.max(from, first), node.position().applied());
+      copyOutputs();
+      copySnapshot(base);
+      copySnapshot(newest);
+    }
+    SegmentMerger.mergeTail(store, journal, throttle);
+    SegmentMerger.mergeTail(store, outputs, throttle);
+  }
+
+  private static @Nullable PinnedSnapshot pinBase(
+      List<SnapshotStore.Entry> available, boolean isHurried) throws IOException {
+    return available.isEmpty()
+        ? null
+        : SourceNode.pin(available.get(isHurried ? 0 : available.size() - 1));
+  }
+
+  private static @Nullable PinnedSnapshot pinNewest(
+      List<SnapshotStore.Entry> available, Predicate<SnapshotStore.Entry> isWanted)
+      throws IOException {
+    return available.isEmpty() || !isWanted.test(available.get(0))
+        ? null
+        : SourceNode.pin(available.get(0));
+  }
+
+  private void copyJournal(JournalReader source, long from, long to) throws IOException {
+    long next = from;
+    try (SegmentWriter writer = new SegmentWriter(store, Log.JOURNAL, journal)) {
+      try (JournalCursor cursor = source.cursor(from)) {
+        for (; next <= to && cursor.next(); next++) {
+          writer.append(record.wrap(cursor.buffer(), cursor.offset(), cursor.length()));
+          throttle.onBytes(record.length(), "journal", (next - from) / (to - from + 1.0));
+        }
+      } catch (JournalException e) {
+        if (source != node.journal() || !node.hasPruned(next)) {
+          throw e;
+        }
+      }
+      writer.finish();
+    }
+    last = Math.max(last, next - 1);
+  }
+
+  private void copyOutputs() throws IOException {
+    JournalReader log = node.openOutputs();
+    try (SegmentWriter writer = new SegmentWriter(store, Log.OUTPUTS, outputs)) {
+      while (log != null) {
+        firstRetainedOutput = log.firstSequence();
+        try {
+          copyOutputs(log, writer);
+          log = null;
+        } catch (JournalException e) {
+          log = node.openOutputs();
+          if (log == null || log.firstSequence() <= firstRetainedOutput) {
+            throw e;
+          } // else pruned: continue after the gap
+        }
+        writer.finish();
+      }
+    }
+  }
+
+  private void copyOutputs(JournalReader log, SegmentWriter writer) throws IOException {
+    long copied = outputs.isEmpty() ? 0 : outputs.get(outputs.size() - 1).last();
+    long from = Math.max(copied + 1, log.firstSequence());
+    if (from > log.lastSequence()) {
+      return;
+    }
+    OutputRecord output = new OutputRecord();
+    double count = log.lastSequence() - from + 1.0;
+    try (JournalCursor cursor = log.cursor(from)) {
+      while (cursor.next()
+          && isCommitted(output.wrap(cursor.buffer(), cursor.offset(), cursor.length()))) {
+        writer.append(record.wrap(cursor.buffer(), cursor.offset(), cursor.length()));
+        throttle.onBytes(record.length(), "outputs", (record.sequence() - from) / count);
+      }
+    }
+  }
+
+  /** After a power failure, the end of the output log may belong to a discarded history (O4). */
+  private boolean isCommitted(OutputRecord output) {
+    return output.madeBy() <= last && output.epoch() == epochs.epochOf(output.madeBy());
+  }
+
+  private void copySnapshot(@Nullable PinnedSnapshot pinned) throws IOException {
+    long newest = snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).sequence();
+    if (pinned == null || pinned.entry().sequence() <= newest || pinned.entry().sequence() > last) {
+      return;
+    }
+    try (DraftFile draft = store.newFile(Snapshot.DIRECTORY)) {
+      draft.append(pinned.channel(), throttle, "snapshot");
+      SnapshotFile copy = verify(draft.path(), pinned.entry());
+      SnapshotHeader header = copy.header();
+      Snapshot snapshot =
+          new Snapshot(
+              header.sequence(),
+              header.epoch(),
+              header.timestampNs(),
+              copy.outputs(),
+              draft.length(),
+              draft.checksum());
+      store.publish(draft, snapshot);
+      snapshots.add(snapshot);
+    }
+  }
+
+  private SnapshotFile verify(Path copy, SnapshotStore.Entry source) {
+    SnapshotException damage = null;
+    try {
+      SnapshotFile file = SnapshotFile.verify(copy, throttle.pacer());
+      if (file.header().epochs().isSameAs(epochs.upTo(source.sequence()))) {
+        return file;
+      }
+    } catch (SnapshotException e) {
+      damage = e;
+    }
+    throw BackupException.retriable(
+        "The node's snapshot "
+            + source.path()
+            + " is corrupt, or does not belong to its journal. Earlier backups are unchanged."
+            + " Run 'hotpair snapshot' and delete that file, or back up the other node.",
+        damage);
+  }
+
+  /** Returns whether the backup now contains everything that the node had applied. */
+  boolean isComplete() {
+    return last >= node.position().applied();
+  }
+
+  long firstRetainedOutput() {
+    return firstRetainedOutput;
+  }
+
+  /** Describes the result; it covers at least the time up to {@code untilNs}. */
+  BackupManifest manifest(long untilNs) {
+    long lastNs =
+        Math.max(
+            journal.isEmpty() ? 0 : journal.get(journal.size() - 1).lastNs(),
+            snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).timestampNs());
+    return new BackupManifest(
+        node.identity(), epochs.upTo(last), Math.max(untilNs, lastNs), journal, outputs, snapshots);
+  }
+}

@@ -1,0 +1,104 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.journal.BackupFile.Log;
+import io.hotpair.journal.BackupFile.Segment;
+import io.hotpair.journal.BackupFile.Snapshot;
+import io.hotpair.journal.BackupManifest;
+import io.hotpair.journal.BackupScan;
+import io.hotpair.journal.JournalScan;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sequence to which a backup can be restored.
+ *
+ * @param base the snapshot from which replay starts; null for record 1.
+ * @param neededOutput position of the first output that a link still needs.
+ */
+record RestorePoint(
+    Path backup,
+    BackupManifest manifest,
+    long sequence,
+    @Nullable Snapshot base,
+    long neededOutput) {
+
+  /** Chooses the newest snapshot below {@code snapshotBefore} from which a sequence is reached. */
+  static Optional<RestorePoint> find(
+      Path backup, BackupManifest manifest, long sequence, long snapshotBefore) {
+    Snapshot base =
+        manifest.snapshots().stream()
+            .filter(it -> it.sequence() <= sequence && it.sequence() < snapshotBefore)
+            .reduce((older, newer) -> newer)
+            .orElse(null);
+    return sequence >= 1 && manifest.reachFrom(base == null ? 0 : base.sequence()) >= sequence
+        ? Optional.of(new RestorePoint(backup, manifest, sequence, base, Long.MAX_VALUE))
+        : Optional.empty();
+  }
+
+  /** Returns the last record at or before a time; 0 if the backup does not show which that is. */
+  static long sequenceAt(Path backup, BackupManifest manifest, long timeNs) {
+    if (timeNs > manifest.untilNs()) {
+      return 0;
+    }
+    long from = 0;
+    for (Snapshot snapshot : manifest.snapshots()) {
+      from = snapshot.timestampNs() <= timeNs ? snapshot.sequence() : from;
+    }
+    for (Segment segment : manifest.journal()) {
+      if (segment.firstNs() <= timeNs) {
+        from = Math.max(from, segment.lastNs() <= timeNs ? segment.last() : segment.first());
+      }
+    }
+    if (from == manifest.lastSequence()) {
+      return from;
+    }
+    // Only the record after it shows that a record is the last one. That one must not be missing.
+    for (Segment segment : manifest.runAround(Log.JOURNAL, from + 1)) {
+      if (segment.last() > from) {
+        return segment.firstNs() > timeNs ? from : search(backup, manifest, from, timeNs);
+      }
+    }
+    return 0;
+  }
+
+  private static long search(Path backup, BackupManifest manifest, long from, long timeNs) {
+    long found = from;
+    try (JournalScan scan = new BackupScan(backup, manifest, Log.JOURNAL, from + 1)) {
+      while (scan.next() && scan.record().timestampNs() <= timeNs) {
+        found = scan.sequence();
+      }
+    }
+    return found;
+  }
+
+  RestorePoint needingOutput(long position) {
+    return new RestorePoint(backup, manifest, sequence, base, Math.min(neededOutput, position));
+  }
+
+  long epoch() {
+    return manifest.epochs().epochOf(sequence);
+  }
+
+  long baseSequence() {
+    return base == null ? 0 : base.sequence();
+  }
+
+  long baseOutputs() {
+    return base == null ? 0 : base.outputs();
+  }
+
+  /**
+   * Returns the outputs that connect to the snapshot without a gap. Replay recreates any later ones
+   * that are missing.
+   */
+  List<Segment> outputRun() {
+    List<Segment> run = manifest.runAround(Log.OUTPUTS, baseOutputs());
+    return run.isEmpty() ? manifest.runAround(Log.OUTPUTS, baseOutputs() + 1) : run;
+  }
+
+  JournalScan scan(Log log, long from) {
+    return new BackupScan(backup, manifest, log, from);
+  }
+}

@@ -1,0 +1,61 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.journal.BackupFile.Segment;
+import io.hotpair.journal.JournalException;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Merges the small segments that frequent runs leave, so that the number of files grows with the
+ * data and not with the number of runs. Concatenated gzip files are a valid gzip file.
+ */
+final class SegmentMerger {
+  static final int MIN_SEGMENTS = 32;
+
+  private static final long SMALL_BYTES = SegmentWriter.TARGET_BYTES / 4;
+
+  private SegmentMerger() {}
+
+  /** Replaces the small segments at the end of the list by one, if there are enough of them. */
+  static void mergeTail(BackupStore store, List<Segment> segments, Throttle throttle)
+      throws IOException {
+    int from = segments.size();
+    while (from > 0
+        && segments.get(from - 1).length() < SMALL_BYTES
+        && (from == segments.size()
+            || segments.get(from - 1).last() + 1 == segments.get(from).first())) {
+      from--;
+    }
+    List<Segment> tail = segments.subList(from, segments.size());
+    if (tail.size() >= MIN_SEGMENTS) {
+      Segment merged = concatenate(store, tail, throttle);
+      tail.clear();
+      segments.add(merged);
+    }
+  }
+
+  private static Segment concatenate(BackupStore store, List<Segment> parts, Throttle throttle)
+      throws IOException {
+    Segment first = parts.get(0);
+    Segment last = parts.get(parts.size() - 1);
+    try (DraftFile draft = store.newFile(first.log().directory())) {
+      for (Segment part : parts) {
+        draft.append(store.directory(), part, throttle, first.log().directory());
+      }
+      Segment merged =
+          new Segment(
+              first.log(),
+              first.first(),
+              last.last(),
+              first.firstNs(),
+              last.lastNs(),
+              parts.stream().mapToLong(Segment::recordBytes).sum(),
+              draft.length(),
+              draft.checksum());
+      store.publish(draft, merged);
+      return merged;
+    } catch (JournalException e) {
+      throw store.damaged(e);
+    }
+  }
+}

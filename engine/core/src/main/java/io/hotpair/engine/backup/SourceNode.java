@@ -1,0 +1,151 @@
+package io.hotpair.engine.backup;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.journal.BackupManifest;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalReader;
+import io.hotpair.journal.NodeFiles;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A running node as seen at one moment, from outside its process. */
+final class SourceNode {
+  private final Settings settings;
+  private final Path directory;
+  private final NodeFiles files;
+  private final NodePosition position;
+  private final JournalReader journal;
+
+  /** A snapshot that stays readable even if the node deletes it. */
+  record PinnedSnapshot(SnapshotStore.Entry entry, FileChannel channel) implements AutoCloseable {
+    @Override
+    public void close() throws IOException {
+      channel.close();
+    }
+  }
+
+  SourceNode(Settings settings, Function<Path, Optional<NodePosition>> positions)
+      throws IOException {
+    this.settings = settings;
+    directory = directoryOf(settings);
+    requireRunning(directory, positions);
+    // In this order: the position belongs to this opening of the directory, and the journal is
+    // listed after every truncation that preceded the position.
+    files = NodeFiles.read(directory);
+    position = requireRunning(directory, positions);
+    journal = JournalReader.open(directory);
+    if (journal.lastSequence() < position.applied()) {
+      throw restarted();
+    }
+  }
+
+  static Path directoryOf(Settings settings) {
+    return Path.of(settings.get(Setting.DIR)).toAbsolutePath().normalize();
+  }
+
+  static NodePosition requireRunning(
+      Path directory, Function<Path, Optional<NodePosition>> positions) {
+    return positions
+        .apply(directory)
+        .filter(position -> position.applied() > 0)
+        .orElseThrow(
+            () ->
+                BackupException.retriable(
+                    "No node or observer that has applied a record is running with the directory "
+                        + directory
+                        + " (hotpair.dir), so nothing was backed up. Start it, or use the"
+                        + " settings of one that is running on this host.",
+                    null));
+  }
+
+  NodePosition position() {
+    return position;
+  }
+
+  JournalReader journal() {
+    return journal;
+  }
+
+  BackupManifest.Source identity() {
+    return new BackupManifest.Source(
+        journal.clusterName(), files.clusterId(), files.registerId(), journal.nodeId());
+  }
+
+  /** Opens the output log as it is now; null if the service has no outputs. */
+  @Nullable JournalReader openOutputs() {
+    Path outputs = directory.resolve(NodeFiles.OUTPUTS);
+    return Files.isDirectory(outputs) ? JournalReader.open(outputs) : null;
+  }
+
+  /** Returns whether the node has pruned a record since this object was created. */
+  boolean hasPruned(long sequence) {
+    return JournalReader.open(directory).firstSequence() > sequence;
+  }
+
+  /** Returns the archive if it has all records from a sequence up to the journal; else null. */
+  @Nullable JournalReader archiveFrom(long sequence) {
+    String configured = settings.get(Setting.RETENTION_ARCHIVE_DIR);
+    if (configured.isEmpty()) {
+      return null;
+    }
+    String name = URLEncoder.encode(journal.clusterName(), StandardCharsets.UTF_8);
+    Path own = Path.of(configured, name + "-node-" + journal.nodeId());
+    long last = journal.firstSequence() - 1;
+    try {
+      JournalReader archive = JournalReader.open(Files.exists(own) ? own : Path.of(configured));
+      boolean isUsable =
+          archive.clusterName().equals(journal.clusterName())
+              && archive.nodeId() == journal.nodeId()
+              && archive.firstSequence() <= sequence
+              && archive.epochs().upTo(last).isSameAs(journal.epochs().upTo(last));
+      return isUsable ? archive : null;
+    } catch (JournalException e) {
+      return null; // nothing is archived yet; the caller reports the gap
+    }
+  }
+
+  /** Returns the committed snapshots that the journal continues, newest first. */
+  List<SnapshotStore.Entry> snapshots() {
+    return new SnapshotStore(directory)
+        .list().stream()
+            .filter(entry -> entry.sequence() <= position.applied())
+            .filter(entry -> entry.sequence() + 1 >= journal.firstSequence())
+            .toList();
+  }
+
+  /** Returns null if the node has just deleted the snapshot. */
+  static @Nullable PinnedSnapshot pin(SnapshotStore.Entry entry) throws IOException {
+    try {
+      return new PinnedSnapshot(entry, FileChannel.open(entry.path()));
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+  }
+
+  /** A restarted node may have replaced records, for example after a forced promotion. */
+  void requireNotRestarted() throws IOException {
+    if (!NodeFiles.read(directory).opening().equals(files.opening())) {
+      throw restarted();
+    }
+  }
+
+  private BackupException restarted() {
+    return BackupException.retriable(
+        "The node in "
+            + directory
+            + " was restarted during the backup. Earlier backups are unchanged. Run the backup"
+            + " again.",
+        null);
+  }
+}

@@ -1,0 +1,65 @@
+package io.hotpair.engine.internal.watchdog;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.LastSeen;
+import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.journal.DurableFiles;
+import io.hotpair.transport.Topology;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+
+/**
+ * Creates the register of a restored cluster (B2). Its view names every node with an incarnation
+ * that never ran, so the first start is an ordinary cold start (P9): the watchdog waits for all
+ * nodes and promotes the one with the longest journal.
+ */
+public final class RestoredRegister {
+  private static final String REGISTER = "register";
+  private static final String SEEN = REGISTER + ".seen";
+
+  /** What an interrupted call leaves behind. A watchdog cannot start from these files. */
+  public static final Set<String> LEFTOVERS = Set.of(SEEN, REGISTER + ".new");
+
+  /** If no node has even this record, none was restored, and the cold start refuses (I2). */
+  private static final LastSeen FIRST_RECORD =
+      new LastSeen("", Position.START, new Position(1, 1), 0);
+
+  private RestoredRegister() {}
+
+  /** Writes the register into the watchdog's directory, which must be at its final location. */
+  public static void create(WatchdogSettings settings, long clusterId, long registerId)
+      throws IOException {
+    Path directory = settings.directory().toAbsolutePath();
+    Topology topology = settings.host().topology();
+    SortedSet<Integer> nodeIds = topology.nodeIds();
+    DurableFiles.createDirectories(directory);
+    try (LastSeenFile seen = LastSeenFile.open(directory.resolve(SEEN), clusterId, nodeIds)) {
+      seen.flushInBackground();
+      nodeIds.forEach(nodeId -> seen.set(nodeId, FIRST_RECORD));
+      seen.flush();
+    }
+    // Only one watchdog may start as the active one. A standby gets an empty register.
+    RegisterFile.make(
+        directory.resolve(REGISTER),
+        RegisterLayout.header(settings.all().get(Setting.CLUSTER), nodeIds, clusterId),
+        settings.roster().number() == 0 ? firstSlot(registerId, nodeIds) : RegisterSlot.ofNew(0),
+        FileRegister.finder(topology.host(Topology.WATCHDOG_ID), settings.isVolumeSingle()));
+  }
+
+  private static RegisterSlot firstSlot(long registerId, SortedSet<Integer> nodeIds) {
+    long first = Ballot.base(registerId) + 1;
+    List<Member> members = nodeIds.stream().map(nodeId -> new Member(nodeId, first)).toList();
+    return new RegisterSlot(
+        0,
+        new View(first, first, nodeIds.first(), members),
+        List.of(),
+        KeptLedger.ofNew(registerId, Ledger.NEW.with(first, null)));
+  }
+}

@@ -1,0 +1,97 @@
+package io.hotpair.engine.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node, a backup directory, and helpers to restore and to inspect files. */
+abstract class BackupFixture {
+  @TempDir Path temp;
+  FakeNode node;
+  Path backup;
+  private int directories;
+
+  @BeforeEach
+  void startNode() {
+    node = new FakeNode(temp.resolve("node"), 42);
+    backup = temp.resolve("backup");
+  }
+
+  @AfterEach
+  void stopNode() {
+    node.close();
+  }
+
+  Path newDirectory() {
+    return temp.resolve("directory-" + ++directories);
+  }
+
+  static Settings in(Path directory) {
+    return Settings.defaults().with(Setting.DIR, directory);
+  }
+
+  /** Restores into a new directory, and checks the state there. */
+  RestoredCluster assertRestores(long sequence, RestoreContext context) {
+    Path directory = newDirectory();
+    RestoredCluster restored = Restore.run(context.node(in(directory))).clusters().get(0);
+    assertEquals(sequence, restored.sequence());
+    node.assertReplaysTo(sequence, directory);
+    return restored;
+  }
+
+  static RestoreContext from(Path directory) {
+    return new RestoreContext().from(directory);
+  }
+
+  static void assertRefused(String expected, Executable action) {
+    String message = assertThrows(BackupException.class, action).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  /** Returns the content of every file, by relative path. */
+  static Map<String, ByteBuffer> contents(Path directory) throws IOException {
+    Map<String, ByteBuffer> contents = new TreeMap<>();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        contents.put(
+            directory.relativize(file).toString(), ByteBuffer.wrap(Files.readAllBytes(file)));
+      }
+    }
+    return contents;
+  }
+
+  /** Copies a directory as it is now, which is what a kill -9 would leave. */
+  Path copyOf(Path directory) throws IOException {
+    Path copy = newDirectory();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, copy.resolve(directory.relativize(file).toString()));
+      }
+    }
+    return copy;
+  }
+
+  static List<SequenceRange> ranges(long... bounds) {
+    List<SequenceRange> ranges = new ArrayList<>();
+    for (int i = 0; i < bounds.length; i += 2) {
+      ranges.add(new SequenceRange(bounds[i], bounds[i + 1]));
+    }
+    return ranges;
+  }
+}

@@ -1,0 +1,224 @@
+package io.hotpair.engine.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.status.LastBackup;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalScan;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class BackupTest extends BackupFixture {
+  @Test
+  void shouldCopyOnlyCommittedRecordsAndTheirOutputs() {
+    node.runTo(30).snapshot().runTo(40).snapshot().appendUncommitted();
+    BackupContext context = node.backupContext(backup);
+    context.positions = path -> Optional.of(new NodePosition(35, true));
+
+    assertEquals(ranges(1, 35), FakeNode.run(context).restorable());
+
+    node.assertReplaysTo(35, backup);
+    RestoredCluster restored = assertRestores(35, from(backup));
+    assertEquals(30, restored.snapshotSequence());
+    assertEquals(32, restored.outputs());
+  }
+
+  @Test
+  void shouldAddOnlyWhatIsNewAndChangeNoFile() throws IOException {
+    node.runTo(30).snapshot().backUp(backup);
+    Map<String, ByteBuffer> before = contents(backup);
+
+    BackupResult second = node.newEpoch().runTo(45).backUp(backup);
+
+    assertEquals(15, second.addedRecords());
+    assertTrue(contents(backup).entrySet().containsAll(before.entrySet()));
+    assertEquals(0, node.backUp(backup).addedBytes());
+    assertRestores(45, from(backup));
+    LastBackup last = LastBackup.read(node.directory).orElseThrow();
+    assertEquals(new LastBackup(FakeNode.timeOf(45), 45, backup.toString()), last);
+  }
+
+  @Test
+  void shouldReportWhatPruningHasTaken() {
+    node.runTo(10).backUp(backup);
+    node.runTo(65).snapshotAndPrune().runTo(70);
+    node.outputs.force();
+    node.outputs.prune(40);
+
+    BackupResult result = node.backUp(backup);
+
+    assertEquals(ranges(11, 60), result.missedRecords());
+    assertEquals(ranges(8, 40), result.missedOutputs());
+    assertEquals(ranges(1, 10, 65, 70), result.restorable());
+    assertEquals(List.of(), node.runTo(71).backUp(backup).missedRecords());
+    assertRestores(10, from(backup).toSequence(10));
+    assertRestores(66, from(backup).toTime(FakeNode.timeOf(66)));
+    assertRefused(
+        "does not cover sequence 62", () -> assertRestores(0, from(backup).toSequence(62)));
+    Instant inGap = FakeNode.timeOf(10).plusMillis(1);
+    assertRefused("does not cover " + inGap, () -> assertRestores(0, from(backup).toTime(inGap)));
+    try (JournalScan scan = JournalScan.open(backup, 10)) {
+      assertTrue(scan.next());
+      assertThrows(JournalException.class, scan::next);
+    }
+  }
+
+  @Test
+  void shouldFillAGapFromTheArchive() {
+    node.close();
+    node = new FakeNode(in(newDirectory()).with(Setting.RETENTION_ARCHIVE_DIR, newDirectory()), 42);
+    node.runTo(10).backUp(backup);
+
+    BackupResult result = node.runTo(65).snapshotAndPrune().backUp(backup);
+
+    assertEquals(ranges(1, 65), result.restorable());
+    assertRestores(50, from(backup).toSequence(50));
+  }
+
+  @Test
+  void shouldSurvivePruningDuringTheRun() {
+    node.runTo(45).snapshot();
+    BackupContext context = node.backupContext(backup);
+    context.diskHook =
+        path -> {
+          if (node.applied() == 45) {
+            node.runTo(90).snapshotAndPrune();
+          }
+        };
+
+    BackupResult result = FakeNode.run(context);
+
+    assertEquals(ranges(1, 20, 90, 90), result.restorable());
+    assertRestores(90, from(backup));
+    assertRestores(20, from(backup).toSequence(20));
+  }
+
+  @Test
+  void shouldDropOnlyHistoryThatIsOlderThanTheAge() throws IOException {
+    for (int sequence = 20; sequence <= 80; sequence += 20) {
+      node.runTo(sequence).snapshot().backUp(backup);
+    }
+
+    BackupResult result = FakeNode.run(node.backupContext(backup).keep(Duration.ofSeconds(30)));
+
+    assertEquals(ranges(40, 80), result.restorable());
+    assertFalse(contents(backup).containsKey("snapshots/s20-e1"));
+    assertEquals(47, assertRestores(50, from(backup).toSequence(50)).outputs());
+  }
+
+  @Test
+  void shouldBoundTheNumberOfFilesWhileAReaderIsOpen() throws IOException {
+    node.runTo(5).backUp(backup);
+    node.runTo(6).backUp(backup);
+    try (JournalScan reader = JournalScan.open(backup)) {
+      assertTrue(reader.next());
+      while (node.applied() < SegmentMerger.MIN_SEGMENTS + 10) {
+        node.runTo(node.applied() + 1).backUp(backup);
+      }
+      for (long sequence = 2; sequence <= 6; sequence++) {
+        assertTrue(reader.next());
+        assertEquals(sequence, reader.sequence());
+      }
+    }
+
+    assertTrue(contents(backup).size() < 25, contents(backup).keySet().toString());
+    assertRestores(node.applied(), from(backup));
+  }
+
+  @Test
+  void shouldRefuseATargetThatIsNotThisClusters() throws IOException {
+    node.runTo(10).newEpoch().runTo(20).backUp(backup);
+    Map<String, ByteBuffer> before = contents(backup);
+
+    try (FakeNode other = new FakeNode(newDirectory(), 43)) {
+      assertRefused("another cluster", () -> other.runTo(30).backUp(backup));
+    }
+    try (FakeNode diverged = new FakeNode(newDirectory(), 42)) {
+      assertRefused("has applied only 8", () -> diverged.runTo(8).backUp(backup));
+      assertRefused("that the cluster has lost", () -> diverged.runTo(30).backUp(backup));
+    }
+    assertRefused("neither empty nor a backup", () -> node.backUp(node.directory));
+    assertEquals(before, contents(backup));
+  }
+
+  @Test
+  void shouldRefuseASecondBackupAtTheSameTime() {
+    try (Backup first = Backup.open(node.backupContext(backup))) {
+      assertRefused("Another backup is writing", () -> node.backUp(backup));
+      assertEquals(3, first.run().get(0).lastSequence());
+    }
+  }
+
+  @Test
+  void shouldDiscardARunDuringWhichTheNodeRestarted() {
+    BackupContext context = node.runTo(10).backupContext(backup);
+    context.diskHook = path -> Files.writeString(node.directory.resolve("INCARNATION"), "2\n");
+
+    assertRefused("was restarted", () -> FakeNode.run(context));
+    assertRefused("no complete backup", () -> Backup.restorable(backup));
+  }
+
+  @Test
+  void shouldFollowAcrossATimeWithoutTheNode() throws InterruptedException {
+    List<String> events = new ArrayList<>();
+    AtomicReference<Backup> running = new AtomicReference<>();
+    BackupContext context = node.backupContext(backup);
+    context.positions =
+        path ->
+            events.size() == 1
+                ? Optional.empty()
+                : Optional.of(new NodePosition(node.applied(), true));
+    context.listener(
+        new BackupListener() {
+          @Override
+          public void onCompleted(BackupResult result) {
+            events.add("up to " + result.lastSequence());
+            node.runTo(20);
+            if (events.size() == 3) {
+              running.get().stop();
+            }
+          }
+
+          @Override
+          public void onWarning(BackupException problem) {
+            events.add(problem.getMessage().substring(0, 7));
+          }
+        });
+
+    try (Backup following = Backup.open(context)) {
+      running.set(following);
+      following.follow(Duration.ofNanos(1));
+    }
+
+    assertEquals(List.of("up to 3", "No node", "up to 20"), events);
+  }
+
+  @Test
+  void shouldNotExceedItsRate() {
+    Throttle throttle = new Throttle("", 10 << 20, Pacer.none(), () -> false, progress -> {});
+    long startNs = System.nanoTime();
+
+    for (int i = 0; i < 1024; i++) {
+      throttle.onBytes(1024, "journal", 0);
+    }
+
+    assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(80));
+  }
+}

@@ -1,0 +1,258 @@
+package io.hotpair.engine.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.LinkSession;
+import io.hotpair.engine.internal.session.RecordPlayer;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotHeader;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.replay.JournalReplay;
+import io.hotpair.engine.replay.ReplayStart;
+import io.hotpair.engine.service.Operation;
+import io.hotpair.engine.service.Outputs;
+import io.hotpair.engine.service.ReplicatedService;
+import io.hotpair.engine.service.ServiceContext;
+import io.hotpair.engine.service.SnapshotInput;
+import io.hotpair.engine.service.SnapshotOutput;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.Membership;
+import io.hotpair.journal.RecordFlyweight;
+import io.hotpair.journal.RecordLayout;
+import io.hotpair.journal.RecordWriter;
+import io.hotpair.journal.sbe.EpochStartEncoder;
+import io.hotpair.journal.sbe.RecordKind;
+import io.hotpair.journal.sbe.RulesEncoder;
+import io.hotpair.journal.sbe.SessionOpenedEncoder;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Writes a node's directory with the real journal, state and snapshots, but without a network. */
+final class FakeNode implements AnswerOutput, AutoCloseable {
+  static final String STREAM = "sums";
+  static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+  private static final long SESSION = 7;
+  private static final int SEGMENT_RECORDS = 20;
+
+  final Path directory;
+  final Settings settings;
+  final ChronicleJournal journal;
+  final ChronicleJournal outputs;
+
+  /** The digest after each applied record, by sequence. */
+  final List<Long> digests = new ArrayList<>(List.of(0L));
+
+  private final ReplicatedState state = new ReplicatedState(new Sum(), this, 16);
+  private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+  private final RecordFlyweight record = new RecordFlyweight();
+  private long epoch;
+  private long clientSequence;
+
+  /** Adds up its operations, and publishes each sum. */
+  static final class Sum implements ReplicatedService {
+    private Outputs out;
+    private long sum;
+
+    @Override
+    public void onStart(ServiceContext context) {
+      out = context.outputs(STREAM);
+    }
+
+    @Override
+    public int onOperation(Operation operation, MutableDirectBuffer answer) {
+      sum += operation.buffer().getLong(operation.offset());
+      out.buffer().putLong(0, sum);
+      out.toStream(1, Long.BYTES);
+      return 0;
+    }
+
+    @Override
+    public long digest() {
+      return sum;
+    }
+
+    @Override
+    public void writeSnapshot(SnapshotOutput output) {
+      UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
+      frame.putLong(0, sum);
+      output.frame(frame, 0, Long.BYTES);
+    }
+
+    @Override
+    public void readSnapshot(SnapshotInput input) {
+      input.poll((frame, offset, length) -> sum = frame.getLong(offset));
+    }
+  }
+
+  FakeNode(Path directory, long clusterId) {
+    this(Settings.defaults().with(Setting.DIR, directory), clusterId);
+  }
+
+  /** Starts with three records: the epoch's start, the rules, and a session. */
+  FakeNode(Settings settings, long clusterId) {
+    this.settings = settings;
+    directory = Path.of(settings.get(Setting.DIR));
+    String archive = settings.get(Setting.RETENTION_ARCHIVE_DIR);
+    journal =
+        ChronicleJournal.open(
+            context(directory).archiveDirectory(archive.isEmpty() ? null : Path.of(archive)));
+    outputs = ChronicleJournal.open(context(directory.resolve("outputs")));
+    Membership.open(directory).keep(clusterId, 1, 1);
+    new SnapshotStore(directory).prepare();
+    newEpoch();
+    new RulesEncoder()
+        .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
+        .hotpair(ReplicatedState.RULES)
+        .service(1);
+    commit(RecordKind.RULES, 0, 0, RulesEncoder.BLOCK_LENGTH);
+    open(SESSION, "");
+  }
+
+  private ChronicleJournal.Context context(Path path) {
+    return new ChronicleJournal.Context()
+        .directory(path)
+        .clusterName(settings.get(Setting.CLUSTER))
+        .nodeId(0)
+        .blockBytes(256 << 10)
+        .minFreeBytes(0)
+        .segmentMaxRecords(SEGMENT_RECORDS);
+  }
+
+  /** Record n has the time START + n seconds. */
+  static Instant timeOf(long sequence) {
+    return START.plusSeconds(sequence);
+  }
+
+  long applied() {
+    return digests.size() - 1L;
+  }
+
+  FakeNode newEpoch() {
+    new EpochStartEncoder().wrap(buffer, RecordLayout.PAYLOAD_OFFSET).previousEpoch(epoch);
+    epoch++;
+    commit(RecordKind.EPOCH_START, 0, 0, EpochStartEncoder.BLOCK_LENGTH);
+    return this;
+  }
+
+  void open(long sessionId, String channel) {
+    SessionOpenedEncoder opened =
+        new SessionOpenedEncoder()
+            .wrap(buffer, RecordLayout.PAYLOAD_OFFSET)
+            .responseChannel(channel);
+    commit(RecordKind.SESSION_OPEN, sessionId, 0, opened.encodedLength());
+  }
+
+  /** Commits operations until the journal ends with a sequence. */
+  FakeNode runTo(long sequence) {
+    while (applied() < sequence) {
+      buffer.putLong(RecordLayout.PAYLOAD_OFFSET, applied());
+      commit(RecordKind.OPERATION, SESSION, ++clientSequence, Long.BYTES);
+    }
+    return this;
+  }
+
+  /** Commits an operation that came over a link. */
+  void receive(String source, long number) {
+    buffer.putLong(RecordLayout.PAYLOAD_OFFSET, number);
+    buffer.putLong(RecordLayout.PAYLOAD_OFFSET + Long.BYTES, 1);
+    commit(RecordKind.OPERATION, LinkSession.idOf(source), number, 2 * Long.BYTES);
+  }
+
+  void appendUncommitted() {
+    append(RecordKind.OPERATION, SESSION, clientSequence + 1, Long.BYTES);
+  }
+
+  private void append(RecordKind kind, long sessionId, long number, int payloadLength) {
+    RecordWriter writer = new RecordWriter();
+    long sequence = journal.lastSequence() + 1;
+    int length = writer.encode(buffer, 0, kind, sessionId, number, payloadLength);
+    writer.stamp(epoch, sequence, EpochNanos.of(timeOf(sequence))).seal();
+    journal.append(buffer, 0, length);
+    record.wrap(buffer, 0, length);
+  }
+
+  private void commit(RecordKind kind, long sessionId, long number, int payloadLength) {
+    append(kind, sessionId, number, payloadLength);
+    new RecordPlayer(record).apply(state);
+    digests.add(state.digest());
+  }
+
+  @Override
+  public void onOutput(DirectBuffer output, int length) {
+    outputs.append(output, 0, length);
+  }
+
+  FakeNode snapshot() {
+    SnapshotHeader header =
+        new SnapshotHeader(
+            settings.get(Setting.CLUSTER),
+            state.serviceName(),
+            applied(),
+            epoch,
+            EpochNanos.of(timeOf(applied())),
+            state.digest(),
+            journal.epochs().upTo(applied()));
+    new SnapshotStore(directory).write(header, state, Pacer.none());
+    return this;
+  }
+
+  /** Takes a snapshot, and prunes all that precedes it. */
+  FakeNode snapshotAndPrune() {
+    SnapshotStore store = new SnapshotStore(directory);
+    store.list().forEach(store::delete);
+    snapshot();
+    journal.force();
+    journal.prune(applied());
+    return this;
+  }
+
+  /** Returns a context whose clock shows the time of the last record. */
+  BackupContext backupContext(Path target) {
+    BackupContext context = new BackupContext().settings(settings).to(target).maxBytesPerSecond(0);
+    context.positions = path -> Optional.of(new NodePosition(applied(), true));
+    context.clock = Clock.fixed(timeOf(applied()), ZoneOffset.UTC);
+    return context;
+  }
+
+  BackupResult backUp(Path target) {
+    return run(backupContext(target));
+  }
+
+  static BackupResult run(BackupContext context) {
+    try (Backup backup = Backup.open(context)) {
+      return backup.run().get(0);
+    }
+  }
+
+  /** Checks that a restored directory, or a backup, replays to this node's state at a sequence. */
+  void assertReplaysTo(long sequence, Path other) {
+    JournalReplay.Context context =
+        new JournalReplay.Context()
+            .directory(other)
+            .service(new Sum())
+            .snapshot(ReplayStart.newest(other, Long.MAX_VALUE, Long.MAX_VALUE).orElse(null));
+    try (JournalReplay replay = JournalReplay.open(context)) {
+      assertEquals(sequence, replay.run());
+      assertEquals(digests.get((int) sequence), replay.state().digest());
+    }
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(journal, outputs);
+  }
+}

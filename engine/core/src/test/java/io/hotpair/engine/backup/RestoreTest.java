@@ -1,0 +1,104 @@
+package io.hotpair.engine.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.watchdog.FileRegister;
+import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.Membership;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class RestoreTest extends BackupFixture {
+  @BeforeEach
+  void backUp() {
+    node.runTo(20).snapshot().backUp(backup);
+    node.newEpoch().runTo(40).snapshot().runTo(50).backUp(backup);
+  }
+
+  @Test
+  void shouldRestoreEveryKindOfPoint() {
+    assertEquals(0, assertRestores(7, from(backup).toSequence(7)).snapshotSequence());
+    assertEquals(20, assertRestores(20, from(backup).toSequence(20)).snapshotSequence());
+    assertEquals(20, assertRestores(50, from(backup).snapshotBefore(40)).snapshotSequence());
+    assertRestores(20, from(backup).toTime(FakeNode.timeOf(21).minusNanos(1)));
+    assertRestores(50, from(backup).toTime(FakeNode.timeOf(50)));
+
+    RestoredCluster restored = assertRestores(33, from(backup).toTime(FakeNode.timeOf(33)));
+    assertEquals(FakeNode.timeOf(33), restored.time());
+    assertEquals(29, restored.outputs());
+    assertEquals(50, restored.backupSequence());
+  }
+
+  @Test
+  void shouldRefuseBeforeItWritesAnything() throws IOException {
+    Path empty = newDirectory();
+    Supplier<RestoreContext> context = () -> from(backup).node(in(empty));
+
+    assertRefused("sequences 1 to 50", () -> Restore.run(context.get().toSequence(51)));
+    assertRefused("does not cover", () -> Restore.run(context.get().toTime(FakeNode.START)));
+    assertRefused("does not cover", () -> Restore.run(context.get().toTime(FakeNode.timeOf(51))));
+    assertRefused("not an empty", () -> Restore.run(context.get().watchdog(in(node.directory))));
+    assertRefused("two processes", () -> Restore.run(context.get().watchdog(in(empty))));
+    assertRefused("not a restore id", () -> Restore.run(context.get().restoreId("7")));
+    assertRefused("no complete backup", () -> Restore.run(context.get().from(node.directory)));
+    Settings renamed = in(empty).with(Setting.CLUSTER, "other");
+    assertRefused("original name", () -> Restore.run(from(backup).node(renamed)));
+    assertFalse(Files.exists(empty));
+
+    Files.writeString(Files.createDirectory(empty).resolve("notes"), "mine");
+    assertRefused("not an empty", () -> Restore.run(context.get()));
+    assertEquals(Set.of("notes"), contents(empty).keySet());
+  }
+
+  @Test
+  void shouldGiveAllHostsOneNewClusterId() {
+    Path first = newDirectory();
+    Settings second = in(newDirectory()).with(Setting.NODE_ID, 1);
+    Path watchdog = newDirectory();
+    String id = Restore.run(from(backup).toSequence(30).node(in(first))).restoreId();
+
+    assertRefused("--restore-id", () -> Restore.run(from(backup).toSequence(30).node(second)));
+    assertRefused(
+        "another restore point", () -> Restore.run(from(backup).restoreId(id).node(second)));
+    RestoreResult other = Restore.run(from(backup).toSequence(30).restoreId(id).node(second));
+    Restore.run(new RestoreContext().restoreId(id).watchdog(in(watchdog)));
+
+    long clusterId = Membership.open(first).clusterId();
+    assertEquals(clusterId, other.clusters().get(0).clusterId());
+    assertNotEquals(42, clusterId);
+    assertNotEquals(clusterId, assertRestores(30, from(backup).toSequence(30)).clusterId());
+    String name = second.get(Setting.CLUSTER);
+    try (FileRegister register =
+        FileRegister.open(watchdog.resolve("register"), name, new TreeSet<>(Set.of(0, 1)))) {
+      assertEquals(clusterId, register.clusterId());
+      long nextOfOriginal = Ballot.base(Ballot.above(1, 2, Integer.MAX_VALUE));
+      assertTrue(register.read().epoch() > nextOfOriginal, register.read().toString());
+    }
+  }
+
+  @Test
+  void shouldNotLetANodeRunInTheBackup() {
+    ChronicleJournal.Context context =
+        new ChronicleJournal.Context().directory(backup).clusterName("any").nodeId(0);
+
+    JournalException e = assertThrows(JournalException.class, () -> ChronicleJournal.open(context));
+
+    assertTrue(e.getMessage().contains("is a backup"), e.getMessage());
+  }
+}

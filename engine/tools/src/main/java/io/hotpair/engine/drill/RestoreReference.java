@@ -1,0 +1,72 @@
+package io.hotpair.engine.drill;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.session.AnswerOutput;
+import io.hotpair.engine.internal.session.RecordPlayer;
+import io.hotpair.engine.internal.session.ReplicatedState;
+import io.hotpair.engine.process.CommandException;
+import io.hotpair.journal.JournalScan;
+import io.hotpair.journal.RecordFlyweight;
+import java.nio.file.Path;
+import org.agrona.DirectBuffer;
+
+/**
+ * The state that a restored cluster must have. It is built from the original's own journal, without
+ * the backup, and then continued with the records that the restored cluster has added.
+ */
+final class RestoreReference implements AnswerOutput {
+  /** The first public stream. */
+  private static final long STREAM = -1;
+
+  private final ReplicatedState state;
+  private final OutputRecord output = new OutputRecord();
+  private Position lastOutput = new Position(0, 0);
+  private long sequence;
+
+  /** What a subscriber stores. */
+  record Position(long number, long epoch) {}
+
+  RestoreReference(DrillPlan plan) {
+    int window = plan.settings().getInt(Setting.SESSION_WINDOW);
+    state = new ReplicatedState(plan.service().newService(), this, window);
+  }
+
+  /** Applies the next records from a node's journal, up to a sequence or its end. */
+  RestoreReference advance(Path directory, long toSequence) {
+    try (JournalScan scan = JournalScan.open(directory, sequence + 1)) {
+      RecordFlyweight record = new RecordFlyweight();
+      RecordPlayer player = new RecordPlayer(record);
+      while (sequence < toSequence && scan.next()) {
+        if (scan.sequence() != sequence + 1) {
+          throw new CommandException(directory + " lacks record " + (sequence + 1));
+        }
+        record.wrap(scan.buffer(), scan.offset(), scan.length());
+        player.apply(state);
+        sequence++;
+      }
+    }
+    return this;
+  }
+
+  @Override
+  public void onOutput(DirectBuffer record, int length) {
+    if (output.wrap(record, 0, length).stream() == STREAM) {
+      lastOutput = new Position(output.number(), output.epoch());
+    }
+  }
+
+  long sequence() {
+    return sequence;
+  }
+
+  /** Returns the digest as the event log shows it. */
+  String digest() {
+    return Long.toHexString(state.digest());
+  }
+
+  /** Returns the position of a subscriber that has taken every output of the first stream. */
+  Position lastOutput() {
+    return lastOutput;
+  }
+}

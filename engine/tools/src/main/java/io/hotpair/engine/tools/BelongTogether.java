@@ -1,0 +1,151 @@
+package io.hotpair.engine.tools;
+
+import io.hotpair.engine.internal.output.OutputRecord;
+import io.hotpair.engine.internal.snapshot.SnapshotFile;
+import io.hotpair.engine.internal.status.ProcessFile;
+import io.hotpair.journal.BackupManifests;
+import io.hotpair.journal.EpochTable;
+import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalScan;
+import io.hotpair.journal.NodeFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Checks that the snapshots, the journal and the outputs of a directory are parts of one history.
+ * Each of them can be intact while the directory is not, for example after a copy of a running
+ * node. Pass it the snapshots, then the journal, then the outputs: a running node writes them in
+ * the opposite order, so nothing that it adds meanwhile looks like a loss.
+ */
+final class BelongTogether {
+  private final Path directory;
+  private final Long2ObjectHashMap<SnapshotFile> snapshots = new Long2ObjectHashMap<>();
+  private final OutputRecord output = new OutputRecord();
+  private final boolean isBackup;
+
+  /** A running node may be ahead of what was read, or may be installing a peer's snapshot. */
+  private final boolean isChanging;
+
+  private JournalVerification journal;
+  private EpochTable epochs = new EpochTable();
+  private long lastMadeBy;
+  private long lastOutputNs;
+
+  BelongTogether(Path directory, List<SnapshotFile> found) {
+    this.directory = directory;
+    found.forEach(snapshot -> snapshots.put(snapshot.sequence(), snapshot));
+    isBackup = BackupManifests.isBackup(directory);
+    isChanging = isBackup || !ProcessFile.running(directory).isEmpty();
+  }
+
+  void onRecord(JournalScan scan) {
+    SnapshotFile snapshot = snapshots.get(scan.sequence());
+    if (snapshot != null && snapshot.header().timestampNs() != scan.record().timestampNs()) {
+      throw foreign(snapshot);
+    }
+  }
+
+  void onJournalEnd(JournalVerification found) {
+    journal = found;
+    epochs = found.history();
+  }
+
+  /** The position is that of the last output; 0 if there is no output log. */
+  void finish(long lastOutput) {
+    checkSnapshots();
+    checkOutputs(lastOutput);
+  }
+
+  private void checkSnapshots() {
+    boolean hasBase = journal.firstSequence() == 1;
+    for (SnapshotFile snapshot : snapshots.values()) {
+      long sequence = snapshot.sequence();
+      if (sequence > epochs.lastSequence()) {
+        require(
+            isChanging,
+            "the journal ends with record %d, before the snapshot %s",
+            epochs.lastSequence(),
+            snapshot.path());
+      } else if (snapshot.header().cluster().equals(journal.cluster())
+          && snapshot.header().epochs().isSameAs(epochs.upTo(sequence))) {
+        hasBase |= sequence + 1 >= journal.firstSequence();
+      } else {
+        throw foreign(snapshot);
+      }
+    }
+    // An archive, or an output log by itself, never has snapshots.
+    boolean isOfNode = Files.exists(directory.resolve(NodeFiles.MEMBERSHIP));
+    require(
+        hasBase || !isOfNode || isChanging,
+        "the journal begins with record %d, and no snapshot contains the records before it",
+        journal.firstSequence());
+  }
+
+  void onOutput(JournalScan scan) {
+    long madeBy = output.wrap(scan.buffer(), scan.offset(), scan.length()).madeBy();
+    if (madeBy <= epochs.lastSequence() && output.epoch() == epochs.epochOf(madeBy)) {
+      lastMadeBy = madeBy;
+      lastOutputNs = output.timestampNs();
+    } else {
+      require(
+          isChanging,
+          "output %d comes from record %d of epoch %d, which is not in the journal",
+          output.position(),
+          madeBy,
+          output.epoch());
+    }
+  }
+
+  private void checkOutputs(long position) {
+    for (SnapshotFile snapshot : snapshots.values()) {
+      // A backup lacks the outputs that the node had pruned, and says so when it is taken.
+      require(
+          snapshot.outputs() <= position || snapshot.sequence() > epochs.lastSequence() || isBackup,
+          "the output log ends at position %d, but the snapshot %s includes outputs up to %d. The"
+              + " %d outputs in between are LOST: replay does not recreate them",
+          position,
+          snapshot.path(),
+          snapshot.outputs(),
+          snapshot.outputs() - position);
+    }
+    if (lastMadeBy > 0 && !isChanging) {
+      requireSameTime();
+    }
+  }
+
+  /** Two clusters can have the same epochs and sequences, but not the same timestamps. */
+  private void requireSameTime() {
+    try (JournalScan scan = JournalScan.open(directory, lastMadeBy)) {
+      require(
+          !scan.next()
+              || scan.sequence() != lastMadeBy
+              || scan.record().timestampNs() == lastOutputNs,
+          "the last output does not come from record %d of this journal",
+          lastMadeBy);
+    }
+  }
+
+  private JournalException foreign(SnapshotFile snapshot) {
+    return mismatch("the snapshot " + snapshot.path() + " is not of this journal's history");
+  }
+
+  private void require(boolean condition, String format, Object... values) {
+    if (!condition) {
+      throw mismatch(String.format(Locale.ROOT, format, values));
+    }
+  }
+
+  private JournalException mismatch(String finding) {
+    return new JournalException(
+        "INCONSISTENT: the files in "
+            + directory
+            + " do not belong together: "
+            + finding
+            + ". If this is a copy of a running node, do not start from it: use 'hotpair backup'"
+            + " and 'hotpair restore'. If it is a node's own directory, start the node while the"
+            + " other one serves.");
+  }
+}
