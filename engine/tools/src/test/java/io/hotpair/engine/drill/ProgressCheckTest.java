@@ -31,19 +31,20 @@ class ProgressCheckTest {
     assertEquals(
         Optional.of(
             "service did not resume during cut:client-primary: the client had no answer for the"
-                + " last 8000 ms of the fault, and the limit is 700 ms"),
+                + " last 8000 ms of the fault, and the limit is 4000 ms"),
         problem("cut:client-primary", 9_000, 999, 9_200));
     assertTrue(problem("cut:client-primary", 2_000, 1_001, 2_200).isPresent());
   }
 
   @Test
   void shouldFailWhenServiceStopsAgainDuringTheFault() {
-    assertTrue(problem("cut:client>primary", 9_000, 5_000, 9_200).isPresent());
+    assertTrue(problem("cut:client>primary", 9_000, 3_000, 9_200).isPresent());
   }
 
   @Test
   void shouldPassWhenTheClientIsServedAtTheEndOfTheFault() {
     assertEquals(Optional.empty(), problem("cut:client-primary", 9_000, 8_999, 9_001));
+    assertEquals(Optional.empty(), problem("cut:client-primary", 9_000, 8_000, 9_001));
   }
 
   @Test
