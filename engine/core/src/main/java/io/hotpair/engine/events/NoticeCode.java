@@ -36,19 +36,6 @@ public enum NoticeCode {
       "The watchdog has not given this node a role.",
       "This node does not serve.",
       "Run `hotpair status` on the watchdog's host, and follow the watchdog's notices."),
-  WAITING_FOR_NODES(
-      "The watchdog cannot choose a primary, because a missing node may have committed"
-          + " operations that the others lack.",
-      "Clients wait. Nothing is lost while the watchdog waits.",
-      "Start the nodes that the notice names, each with its own directory. Force a"
-          + " promotion only if a node and its disk are permanently lost: operations that"
-          + " only that node had are then LOST."),
-  OPERATOR_NEEDED(
-      "The watchdog cannot prove that any node has all committed operations, for"
-          + " example after a directory was emptied, restored or moved.",
-      "The watchdog changes no roles. If there is no primary, clients wait.",
-      "Restore the directory that last served, if it exists. Otherwise use the command"
-          + " in the notice, after reading what it can lose."),
   REGISTRATION_REFUSED(
       "The watchdog refuses to register a node's process, for example because its id"
           + " is in use or its settings differ from the cluster's.",
@@ -79,6 +66,111 @@ public enum NoticeCode {
       "Another watchdog writes to this watchdog's register.",
       "The two watchdogs can overrule each other.",
       "Stop one of the two. Give each watchdog its own `hotpair.dir`."),
+
+  // A blocked watchdog
+  FIRST_START_INCOMPLETE(
+      "The cluster is new, and not all configured nodes are running.",
+      "Clients wait.",
+      "Start every node in `hotpair.nodes`."),
+  MEMBERS_MISSING(
+      "All members of the last view have stopped, and one has not returned in its original "
+          + "directory. It may have committed operations that the others lack.",
+      "Clients wait. Nothing is lost while the watchdog waits.",
+      "Start the nodes that the notice names, each in its original directory. If a "
+          + "directory has moved, run `hotpair accept` on the watchdog's host. As a last resort, "
+          + "run `hotpair promote` on the watchdog's host: committed operations that the promoted"
+          + " node lacks are LOST."),
+  NODES_UNRESPONSIVE(
+      "A failover or a cold start needs a node that has stopped responding.",
+      "Clients wait. Nothing is lost while the watchdog waits.",
+      "Start the nodes that the notice names, or restore their network connection to the "
+          + "watchdog. As a last resort, run `hotpair promote` on the watchdog's host: committed "
+          + "operations that the promoted node lacks are LOST."),
+  PROMISES_MISSING(
+      "A standby watchdog cannot take over, because a member of the last view, or a node "
+          + "that was being added to it, does not answer from its original directory.",
+      "There is no failover. If that node is down, clients wait.",
+      "Start the previous watchdog, or the nodes that the notice names, each in its "
+          + "original directory. If a directory has moved, run `hotpair accept` on the watchdog's"
+          + " host. As a last resort, run `hotpair promote` on the watchdog's host: committed "
+          + "operations that the promoted node lacks are LOST."),
+  MEMBERS_UNLISTED(
+      "The last view has a member that this watchdog's `hotpair.nodes` does not list.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Add the node to `hotpair.nodes`, and restart this watchdog."),
+  DIRECTORY_RECREATED(
+      "At a cold start, the directory of the most advanced node is empty although that node"
+          + " has served.",
+      "Committed operations may be lost. The watchdog chooses no primary, so clients wait.",
+      "Mount or restore the node's directory, and restart the node. As a last resort, run "
+          + "`hotpair promote` on the watchdog's host: committed operations that the promoted "
+          + "node lacks are LOST."),
+  DIRECTORY_ROLLED_BACK(
+      "At a cold start, the directory of the most advanced node has an older view than it "
+          + "once had, so it is an old copy.",
+      "Committed operations may be lost. The watchdog chooses no primary, so clients wait.",
+      "Restore the newest copy of the node's directory, and restart the node. As a last "
+          + "resort, run `hotpair promote` on the watchdog's host: committed operations that the "
+          + "promoted node lacks are LOST."),
+  JOURNAL_TOO_SHORT(
+      "At a cold start, every journal ends before a position that a node once reported as "
+          + "committed.",
+      "Committed operations may be lost. The watchdog chooses no primary, so clients wait.",
+      "Restore the newest copy of the directory that the notice names, and restart that "
+          + "node. As a last resort, run `hotpair promote` on the watchdog's host: committed "
+          + "operations that the promoted node lacks are LOST."),
+  REGISTER_MISSING(
+      "The watchdog has no register, and no node has answered it. A watchdog that is the "
+          + "only one configured exits with this error.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Check `hotpair.dir`. If the cluster has run before, start the nodes and then the "
+          + "watchdog, which rebuilds the register from them. Use `--create` only for a new "
+          + "cluster."),
+  NO_STORED_VIEW(
+      "The watchdog has no register, and the nodes that answered have stored no view to "
+          + "rebuild it from.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Check `hotpair.dir`, and start all nodes. If the register still exists, start the "
+          + "watchdog with it. As a last resort, run `hotpair promote` on the watchdog's host: "
+          + "committed operations that the promoted node lacks are LOST."),
+  REGISTER_MOVED(
+      "The register was last used on another host or in another directory, and no node has "
+          + "reported a view.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Start the nodes: the watchdog then takes over by itself. If the notice persists, "
+          + "make sure that the register's previous watchdog is stopped, and run `hotpair accept`"
+          + " on this host."),
+  REGISTER_SUPERSEDED(
+      "A node has promised to follow another watchdog, which is not active, and no node has"
+          + " reported a view.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Start the nodes and the other watchdog. As a last resort, run `hotpair promote` on "
+          + "the watchdog's host: committed operations that the promoted node lacks are LOST."),
+  REGISTER_BEHIND(
+      "A node has seen a later view or epoch than the register's, and the register cannot "
+          + "be rebuilt from the nodes.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Start all nodes. If the newest register still exists, start the watchdog with it. As"
+          + " a last resort, run `hotpair promote` on the watchdog's host: committed operations "
+          + "that the promoted node lacks are LOST."),
+  JOURNAL_WITHOUT_REGISTER(
+      "The register is new, but a node already has a journal.",
+      "The watchdog chooses no primary, so clients wait.",
+      "Start the watchdog with the cluster's own register, without `--create`. As a last "
+          + "resort, run `hotpair promote` on the watchdog's host: committed operations that the "
+          + "promoted node lacks are LOST."),
+  WIRE_UNSUPPORTED(
+      "No other watchdog is active, and this one's build does not support the cluster's "
+          + "wire protocol version.",
+      "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
+          + " keep serving.",
+      "Restart this watchdog with a build that supports the version in the notice."),
 
   // The service and its state
   STATE_DIVERGED(

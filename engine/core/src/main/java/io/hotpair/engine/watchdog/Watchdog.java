@@ -137,7 +137,7 @@ public final class Watchdog implements AutoCloseable {
    * Confirms that this register, which was copied or moved, is the one from now on, and that the
    * watchdog that had it before is stopped.
    *
-   * @param version of the register that this is said of, as the notice names it.
+   * @param version of the register's view, from {@link #view}.
    * @return completes with the view, or with an exception that says what is wrong.
    */
   public CompletableFuture<View> acceptRegister(long version) {

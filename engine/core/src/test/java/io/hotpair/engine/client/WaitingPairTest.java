@@ -47,7 +47,7 @@ class WaitingPairTest {
       try (HotpairClient client = connect(pair.settings(0))) {
         PairHarness.await("it is told why", client, () -> client.standstill() != null);
         String why = client.standstill();
-        assertTrue(why.startsWith("the pair waits for nodes [1], because "), why);
+        assertTrue(why.startsWith("FIRST_START_INCOMPLETE: ") && why.contains("node 1"), why);
         IllegalStateException refusal =
             assertThrows(IllegalStateException.class, () -> client.awaitOpen(0));
         assertTrue(refusal.getMessage().endsWith(why), refusal.getMessage());
@@ -73,7 +73,7 @@ class WaitingPairTest {
               return follower.standstill() != null;
             });
         String why = follower.standstill();
-        assertTrue(why.startsWith("the pair waits for nodes [1], because "), why);
+        assertTrue(why.startsWith("FIRST_START_INCOMPLETE: ") && why.contains("node 1"), why);
         assertFalse(follower.isConnected());
       }
     }

@@ -44,7 +44,7 @@ class CorrectedSettingsTest {
       pair.stop(1);
       Path second = directory.resolve("second");
       pair.start(1, own -> own.with(Setting.NODE_ID, 0).with(Setting.DIR, second));
-      PairHarness.await("it is refused", () -> says(second, "node 0 is there already"));
+      PairHarness.await("it is refused", () -> says(second, "Node 0 is already running"));
       assertEquals(0, pair.replica(1).incarnation());
 
       pair.stop(1);

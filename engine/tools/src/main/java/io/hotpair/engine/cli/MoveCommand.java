@@ -9,17 +9,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Has another node be primary while both live. */
+/** Asks the running watchdog for a switchover. */
 @Command(
     name = "move",
     description =
-        "Makes another node primary while all live, as before a reboot of a host. Run it where the"
-            + " watchdog runs, with its settings. Nothing is lost, whatever happens meanwhile.")
+        "Switches over to another primary, for example before a reboot. Run it on the active "
+            + "watchdog's host, with that watchdog's settings. Nothing is lost, even if a process "
+            + "fails during the switchover.")
 final class MoveCommand extends WatchdogRequestCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "COMPONENT",
-      description = "Which component is meant, with --system.")
+      description = "The component, with --system.")
   private String moved;
 
   @ArgGroup(multiplicity = "1")
@@ -30,13 +31,13 @@ final class MoveCommand extends WatchdogRequestCommand {
     @Option(
         names = "--to",
         paramLabel = "NODE",
-        description = "The node that is to be primary; with --system, its host.")
+        description = "The new primary; with --system, its host.")
     private String to;
 
     @Option(
         names = "--from",
         paramLabel = "NODE",
-        description = "The node that is to be free for other things; it stays hot until stopped.")
+        description = "The current primary, which becomes a hot standby.")
     private String from;
   }
 

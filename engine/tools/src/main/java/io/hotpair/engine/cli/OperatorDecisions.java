@@ -2,11 +2,11 @@ package io.hotpair.engine.cli;
 
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision.Kind;
+import io.hotpair.engine.internal.protocol.watchdog.OperatorTexts;
 import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
-import io.hotpair.engine.protocol.View;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,64 +18,66 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What an operator may decide with {@code watchdog}, and how it is carried out. */
+/** The decisions that an operator can pass to {@code hotpair watchdog} as options. */
 final class OperatorDecisions {
   private static final long RETRY_MS = 100;
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
   @Option(
       names = "--force",
       paramLabel = "NODE[@VERSION]",
-      converter = About.class,
+      converter = NodeAtVersion.class,
       description =
-          "Make this node primary alone as soon as it is heard, although members of the last view"
-              + " are missing. What was answered, and only they hold, is lost for good: only for"
-              + " when they will never come back. It counts once: for the register's version that"
-              + " it names, or while the watchdog waits for just that.")
-  private About forced;
+          "Force this node to become primary once it is running. Committed operations that only"
+              + " other nodes have are LOST. Counts once: for the given view version, or without one "
+              + "only while the watchdog is blocked. 'hotpair promote' does the same without a "
+              + "restart.")
+  private NodeAtVersion forced;
 
   @Option(
       names = "--accept",
       paramLabel = "NODE[@VERSION]",
-      converter = About.class,
+      converter = NodeAtVersion.class,
       description =
-          "The process that waits to be let in as this node has the directory that served, in"
-              + " another place: a volume that moved to another host. Counts once, as --force. May"
-              + " be said for several nodes.")
-  private List<About> accepted = List.of();
+          "Confirm that this node's directory has moved. Counts once, like --force, and may be "
+              + "repeated for several nodes. 'hotpair accept' does the same without a restart.")
+  private List<NodeAtVersion> accepted = List.of();
 
   @Option(
       names = "--accept-register",
       paramLabel = "VERSION",
+      converter = DecisionCommand.VersionConverter.class,
       description =
-          "This register, which was copied or moved, is the one from now on, and the watchdog that"
-              + " had it before is stopped. Counts for this version only.")
+          "Confirm that the register has moved and that its previous watchdog is stopped. "
+              + "Counts for this view version only. 'hotpair accept' does the same without a restart.")
   private Long acceptedRegister;
 
-  /** A node, and the version for which a decision about it was made. */
-  private record About(int nodeId, long version) implements ITypeConverter<About> {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,2})(?:@([0-9]{1,18}))?");
+  /** A node, and the view version for which the decision about it was made. */
+  private record NodeAtVersion(int nodeId, long version) implements ITypeConverter<NodeAtVersion> {
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,2})(?:@(.+))?");
 
     @SuppressWarnings("unused") // picocli makes the converter with it
-    private About() {
+    private NodeAtVersion() {
       this(-1, OperatorDecision.UNNAMED);
     }
 
     @Override
-    public About convert(String value) {
+    public NodeAtVersion convert(String value) {
       Matcher matcher = FORM.matcher(value);
       if (!matcher.matches()) {
         throw new TypeConversionException(
             "'" + value + "' must be a node's id, or the id and a version, like 1 or 1@57");
       }
       String version = matcher.group(2);
-      return new About(
+      return new NodeAtVersion(
           Integer.parseInt(matcher.group(1)),
-          version == null ? OperatorDecision.UNNAMED : Long.parseLong(version));
+          version == null
+              ? OperatorDecision.UNNAMED
+              : new DecisionCommand.VersionConverter().convert(version));
     }
   }
 
-  /** Whether anything was decided. */
+  /** Whether any decision was given. */
   boolean areAny() {
     return !all().isEmpty();
   }
@@ -85,7 +87,7 @@ final class OperatorDecisions {
     if (acceptedRegister != null) {
       decisions.add(new OperatorDecision(Kind.ACCEPT_REGISTER, -1, acceptedRegister));
     }
-    for (About each : accepted) {
+    for (NodeAtVersion each : accepted) {
       decisions.add(new OperatorDecision(Kind.ACCEPT, each.nodeId(), each.version()));
     }
     if (forced != null) {
@@ -95,9 +97,8 @@ final class OperatorDecisions {
   }
 
   /**
-   * Carries out what was decided, if anything was, unless the process is to end before. A decision
-   * that counts no longer is said and left alone, so that a start script may go on containing it. A
-   * node must be heard within a minute.
+   * Carries out the decisions, unless the process is stopped first. One that no longer applies is
+   * only reported, so it may stay in a start script. Each waits up to a minute for its node.
    */
   void carryOut(RunningWatchdog watchdog, Lifetime lifetime, PrintWriter out)
       throws InterruptedException {
@@ -113,44 +114,17 @@ final class OperatorDecisions {
     long startNs = System.nanoTime();
     do {
       try {
-        return describe(decision, watchdog.carryOut(decision).get());
+        return OperatorTexts.done(decision, watchdog.carryOut(decision).get());
       } catch (ExecutionException e) {
         if (e.getCause() instanceof SpentDecisionException) {
           return decision + " does nothing: " + e.getCause().getMessage();
         }
         boolean isHopeless = !(e.getCause() instanceof IllegalStateException);
-        if (isHopeless || System.nanoTime() - startNs > PATIENCE_NS) {
+        if (isHopeless || System.nanoTime() - startNs > TIMEOUT_NS) {
           throw new CommandException(decision + ": " + e.getCause().getMessage(), e);
         }
       }
     } while (!lifetime.endsWithin(RETRY_MS));
-    return decision + " was not carried out: this watchdog was told to end before it could be";
-  }
-
-  private static String describe(OperatorDecision decision, View view) {
-    return switch (decision.kind()) {
-      case FORCE ->
-          "WARNING: node "
-              + decision.nodeId()
-              + " was forced, and is primary alone in view "
-              + view.version()
-              + ", epoch "
-              + view.epoch()
-              + ". Operations that were answered, but that only other nodes hold, are LOST for"
-              + " good, and clients that saw those answers are not told. A node that comes back"
-              + " later has its journal cut to this node's. What may be lost is in the event log,"
-              + " as 'forced'.";
-      case ACCEPT ->
-          "accepted: the process that waits as node "
-              + decision.nodeId()
-              + " counts as the one that served in view "
-              + view.version()
-              + ". The pair goes on with what its members' directories hold: of copies, without what"
-              + " was answered after they were made";
-      case ACCEPT_REGISTER ->
-          "accepted: this register, at version "
-              + view.version()
-              + "; it decides again once every member of the view has heard so";
-    };
+    return decision + " was not carried out: the watchdog was stopped first";
   }
 }

@@ -3,6 +3,7 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
+import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
 import io.hotpair.engine.internal.watchdog.SharedWatch;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
@@ -23,8 +24,8 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "watchdog",
     description = {
-      "Runs the watchdog until it is told to end (SIGTERM, Ctrl-C).",
-      "With --system: one for all components."
+      "Runs the watchdog until it receives SIGTERM or Ctrl-C.",
+      "With --system, one process watches all components."
     })
 final class WatchdogCommand extends Subcommand {
   private static final String NAME = "watchdog";
@@ -34,7 +35,7 @@ final class WatchdogCommand extends Subcommand {
 
   @Option(
       names = "--create",
-      description = "Make a new register; only for a new pair (hotpair.register.create).")
+      description = "Create the register of a new cluster (hotpair.register.create).")
   private boolean isCreating;
 
   @Option(
@@ -42,10 +43,9 @@ final class WatchdogCommand extends Subcommand {
       paramLabel = "ID",
       converter = ClusterIdConverter.class,
       description =
-          "Make an empty register for the pair with this id, whose own is lost for good: it goes on"
-              + " from what the nodes keep. An empty directory does so, too, unless two pairs of"
-              + " one name are on the network. Where a node is gone for good as well, --force the"
-              + " other.")
+          "Create an empty register for the cluster with this id, and rebuild it from the "
+              + "nodes. An empty hotpair.dir does the same, unless two clusters with the same name "
+              + "are on the network.")
   private long lostClusterId;
 
   @Option(names = "--end-with-stdin", hidden = true)
@@ -70,8 +70,9 @@ final class WatchdogCommand extends Subcommand {
   private void watchSystem() throws InterruptedException {
     if (decisions.areAny() || lostClusterId != 0) {
       throw new CommandException(
-          "an operator's decision is about one component: start the watchdog without it, and see"
-              + " docs/operate.md for how one component is decided");
+          "--force, --accept, --accept-register and --create-for apply to one component. Add "
+              + "--component, or start the watchdog without them and run 'hotpair promote COMPONENT' "
+              + "or 'hotpair accept COMPONENT'");
     }
     SystemSettings system = options.system();
     // Before anything is written: settings that cannot be used must leave no trace.
@@ -131,7 +132,8 @@ final class WatchdogCommand extends Subcommand {
       WatchdogErrors errors = new WatchdogErrors(log.events(), lifetime::fail);
       try (RunningWatchdog watchdog = launcher.launch(settings, log.events(), errors)) {
         log.events().event("serving", "counters", watchdog.driverDirectory());
-        StartLine.print(out(), NAME, settings.all(), "view " + watchdog.view().version());
+        StartLine.print(
+            out(), NAME, settings.all(), "view " + ViewNumbers.format(watchdog.view().version()));
         decisions.carryOut(watchdog, lifetime, out());
         return lifetime.await();
       }
@@ -146,7 +148,9 @@ final class WatchdogCommand extends Subcommand {
         return Long.parseUnsignedLong(value, 16);
       } catch (NumberFormatException e) {
         throw new TypeConversionException(
-            "'" + value + "' must be a pair's id, 16 hexadecimal digits as 'otherCluster' says it");
+            "'"
+                + value
+                + "' must be a cluster id: 16 hexadecimal digits, as in the event 'otherCluster'");
       }
     }
   }

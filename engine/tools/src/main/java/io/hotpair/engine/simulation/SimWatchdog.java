@@ -3,8 +3,11 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.watchdog.Blocker;
+import io.hotpair.engine.internal.protocol.watchdog.BlockerTexts;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
+import io.hotpair.engine.internal.protocol.watchdog.Reason;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
@@ -20,7 +23,6 @@ import java.util.function.IntPredicate;
 /** The watchdog: its register for good, and the production protocol as long as it lives. */
 final class SimWatchdog implements WatchdogEvents, ViewSender {
   private static final int LIMIT = 64;
-  private static final String PASSED_OVER = "a node follows another watchdog";
 
   private final World world;
   private final int turn;
@@ -391,15 +393,15 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   }
 
   @Override
-  public void waitingFor(List<Integer> nodeIds, String why, long atNs) {
-    isWaiting = true;
-    isPassedOver = false;
-    world.line(name, "waits for " + nodeIds + ": " + why);
-  }
-
-  @Override
-  public void refused(String why, long atNs) {
-    isPassedOver = why.startsWith(PASSED_OVER) && register.read().version() > 0;
+  public void blocked(Blocker blocker, long atNs) {
+    String why = BlockerTexts.describe(blocker);
+    isPassedOver =
+        blocker.reason() instanceof Reason.RegisterSuperseded && register.read().version() > 0;
+    if (!blocker.reason().awaitedNodeIds().isEmpty()) {
+      isWaiting = true;
+      world.line(name, "waits: " + why);
+      return;
+    }
     // A moved register waits for its nodes; a destroyed directory, a wrong build, or a promise to
     // another watchdog, for an operator.
     boolean isRight =
@@ -420,7 +422,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   }
 
   @Override
-  public void standsBy(String why, long atNs) {
+  public void standsBy(Reason cause, long atNs) {
     world.event(name, "stands by");
   }
 

@@ -58,7 +58,7 @@ class RegisterErrorsTest {
     Files.delete(register);
     CommandRun run = watchdog();
     assertEquals(1, run.exitCode(), run.toString());
-    assertTrue(run.err().contains(register + ": the register is missing"), run.err());
+    assertTrue(run.err().contains(register + ": REGISTER_MISSING"), run.err());
     assertTrue(Files.notExists(register), "no register was made");
   }
 

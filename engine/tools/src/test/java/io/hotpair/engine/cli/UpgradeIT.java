@@ -172,12 +172,12 @@ class UpgradeIT {
     String waits =
         "version "
             + NEXT
-            + " of the wire waits for node 0 (older build), watchdog 0 (older build), and the way back to the older build is open";
+            + " is waiting for node 0 (older build), watchdog 0 (older build). The cluster stays";
     awaitStatus(WATCHDOG, "; wire " + VERSION, waits);
     assertTrue(json(WATCHDOG).contains(waits), () -> json(WATCHDOG));
     assertTrue(json(WATCHDOG).contains("\"wireVersion\":" + VERSION), () -> json(WATCHDOG));
     replace(PRESENT, "node-1");
-    while (json(WATCHDOG).contains("of the wire waits")) {
+    while (json(WATCHDOG).contains("WIRE_UPGRADE_PENDING")) {
       pause();
     }
 
@@ -211,7 +211,7 @@ class UpgradeIT {
     start(PRESENT, STANDBY, WATCHDOG);
     awaitWhole(WATCHDOG);
     replace(next, "node-0");
-    awaitStatus(WATCHDOG, "waits for watchdog 1 (older build), and");
+    awaitStatus(WATCHDOG, "is waiting for watchdog 1 (older build).");
 
     end("node-1");
     end(STANDBY);

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.operator;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +37,10 @@ public final class MoveRequests extends OperatorRequests {
         "moved",
         nodes -> {
           View view = watchdog.move(Math.toIntExact(nodes[0]), Math.toIntExact(nodes[1])).get();
-          return "moved: node " + view.primaryId() + " is primary, in view " + view.version();
+          return "moved: node "
+              + view.primaryId()
+              + " is primary, in view "
+              + ViewNumbers.format(view.version());
         },
         log);
   }

@@ -4,16 +4,19 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.protocol.suspicion.StuckReason;
+import io.hotpair.engine.internal.protocol.watchdog.Blocker;
+import io.hotpair.engine.internal.protocol.watchdog.BlockerTexts;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
+import io.hotpair.engine.internal.protocol.watchdog.Reason;
 import io.hotpair.engine.internal.protocol.watchdog.RegisterException;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
 import io.hotpair.engine.internal.protocol.watchdog.WireAwaited;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -123,7 +126,7 @@ final class LoggedEvents implements WatchdogEvents {
       notices.raise(
           NoticeCode.REGISTRATION_REFUSED,
           LET_IN + nodeId,
-          "The watchdog refuses to register a process: " + why);
+          "The watchdog refuses to register a process. " + why);
     }
   }
 
@@ -252,34 +255,31 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void waitingFor(List<Integer> missing, String why, long atNs) {
-    log.event("waitingFor", "nodes", missing, "why", why);
-    notices.raise(
-        NoticeCode.WAITING_FOR_NODES,
-        DECISION,
-        "No node serves until nodes "
-            + missing
-            + " are back, because "
-            + why
-            + ". Start them. If they are permanently lost, see 'hotpair watchdog --help'.",
-        Notices.SETTLING_NS);
+  public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
+    log.event("stateChanged", "from", from, "to", to);
   }
 
   @Override
-  public void refused(String why, long atNs) {
+  public void blocked(Blocker blocker, long atNs) {
+    Reason reason = blocker.reason();
+    String why = BlockerTexts.describe(blocker);
     boolean isBlank = register.isBlank();
-    // Who is not alone may wait without a register until there is something to take over.
-    if (isBlank && roster.watchdogs() == 1) {
-      // Most likely it is another directory than it should be.
+    if (reason instanceof Reason.RegisterMissing && isBlank && roster.watchdogs() == 1) {
+      // Most likely hotpair.dir is wrong. A standby, in contrast, starts without a register.
       throw new RegisterException(register.path() + ": " + why);
     }
-    log.event("refused", "why", why);
-    // While a new pair starts, another watchdog may have it begin yet.
+    boolean isWaiting = !reason.awaitedNodeIds().isEmpty();
+    if (isWaiting) {
+      log.event("waitingFor", "nodes", reason.awaitedNodeIds(), "why", why, "code", reason.code());
+    } else {
+      log.event("refused", "why", why, "code", reason.code());
+    }
+    // Nodes that are starting, or the first view from another watchdog, may still resolve it.
     notices.raise(
-        NoticeCode.OPERATOR_NEEDED,
+        NoticeCode.valueOf(reason.code()),
         DECISION,
-        "The watchdog changes no roles until an operator acts: " + why,
-        isBlank ? Notices.SETTLING_NS : 0);
+        BlockerTexts.explain(blocker),
+        isWaiting || isBlank ? Notices.SETTLING_NS : 0);
   }
 
   @Override
@@ -336,9 +336,14 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void standsBy(String why, long atNs) {
-    notices.clear(WIRE); // the watchdog that decides says what the wire waits for
-    log.event(why.isEmpty() || register.id() == 0 ? "standsBy" : "refused", "why", why);
+  public void standsBy(Reason cause, long atNs) {
+    notices.clear(WIRE); // The active watchdog reports pending upgrades.
+    if (cause instanceof Reason.RegisterMissing) {
+      log.event("standsBy", "why", "The register is empty. Asking the nodes for their view.");
+    } else {
+      boolean isRoutine = cause instanceof Reason.RegisterSuperseded;
+      log.event(isRoutine ? "standsBy" : "refused", "why", BlockerTexts.describe(cause));
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.View;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ObjLongConsumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
@@ -40,6 +41,12 @@ final class OperatorQueue {
     boolean take(WatchdogProtocol protocol, long nowNs);
   }
 
+  /** Reads the watchdog's state. */
+  @FunctionalInterface
+  interface Query<T> {
+    T apply(WatchdogProtocol protocol, long nowNs);
+  }
+
   private record Request(Steps steps, CompletableFuture<View> answer) {}
 
   /** Any thread. */
@@ -59,6 +66,13 @@ final class OperatorQueue {
       answer.completeExceptionally(new IllegalStateException("the watchdog is closed or busy"));
     }
     return answer;
+  }
+
+  /** Computes a result on the watchdog's thread. Any thread. */
+  <T> CompletableFuture<T> query(Query<T> query) {
+    AtomicReference<T> result = new AtomicReference<>();
+    return ask((protocol, nowNs) -> result.set(query.apply(protocol, nowNs)))
+        .thenApply(view -> result.get());
   }
 
   /** Makes another member primary; -1 for any. Any thread. */

@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.watchdog;
 
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.internal.operator.DecisionRequests;
 import io.hotpair.engine.internal.operator.MoveRequests;
 import io.hotpair.engine.internal.operator.WireRequests;
 import java.io.Flushable;
@@ -9,28 +10,31 @@ import java.nio.file.Path;
 import org.agrona.concurrent.Agent;
 
 /**
- * What waits for the disk, on a thread of its own: takes to it what the register notes of nodes'
- * directories, and serves {@code hotpair move} and {@code wire}, whichever program the watchdog
- * runs in.
+ * The watchdog's work that waits for the disk, on a thread of its own: it flushes the recorded
+ * commit positions, and serves the operators' commands.
  */
 final class WatchdogBackground implements Agent {
   private final Flushable notes;
   private final MoveRequests moves;
   private final WireRequests rises;
+  private final DecisionRequests promotions;
+  private final DecisionRequests acceptances;
   private final OperatorQueue operators;
   private final EventLog log;
   private boolean isFailing;
 
-  /**
-   * Forgets what no watchdog has served: a request counts for the one that runs when it is made.
-   */
+  /** Discards leftover requests, which were meant for an earlier watchdog process. */
   WatchdogBackground(Flushable notes, Path directory, OperatorQueue operators, EventLog log) {
     this.notes = notes;
     this.operators = operators;
     this.log = log;
     moves = new MoveRequests(directory);
     rises = new WireRequests(directory);
+    promotions = DecisionRequests.ofPromotions(directory);
+    acceptances = DecisionRequests.ofAcceptances(directory);
     try {
+      promotions.takeBack();
+      acceptances.takeBack();
       moves.takeBack();
       rises.takeBack();
     } catch (IOException e) {
@@ -43,6 +47,8 @@ final class WatchdogBackground implements Agent {
     flushNotes();
     moves.serve(operators::move, log);
     rises.serve(operators::raiseWire, log);
+    promotions.serve(new Deciders.Promotions(operators), log);
+    acceptances.serve(new Deciders.Acceptances(operators), log);
     return 0;
   }
 

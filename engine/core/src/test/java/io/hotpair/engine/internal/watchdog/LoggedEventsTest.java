@@ -1,12 +1,15 @@
 package io.hotpair.engine.internal.watchdog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.Notice;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
+import io.hotpair.engine.internal.protocol.watchdog.Blocker;
+import io.hotpair.engine.internal.protocol.watchdog.BlockerTexts;
 import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
+import io.hotpair.engine.internal.protocol.watchdog.Reason;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.wire.SpeaksFrame;
 import io.hotpair.engine.protocol.Member;
@@ -95,19 +98,20 @@ class LoggedEventsTest {
   @Test
   void shouldNoteWhatItWaitsForOrRefuses() {
     LoggedEvents watchdog = startWith(View.NONE);
-    watchdog.waitingFor(List.of(1), "it may hold answers", 0);
+    watchdog.blocked(Blocker.of(new Reason.MembersMissing(List.of(1))), 0);
     assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
-    watchdog.refused("this is not the newest register", 0);
+    Blocker behind = Blocker.of(new Reason.RegisterBehind(View.NONE, 1, 4, 2));
+    watchdog.blocked(behind, 0);
     assertEquals(List.of("decision"), keysAfter(0));
-    String text = notices.current().get(0).text();
-    assertTrue(text.endsWith("this is not the newest register"), text);
+    assertEquals(NoticeCode.REGISTER_BEHIND, notices.current().get(0).code());
+    assertEquals(BlockerTexts.describe(behind), notices.current().get(0).text());
     watchdog.resumed(0);
     assertEquals(List.of(), keysAfter(0));
   }
 
   @Test
   void shouldLeaveANewPairTimeToBeginBeforeItMissesARegister() {
-    start().refused("the register is missing", 0);
+    start().blocked(Blocker.of(new Reason.RegisterMissing()), 0);
     assertEquals(List.of(), keysAfter(0));
     assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
   }

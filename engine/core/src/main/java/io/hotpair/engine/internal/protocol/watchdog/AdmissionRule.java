@@ -4,15 +4,16 @@ import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
-/** Answers the primary's request to admit a newcomer (P8 c), always with a new version. */
+/** Answers the primary's request to add a node to the view, always with a new version (P8c). */
 final class AdmissionRule {
   private AdmissionRule() {}
 
   /**
-   * The answer to a request that the current primary made in the current version. The newcomer's
-   * watch is null if its node is not configured.
+   * Answers a request by the current primary in the current view. {@code watch} is null if the new
+   * node is not configured.
    */
-  static Verdict answer(View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {
+  static Verdict.Grant answer(
+      View view, Member newcomer, NodeWatch watch, long registerId, long nowNs) {
     boolean isGranted =
         watch != null
             && view.incarnationOf(newcomer.nodeId()) == 0

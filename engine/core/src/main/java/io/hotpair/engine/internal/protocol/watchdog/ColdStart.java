@@ -6,101 +6,96 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Who begins again after all members of the view have died (P9): the last primary alone, if its
- * host kept its memory (I7), else the most advanced once all are back, each in the directory that
- * served (I1) and with all that it was heard to have (I2).
+ * Chooses the primary after all members have died (P9). The last primary restarts alone if its host
+ * has not rebooted (I7). Otherwise all members must return, each in the directory that served (I1),
+ * and the most advanced one must have everything that is known to be committed (I2).
  *
- * <p>A cold start compares only what nodes report with a version that was granted once all members
- * were known to be gone: nothing older can say where the journals end. And it waits for the most
- * advanced if that one is silent at the moment, also where no time was counted against it ({@code
- * AudibleClock}): if it died meanwhile, it would be primary of nothing.
+ * <p>Journals are compared only after a roll call: a view that is granted once all members are
+ * back. A heartbeat with an older version may not show where the journal really ends.
  */
 final class ColdStart {
   private final NodeTable nodes;
   private final RestartCheck restartCheck;
+  private final Registrar registrar;
   private final RestartEpoch epoch;
 
-  ColdStart(NodeTable nodes, RestartCheck restartCheck, RestartEpoch epoch) {
+  ColdStart(NodeTable nodes, RestartCheck restartCheck, Registrar registrar, RestartEpoch epoch) {
     this.nodes = nodes;
     this.restartCheck = restartCheck;
+    this.registrar = registrar;
     this.epoch = epoch;
   }
 
   /**
-   * Judges a view whose members are all dead, with the nodes of earlier views that may be needed.
-   * The roll is called if what nodes report with this view was said after all had died.
+   * Judges a view whose members are all dead.
+   *
+   * @param former members of earlier views that may still be needed.
+   * @param isRollCalled whether the view was granted after the last member died.
    */
   Verdict judge(View view, List<Member> former, boolean isRollCalled, long nowNs) {
     NodeWatch last = nodes.get(view.primaryId());
     Member primary = new Member(last.nodeId(), view.incarnationOf(last.nodeId()));
     if (nodes.isEveryoneHeard()
         && last.isAlive(last.report().incarnation(), nowNs)
-        && restartCheck.hasKeptAll(primary, last)) {
-      // It held each record before anybody else could (P4): nobody can know more.
+        && restartCheck.hasLostNothing(primary, last)) {
+      // The primary appends each record before any other node can (P4).
       return start(view, last);
     }
-    List<NodeWatch> needed = new ArrayList<>();
-    List<Integer> missing = new ArrayList<>();
-    String why = "they are members of the last view and may hold answers that no other node has";
+    List<Member> missing = new ArrayList<>();
     for (Member member : view.members()) {
-      NodeWatch node = nodes.get(member.nodeId());
-      needed.add(node);
-      if (!restartCheck.isBack(member, node)) {
-        missing.add(member.nodeId());
-        why = node.isGone(member) ? restartCheck.awaited(member, node) : why;
+      if (!restartCheck.isBack(member, nodeOf(member))) {
+        missing.add(member);
       }
     }
     for (Member member : former) {
-      NodeWatch node = nodes.get(member.nodeId());
-      needed.add(node);
-      boolean isThere = node.report().incarnation() == member.incarnation();
-      if (!isThere && !restartCheck.isBack(member, node)) {
-        missing.add(member.nodeId());
-        why = node.isGone(member) ? restartCheck.awaited(member, node) : why;
+      boolean hasSurvived = nodeOf(member).report().incarnation() == member.incarnation();
+      if (!hasSurvived && !restartCheck.isBack(member, nodeOf(member))) {
+        missing.add(member);
       }
     }
     if (!missing.isEmpty()) {
-      return Verdict.waitFor(missing, why);
+      List<AwaitedNode> awaited = registrar.awaited(missing, nowNs);
+      return new Verdict.Block(
+          Blocker.of(new Reason.MembersMissing(AwaitedNode.ids(awaited)), awaited));
     }
-    for (NodeWatch node : needed) {
-      if (node.isSuspected()) {
-        return Verdict.waitFor(
-            List.of(node.nodeId()), "it came back and went silent again before all were back");
-      }
+    List<Member> needed = Stream.concat(view.members().stream(), former.stream()).toList();
+    List<Member> silent = needed.stream().filter(each -> nodeOf(each).isSuspected()).toList();
+    if (!silent.isEmpty()) {
+      List<AwaitedNode> awaited = registrar.awaited(silent, nowNs);
+      return new Verdict.Block(
+          Blocker.of(new Reason.NodesUnresponsive(AwaitedNode.ids(awaited)), awaited));
     }
-    if (!isRollCalled) {
-      return NextView.rollCall(view);
-    }
-    return startFromMostAdvanced(view, needed, nowNs);
+    return isRollCalled ? startFromMostAdvanced(view, needed, nowNs) : NextView.rollCall(view);
   }
 
-  private Verdict startFromMostAdvanced(View view, List<NodeWatch> needed, long nowNs) {
-    NodeWatch mostAdvanced = needed.get(0);
-    for (NodeWatch node : needed) {
-      if (node.report().version() != view.version()) {
-        return Verdict.NOT_YET;
-      }
-      mostAdvanced = Survivors.isAhead(node, mostAdvanced) ? node : mostAdvanced;
+  private Verdict startFromMostAdvanced(View view, List<Member> needed, long nowNs) {
+    List<Member> late =
+        needed.stream().filter(each -> nodeOf(each).report().version() != view.version()).toList();
+    if (!late.isEmpty()) {
+      return new Verdict.Pending(late);
     }
-    if (!mostAdvanced.isAlive(mostAdvanced.report().incarnation(), nowNs)) {
-      return Verdict.NOT_YET;
+    Member best = needed.get(0);
+    for (Member member : needed) {
+      best = FailoverRule.isAhead(nodeOf(member), nodeOf(best)) ? member : best;
     }
-    String lack = restartCheck.lack(mostAdvanced, needed);
-    return lack == null
-        ? start(view, mostAdvanced)
-        : Verdict.refuse(
-            lack
-                + ": give back the directory that served, or, if that is gone for good, start the"
-                + " watchdog again with --force "
-                + mostAdvanced.nodeId()
-                + '@'
-                + view.version());
+    NodeWatch chosen = nodeOf(best);
+    // It may have died while all nodes were silent, when the failure detector suspects none.
+    if (!chosen.isAlive(chosen.report().incarnation(), nowNs)) {
+      return new Verdict.Pending(List.of(best));
+    }
+    Reason loss = restartCheck.findLoss(chosen, needed.stream().map(this::nodeOf).toList());
+    return loss == null ? start(view, chosen) : new Verdict.Block(Blocker.of(loss));
   }
 
   private Verdict start(View view, NodeWatch node) {
     Member primary = new Member(node.nodeId(), node.report().incarnation());
     return NextView.coldStart(view, epoch.after(view), primary);
+  }
+
+  private NodeWatch nodeOf(Member member) {
+    return nodes.get(member.nodeId());
   }
 }

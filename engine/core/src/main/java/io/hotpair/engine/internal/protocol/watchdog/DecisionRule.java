@@ -1,59 +1,47 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-import io.hotpair.engine.protocol.View;
-
-/** Whether an operator's decision still counts (I5). */
+/**
+ * Checks that an operator's decision still applies (I5). A decision that never will throws {@link
+ * SpentDecisionException}; one that may apply in a moment throws {@link IllegalStateException}.
+ */
 final class DecisionRule {
   private DecisionRule() {}
 
-  /**
-   * Since {@code unchangedSince} nothing but the roll was called: a watchdog that is started with a
-   * decision may call it first. The pair is served if the view's primary is alive, and waits if
-   * nothing goes on without an operator, or a node that is missing.
-   *
-   * @throws SpentDecisionException if it counts no longer, or there is nothing to decide.
-   * @throws IllegalStateException if that is not known yet.
-   */
-  static void check(
-      OperatorDecision decision,
-      long unchangedSince,
-      View view,
-      int forcedNodeId,
-      boolean isServed,
-      boolean isWaiting) {
-    if (decision.version() != OperatorDecision.UNNAMED) {
-      if (decision.version() < unchangedSince || decision.version() > view.version()) {
-        throw new SpentDecisionException(
-            "it was made for version "
-                + decision.version()
-                + " of the register, which is at "
-                + view.version()
-                + ": it does nothing any more");
-      }
-      return;
+  /** A decision that names a version applies to that view only. */
+  static void checkVersion(OperatorDecision decision, CurrentView view) {
+    if (!view.isCurrent(decision.version())) {
+      throw new SpentDecisionException(OperatorTexts.otherVersion(decision, view.get()));
     }
+  }
+
+  /** A decision without a version applies only while no node serves and the watchdog is blocked. */
+  static void checkNeeded(
+      OperatorDecision decision, int forcedNodeId, boolean isPrimaryAlive, boolean isBlocked) {
     if (decision.kind() == OperatorDecision.Kind.FORCE && forcedNodeId == decision.nodeId()) {
-      throw new SpentDecisionException(
-          "it was carried out before, and counts once: to decide it again give --force "
-              + decision.nodeId()
-              + '@'
-              + view.version());
+      throw new SpentDecisionException(OperatorTexts.alreadyForced(decision));
     }
-    if (isServed && isWaiting) {
-      throw new SpentDecisionException(
-          "node "
-              + view.primaryId()
-              + " lives: to decide it all the same give "
-              + decision
-              + '@'
-              + view.version());
+    if (isPrimaryAlive) {
+      throw new SpentDecisionException(OperatorTexts.primaryIsAlive(decision, isBlocked));
     }
-    if (isServed) {
-      throw new SpentDecisionException(
-          "node " + view.primaryId() + " carries on, so nothing waits for it: it does nothing");
+    if (!isBlocked) {
+      throw new IllegalStateException("the watchdog does not know yet whether this is needed");
     }
-    if (!isWaiting) {
-      throw new IllegalStateException("it is not known yet whether it is needed");
+  }
+
+  /** A directory or a register is accepted only if that is a remedy. A promotion always is one. */
+  static void checkOffered(OperatorDecision decision, Blocker blocker) {
+    boolean isOffered =
+        switch (decision.kind()) {
+          case FORCE -> true;
+          case ACCEPT_REGISTER -> blocker.remedy(Remedy.AcceptRegister.class).isPresent();
+          case ACCEPT ->
+              blocker
+                  .remedy(Remedy.AcceptDirectories.class)
+                  .filter(accept -> AwaitedNode.ids(accept.nodes()).contains(decision.nodeId()))
+                  .isPresent();
+        };
+    if (!isOffered) {
+      throw new SpentDecisionException(OperatorTexts.nothingToAccept(decision.nodeId(), blocker));
     }
   }
 }

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which nodes a view leaves behind (P7). What is read of a survivor may be older than its death, so
- * a view may name nobody who still has everything. Until one of its members is heard to have taken
- * it up, the members of the view before it are needed for a cold start too, and so are those of
- * views before that one, if it was not taken up either.
+ * Tracks the nodes that a view has dropped (P7). A survivor's last heartbeat may predate its death,
+ * so a new view may name only dead processes. Until one of its members has installed it, a cold
+ * start therefore also needs the members of the earlier views, back to the last one that was
+ * installed.
  */
 final class FormerMembers {
   private FormerMembers() {}
 
-  /** Those who may still be needed once {@code next} follows {@code view}. */
+  /** The former members once {@code next} follows {@code view}. */
   static List<Member> after(View view, List<Member> former, View next) {
     Map<Integer, Member> left = new TreeMap<>();
     former.forEach(member -> keepLatest(left, member));
@@ -32,12 +32,12 @@ final class FormerMembers {
         (one, other) -> one.incarnation() > other.incarnation() ? one : other);
   }
 
-  /** Whether a report shows that a member of the view has taken it up. */
-  static boolean isTakenUp(View view, NodeReport report) {
+  /** Whether a heartbeat shows that a member of the view has installed it. */
+  static boolean isInstalled(View view, NodeReport report) {
     return report.version() == view.version() && view.names(report.nodeId(), report.incarnation());
   }
 
-  /** The process of a node that the view, or else a cold start, needs; null if none does. */
+  /** The process of a node that is a member or a former member, or null. */
   static Member neededAs(int nodeId, View view, List<Member> former) {
     long incarnation = view.incarnationOf(nodeId);
     if (incarnation != 0) {

@@ -1,28 +1,28 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/** Why there is a new view. */
+/** Why a view was granted. */
 public enum GrantReason {
   /** The first view of a new cluster. */
   FIRST_START,
-  /** A member that is not the primary was dropped. */
+  /** A hot standby was dropped. */
   MEMBER_DROPPED,
-  /** The primary was dropped, and a survivor took its place. */
+  /** Failover: the primary was dropped, and a survivor was promoted. */
   PRIMARY_REPLACED,
-  /** Another member was made primary while all live. */
+  /** Switchover: another member became primary on request. */
   MOVED,
-  /** The primary asked for a newcomer, which is a member now. */
+  /** A node was added at the primary's request. */
   ADMITTED,
-  /** The primary asked for a newcomer that is silent or unknown: the same members again. */
+  /** The node that the primary wanted to add is silent or unknown, so the members stay the same. */
   ADMISSION_REFUSED,
   /**
-   * Every node that is needed for a cold start is back: the same members again, so that what the
-   * nodes report with this version was said after all had died.
+   * All nodes that a cold start needs are back. The members stay the same, and heartbeats with this
+   * version are known to come from after the restart.
    */
   ROLL_CALL,
-  /** Every member came back in a new incarnation, and the most advanced begins alone. */
+  /** All members restarted, and the most advanced one begins alone. */
   COLD_START,
-  /** An operator forced a node. */
+  /** An operator forced a promotion. */
   FORCED,
-  /** Another watchdog decides from now on: the same view, under its number. */
+  /** A standby watchdog took over, and grants the same view under its own ballot. */
   TAKEN_OVER
 }

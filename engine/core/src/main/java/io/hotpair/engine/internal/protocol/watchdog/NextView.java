@@ -7,81 +7,88 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Every view that may follow another one; nothing else makes any. When which case applies, the
- * rules say: {@link FirstStart}, {@link Survivors}, {@link ColdStart}, {@link MoveRule}, {@link
- * AdmissionRule}, {@link ForceRule}.
+ * Builds every view that can follow another one. {@link FirstStart}, {@link FailoverRule}, {@link
+ * ColdStart}, {@link SwitchoverRule}, {@link AdmissionRule}, {@link StandbyRole} and {@link
+ * OperatorActions} decide which case applies.
  *
  * <pre>
- *   because                        epoch      primary            members
- *   FIRST_START                    a ballot's the first node     it alone
- *   MEMBER_DROPPED                 the same   the same           those that live
- *   PRIMARY_REPLACED               next       the most advanced  those that live
- *   MOVED                          next       another member     the same
- *   ADMITTED                       the same   the same           and the newcomer
- *   ADMISSION_REFUSED, ROLL_CALL   the same   the same           the same
- *   COLD_START                     later      who has all        it alone
- *   FORCED                         a ballot's the node           it alone
+ *   reason                         epoch         primary            members
+ *   FIRST_START                    the ballot's  the first node     the primary only
+ *   MEMBER_DROPPED                 same          same               the survivors
+ *   PRIMARY_REPLACED               next          the most advanced  the survivors
+ *   MOVED                          next          another member     same
+ *   ADMITTED                       same          same               same, and the new node
+ *   ADMISSION_REFUSED, ROLL_CALL   same          same               same
+ *   COLD_START                     later         the most advanced  the primary only
+ *   TAKEN_OVER                     same          same               same
+ *   FORCED                         the ballot's  the forced node    the primary only
  * </pre>
  *
- * <p>The version is the next one each time. The first view counts from the register's {@link
- * Ballot}, and a forced one begins another. {@link RestartEpoch} chooses the epoch of a cold start.
+ * <p>The version rises by one, except that FIRST_START, TAKEN_OVER and FORCED count from their
+ * {@link Ballot}. {@link RestartEpoch} chooses the epoch of a cold start.
  */
 final class NextView {
   private NextView() {}
 
-  static Verdict firstStart(long base, Member first) {
+  static Verdict.Grant firstStart(long base, Member first) {
     View next = new View(base + 1, base + 1, first.nodeId(), List.of(first));
-    return Verdict.grant(next, GrantReason.FIRST_START, first.nodeId());
+    return new Verdict.Grant(next, GrantReason.FIRST_START, first.nodeId());
   }
 
-  static Verdict coldStart(View view, long epoch, Member primary) {
+  static Verdict.Grant coldStart(View view, long epoch, Member primary) {
     View next = new View(view.version() + 1, epoch, primary.nodeId(), List.of(primary));
-    return Verdict.grant(next, GrantReason.COLD_START, primary.nodeId());
+    return new Verdict.Grant(next, GrantReason.COLD_START, primary.nodeId());
   }
 
-  static Verdict dropped(View view, List<Member> kept, int droppedId) {
-    return Verdict.grant(view.nextWith(kept), GrantReason.MEMBER_DROPPED, droppedId);
+  static Verdict.Grant dropped(View view, List<Member> kept, int droppedId) {
+    return new Verdict.Grant(view.nextWith(kept), GrantReason.MEMBER_DROPPED, droppedId);
   }
 
-  static Verdict replaced(View view, List<Member> kept, int successorId) {
-    View next = ofNextEpoch(view, successorId, kept);
-    return Verdict.grant(next, GrantReason.PRIMARY_REPLACED, view.primaryId());
+  static Verdict.Grant replaced(View view, List<Member> kept, int successorId) {
+    View next = withNextEpoch(view, successorId, kept);
+    return new Verdict.Grant(next, GrantReason.PRIMARY_REPLACED, view.primaryId());
   }
 
-  static Verdict moved(View view, int toId) {
-    return Verdict.grant(ofNextEpoch(view, toId, view.members()), GrantReason.MOVED, toId);
+  static Verdict.Grant moved(View view, int toId) {
+    return new Verdict.Grant(withNextEpoch(view, toId, view.members()), GrantReason.MOVED, toId);
   }
 
-  static Verdict admitted(View view, Member newcomer) {
+  static Verdict.Grant admitted(View view, Member newcomer) {
     List<Member> members = new ArrayList<>(view.members());
     members.add(newcomer);
-    return Verdict.grant(view.nextWith(members), GrantReason.ADMITTED, newcomer.nodeId());
+    return new Verdict.Grant(view.nextWith(members), GrantReason.ADMITTED, newcomer.nodeId());
   }
 
-  /** The primary's request needs an answer, and an answer is a higher version (P8 c). */
-  static Verdict admissionRefused(View view, Member newcomer) {
+  /** The primary repeats its request until it sees a higher version (P8c). */
+  static Verdict.Grant admissionRefused(View view, Member newcomer) {
     return same(view, GrantReason.ADMISSION_REFUSED, newcomer.nodeId());
   }
 
-  static Verdict rollCall(View view) {
+  static Verdict.Grant rollCall(View view) {
     return same(view, GrantReason.ROLL_CALL, view.primaryId());
   }
 
-  private static Verdict same(View view, GrantReason why, int nodeId) {
-    return Verdict.grant(view.nextWith(view.members()), why, nodeId);
+  private static Verdict.Grant same(View view, GrantReason why, int nodeId) {
+    return new Verdict.Grant(view.nextWith(view.members()), why, nodeId);
   }
 
-  /** Version and epoch count from a ballot of their own. */
+  /** The same view under a new ballot (W5). A cluster that never had a view still has none. */
+  static View takenOver(long base, View view) {
+    return view.version() == 0
+        ? view
+        : new View(base + 1, view.epoch(), view.primaryId(), view.members(), view.isForced());
+  }
+
   static View forced(long base, Member primary) {
     return new View(base + 1, base + 1, primary.nodeId(), List.of(primary), true);
   }
 
-  private static View ofNextEpoch(View view, int primaryId, List<Member> members) {
+  private static View withNextEpoch(View view, int primaryId, List<Member> members) {
     return new View(view.version() + 1, nextEpoch(view), primaryId, members);
   }
 
   static long nextEpoch(View view) {
-    // Above the epochs that another register may have begun meanwhile.
+    // Above any epoch that the watchdog of a lower ballot may have issued in the meantime.
     return Math.max(view.epoch(), Ballot.baseOf(view.version())) + 1;
   }
 }

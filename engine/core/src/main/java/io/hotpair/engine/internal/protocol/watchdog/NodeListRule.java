@@ -7,16 +7,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which nodes a register may list from its next opening on. A node that is new there takes part in
- * nothing before it is admitted to a view, and one that no view needs is missed by nobody.
+ * Checks a change of the configured nodes. Adding a node is always safe, because it takes part in
+ * nothing until it joins a view. Removing one is safe unless a view still needs it.
  */
 public final class NodeListRule {
   private NodeListRule() {}
 
-  /**
-   * Members, and former ones, that are not listed and may hold answers that no other node has; none
-   * if the list may be.
-   */
+  /** The members and former members that are not listed; empty if the list is safe. */
   public static List<Integer> missing(Set<Integer> nodeIds, View view, List<Member> former) {
     return Stream.concat(view.members().stream(), former.stream())
         .map(Member::nodeId)

@@ -1,5 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.NodeIds;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
@@ -9,15 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Processes that only watch (P12): they are let in, and told views after everybody else. They are
- * in none of the tables by which it is decided who carries on, and the register knows nothing of
- * them; so whatever becomes of them changes nothing for the nodes.
+ * Registers observers and sends them views (P12). Observers are in none of the tables that decide
+ * which nodes serve, and not in the register, so they cannot affect the nodes.
  */
 public final class Observers {
   private static final NodeReport NOTHING = new NodeReport();
 
   private final Register register;
-  private final Fencing fencing;
+  private final Registrar registrar;
   private final ViewSender sender;
   private final WatchdogEvents events;
   private final WatchdogTimings timings;
@@ -28,41 +28,41 @@ public final class Observers {
     private final Claim claim;
     private final long incarnation;
     private long heardAtNs;
-    private long toldAtNs;
+    private long sentAtNs;
 
     Watched(Claim claim, long incarnation, long nowNs) {
       this.claim = claim;
       this.incarnation = incarnation;
       heardAtNs = nowNs;
-      toldAtNs = nowNs;
+      sentAtNs = nowNs;
     }
 
-    /** A process that another watchdog has let in goes by the number that it got there. */
-    boolean isOf(Claim said) {
-      boolean isKnown = said.incarnation() == 0 || said.incarnation() == incarnation;
-      return isKnown && said.processId() == claim.processId();
+    /** A process that another watchdog registered keeps its incarnation. */
+    boolean isOf(Claim other) {
+      boolean isKnown = other.incarnation() == 0 || other.incarnation() == incarnation;
+      return isKnown && other.processId() == claim.processId();
     }
   }
 
   Observers(
       Register register,
-      Fencing fencing,
+      Registrar registrar,
       ViewSender sender,
       WatchdogEvents events,
       WatchdogTimings timings) {
     this.register = register;
-    this.fencing = fencing;
+    this.registrar = registrar;
     this.sender = sender;
     this.events = events;
     this.timings = timings;
   }
 
-  /** Answers a process that wants to watch, or does already and says who it is. */
+  /** Answers an observer's request to register, or to confirm its registration. */
   Welcome answer(Claim claim, View view, long nowNs) {
     String objection = objection(claim, view, nowNs);
     if (objection != null) {
       events.turnedAway(claim.nodeId(), objection, nowNs);
-      return fencing.welcome(0, objection);
+      return registrar.reject(objection);
     }
     Watched observer = find(claim.nodeId());
     if (observer == null || !observer.isOf(claim)) {
@@ -72,39 +72,29 @@ public final class Observers {
       observers.add(observer);
       events.letIn(claim.nodeId(), incarnation, claim.home().label(), nowNs);
     }
-    return fencing.welcome(observer.incarnation, "");
+    return registrar.accept(observer.incarnation);
   }
 
   private String objection(Claim claim, View view, long nowNs) {
     if (register.nodeIds().contains(claim.nodeId())) {
-      return "node "
-          + claim.nodeId()
-          + " may carry on, says the register, and is an observer, says hotpair.observers at "
-          + claim.home().label()
-          + ": give observers ids that no node has";
+      return RejectionTexts.observerWithNodeId(claim);
     }
-    // A register that was migrated or taken over may have terms, and no version of the wire yet.
+    // After a migration or a takeover, the register may have a configuration but no wire version.
     if (register.ledger().terms() == null || register.ledger().wireVersion() == 0) {
-      return "observer " + claim.nodeId() + " has nobody to follow: start the nodes";
+      return RejectionTexts.observerBeforeNodes(claim);
     }
     Watched observer = find(claim.nodeId());
     boolean isOther = observer != null && observer.claim.processId() != claim.processId();
     boolean isDead = isOther && observer.claim.home().isTakenOverBy(claim.home());
     if (isOther && !isDead && nowNs - observer.heardAtNs < timings.startPatienceNs()) {
-      return "observer "
-          + claim.nodeId()
-          + " is there already: "
-          + observer.claim.home().label()
-          + "; this is "
-          + claim.home().label()
-          + ": stop one of them, or give it another hotpair.node.id";
+      return RejectionTexts.duplicate(claim, observer.claim.home());
     }
-    return fencing.objectionToPair(claim, view, nowNs);
+    return registrar.mismatch(claim, view, nowNs);
   }
 
   /**
-   * Above that of each process which the others may have heard of this node. It is kept nowhere:
-   * nobody's commits rest on what the process holds.
+   * An incarnation above any that peers may know for this observer. It is not stored, because no
+   * commit depends on an observer.
    */
   private long next(Claim claim) {
     long last = Math.max(register.ledger().lastIncarnation(), claim.opening());
@@ -122,16 +112,21 @@ public final class Observers {
     }
   }
 
-  /** Tells them the view until they have it, and then as a sign of life. */
+  /** Sends the view regularly, which is also the watchdog's heartbeat. */
   void onTick(View view, long nowNs) {
     for (int i = 0; i < observers.size(); i++) {
       Watched observer = observers.get(i);
       boolean isHeard = nowNs - observer.heardAtNs < timings.startPatienceNs();
-      if (isHeard && nowNs - observer.toldAtNs >= timings.keepAliveIntervalNs()) {
-        observer.toldAtNs = nowNs;
+      if (isHeard && nowNs - observer.sentAtNs >= timings.keepAliveIntervalNs()) {
+        observer.sentAtNs = nowNs;
         sender.tell(view, observer.claim.nodeId(), observer.incarnation);
       }
     }
+  }
+
+  /** There is one entry for each node id, and decoders accept valid ids only. */
+  TableSize tableSize() {
+    return new TableSize("observers", observers.size(), NodeIds.MAX);
   }
 
   private Watched find(int nodeId) {
@@ -143,15 +138,13 @@ public final class Observers {
     return null;
   }
 
-  /**
-   * What was last heard of an observer, not to be kept; with incarnation 0 if it was never heard.
-   */
+  /** An observer's last heartbeat, with incarnation 0 if there was none. The object is reused. */
   public NodeReport report(int nodeId) {
     Watched observer = find(nodeId);
     return observer == null ? NOTHING : observer.report;
   }
 
-  /** For how long an observer has been silent; {@link Long#MAX_VALUE} if it was never heard. */
+  /** How long an observer has been silent, or {@link Long#MAX_VALUE} if it was never heard. */
   public long silentNs(int nodeId, long nowNs) {
     Watched observer = find(nodeId);
     return observer == null || observer.report.incarnation() == 0

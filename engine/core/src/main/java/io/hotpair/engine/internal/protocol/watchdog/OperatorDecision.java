@@ -1,28 +1,30 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
+import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
+
 /**
- * What an operator decided, which no rule may decide. It counts once (I5): it names the version of
- * the register for which it was made, or acts only while the register waits for just that; left in
- * a start script it does nothing the second time.
+ * A decision that only an operator can make. It counts once (I5): it either names the view version
+ * that it was made for, or applies only while the watchdog is blocked. A flag that is left in a
+ * start script therefore does nothing the second time.
  *
- * @param nodeId whom it is about, -1 for the register.
- * @param version for which it was made, {@link #UNNAMED} for none.
+ * @param nodeId of the node concerned, or -1 for the register.
+ * @param version of the view, or {@link #UNNAMED}.
  */
 public record OperatorDecision(Kind kind, int nodeId, long version) {
-  /** In place of a version that the operator did not name. */
+  /** The version of a decision that names none. */
   public static final long UNNAMED = -1;
 
-  /** What there is to decide. */
+  /** The kinds of decision. */
   public enum Kind {
-    /** A node carries on alone, whatever may be lost (P9). */
+    /** Make a node the primary and only member, whatever is lost (P9). */
     FORCE,
-    /** The process that waits to be let in as a node has the directory that served (I1). */
+    /** Treat the directory in which a node is running as the one that served (I1). */
     ACCEPT,
-    /** The register is in use here from now on, and nowhere else (I8). */
+    /** Use this register from now on; its previous watchdog is stopped (I8). */
     ACCEPT_REGISTER
   }
 
-  /** In words, as it would be said again. */
+  /** The decision as an option of {@code hotpair watchdog}. */
   @Override
   public String toString() {
     String what =
@@ -31,6 +33,8 @@ public record OperatorDecision(Kind kind, int nodeId, long version) {
           case ACCEPT -> "--accept " + nodeId;
           case ACCEPT_REGISTER -> "--accept-register";
         };
-    return version == UNNAMED ? what : what + (nodeId < 0 ? " " : "@") + version;
+    return version == UNNAMED
+        ? what
+        : what + (nodeId < 0 ? " " : "@") + ViewNumbers.format(version);
   }
 }

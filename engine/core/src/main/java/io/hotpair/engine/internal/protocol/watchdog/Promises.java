@@ -9,6 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The latest answer of each node process to a standby watchdog. A standby outlives any number of
@@ -20,6 +22,7 @@ final class Promises {
   static final int MAX_PER_NODE = 4;
 
   private final Map<Long, Answer> byProcess = new TreeMap<>();
+  private final long freshNs;
 
   /** A promise and the time when it was received. */
   record Answer(Promise promise, long atNs) {
@@ -35,6 +38,11 @@ final class Promises {
     Member process() {
       return new Member(claim().nodeId(), claim().incarnation());
     }
+  }
+
+  /** For {@code freshNs} after an answer, its process is assumed to be running. */
+  Promises(long freshNs) {
+    this.freshNs = freshNs;
   }
 
   void add(Promise promise, long nowNs) {
@@ -76,7 +84,18 @@ final class Promises {
     return byProcess.values();
   }
 
-  void clear() {
-    byProcess.clear();
+  boolean isFresh(Answer answer, long nowNs) {
+    return nowNs - answer.atNs() <= freshNs;
+  }
+
+  boolean anyFresh(Predicate<Answer> condition, long nowNs) {
+    return all().stream().anyMatch(answer -> isFresh(answer, nowNs) && condition.test(answer));
+  }
+
+  /** The claims of a node's running processes. */
+  Stream<Claim> running(int nodeId, long nowNs) {
+    return all().stream()
+        .filter(answer -> answer.claim().nodeId() == nodeId && isFresh(answer, nowNs))
+        .map(Answer::claim);
   }
 }

@@ -9,98 +9,92 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * The watchdog's durable record of the current view: the one source of truth about who may carry on
- * (P1). It belongs to one cluster of named nodes.
+ * The watchdog's durable record of the current view: the one source of truth about which nodes may
+ * serve (P1).
  */
 public interface Register {
-  /** The cluster that it was created for. */
+  /** The name of the cluster. */
   String cluster();
 
-  /** The nodes that it was created for. */
+  /** The configured nodes. */
   SortedSet<Integer> nodeIds();
 
   /** The current view. */
   View read();
 
   /**
-   * Nodes of earlier views that may still be needed: as long as nobody was heard to have taken up
-   * the current view, they may hold what its members have lost. The current view names none of
-   * them; once it was taken up there are none.
+   * Members of earlier views that a cold start still needs, because no member is known to have
+   * installed the current view. See {@link FormerMembers}.
    */
   List<Member> former();
 
   /**
-   * Replaces the view if nobody else has. When this returns true the new view is durable: it
-   * survives the loss of the process and of the host's power. The former members are kept with it.
-   * Returns false, and changes nothing, if the register has another version.
+   * Replaces the view and the former members, unless the register has another version. If the
+   * result is true, the change survives a power failure.
    *
    * @throws IllegalArgumentException if the next version is not above the expected one.
-   * @throws RegisterException if it is not known whether the view was kept: the watchdog must stop
-   *     and read the register afresh.
+   * @throws RegisterException if it is unknown whether the view was stored. The watchdog must stop
+   *     and read the register again.
    */
   boolean compareAndSet(long expectedVersion, View next, List<Member> former);
 
   /**
-   * The current view was taken up: {@link #former} is empty from now on. It need not be durable at
-   * once, because to wait for a node that is not needed any more is safe.
+   * Empties {@link #former}. This need not be durable at once, because waiting for a node that is
+   * no longer needed is safe.
    */
   void forgetFormer();
 
-  /**
-   * Which pair this is: made at random with the register, and carried by every frame of the pair.
-   * Never 0 for a register that is kept.
-   */
+  /** The random id that every frame of the cluster carries, or 0 while the register is empty. */
   default long clusterId() {
     return 0;
   }
 
   /**
-   * Which register this is: a node takes views only from the one that it follows, and follows a
-   * greater id than the one that it knows, never a smaller one. It is greater after each {@link
-   * #takeOver}, and 0 if nothing is in the register yet.
+   * The ballot of this register, or 0 while it is empty. It rises with each {@link #takeOver}. A
+   * node accepts views only from the highest ballot that it has seen.
    */
   long id();
 
   /**
-   * Whether it is not known to be the newest: it was opened in another place than the one that it
-   * served in, so it may be a copy, or nothing is in it yet.
+   * Whether the register is empty, or was opened on another host or in another directory than
+   * before, and so may be a copy.
    */
   boolean isMoved();
 
   /**
-   * Takes the place of every register before it, with an id above all of theirs: all that it holds
-   * is replaced at once. Durable when this returns.
+   * Atomically and durably replaces the whole content, under a ballot that is higher than all
+   * earlier ones.
    *
    * @throws RegisterException as {@link #compareAndSet}.
    */
   void takeOver(long nextId, long clusterId, View view, List<Member> former, Ledger ledger);
 
-  /** A random number, not negative: the rules have no chance of their own. */
+  /** A random number that is not negative. The rules have no other source of randomness. */
   int draw();
 
   /** The host's wall clock, in milliseconds since 1970. It may be wrong by any amount. */
   long wallClockMs();
 
-  /** What it keeps beside the view. */
+  /** The cluster metadata that is stored with the view. */
   Ledger ledger();
 
   /**
-   * Replaces the ledger; the view stays. Durable when this returns.
+   * Durably replaces the cluster metadata.
    *
    * @throws RegisterException as {@link #compareAndSet}.
    */
   void keep(Ledger next);
 
-  /** A view, and what nodes are to keep with it (W4). */
+  /** A view with the metadata that nodes store with it (W4). */
   default KeptView kept(View view) {
     Ledger ledger = ledger();
     return new KeptView(
         id(), view, former(), ledger.seats(), ledger.forcedNodeId(), ledger.wireVersion());
   }
 
-  /** What was last noted of a node's directory. */
+  /** What was last recorded about a node's directory. */
   LastSeen lastSeen(int nodeId);
 
-  /** Notes what a node's directory has. Waits for no disk: it is on it soon after. */
+  /** Records what a node's directory contains. Returns without waiting for the disk. */
   void note(int nodeId, LastSeen seen);
 }

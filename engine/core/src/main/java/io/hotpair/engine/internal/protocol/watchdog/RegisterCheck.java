@@ -6,22 +6,21 @@ import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.View;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 
 /**
- * Finds a register that is behind the nodes: an old copy, or a new one for an old cluster. Every
- * view is in the register before it is told, so no node can be ahead of its own register. Nodes
- * that the register does not list take part in nothing, but may show that, too.
+ * Detects a register that is behind the nodes: an old copy, or a new register for an existing
+ * cluster. Every view is in the register before it is sent, so no node can be ahead of the right
+ * register. Unlisted nodes take part in nothing, but count as evidence here.
  */
 final class RegisterCheck {
-  private static final int MOST_TOLD = 64;
+  private static final int MAX_REPORTED = 64;
 
   private final NodeTable nodes;
   private final WatchdogEvents events;
-  private final Set<Integer> toldUnlisted = new HashSet<>();
+  private final Set<Integer> reportedUnlisted = new HashSet<>();
 
-  /** Of the unlisted node that has seen the latest view; version 0 if there is none. */
+  /** The heartbeat with the highest view among unlisted nodes; version 0 if there is none. */
   private final NodeReport unlisted = new NodeReport();
 
   RegisterCheck(NodeTable nodes, WatchdogEvents events) {
@@ -30,12 +29,12 @@ final class RegisterCheck {
   }
 
   void onUnlisted(int nodeId, long incarnation, long nowNs) {
-    if (toldUnlisted.size() < MOST_TOLD && toldUnlisted.add(nodeId)) {
+    if (reportedUnlisted.size() < MAX_REPORTED && reportedUnlisted.add(nodeId)) {
       events.unknownNode(nodeId, incarnation, nowNs);
     }
   }
 
-  /** One that follows another register knows nothing of this one. */
+  /** A node that follows another register is no evidence about this one. */
   void onUnlistedHeartbeat(NodeReport report, long registerId, long nowNs) {
     onUnlisted(report.nodeId(), report.incarnation(), nowNs);
     if (report.registerId() == registerId && report.version() > unlisted.version()) {
@@ -45,7 +44,7 @@ final class RegisterCheck {
 
   static boolean isAhead(NodeReport report, View view) {
     return report.version() > view.version()
-        || isOfLaterEpoch(report, view)
+        || hasLaterEpoch(report, view)
         || hasStoredLaterView(report, view);
   }
 
@@ -58,12 +57,12 @@ final class RegisterCheck {
         && Ballot.baseOf(report.ownVersion()) == Ballot.baseOf(view.version());
   }
 
-  static boolean isOfLaterEpoch(NodeReport report, View view) {
+  static boolean hasLaterEpoch(NodeReport report, View view) {
     return report.epoch() > view.epoch() || report.lastEpoch() > view.epoch();
   }
 
-  /** What a node says that is ahead of the register, null if none is. */
-  NodeReport find(View view) {
+  /** A heartbeat that is ahead of the view, or null. */
+  NodeReport findAhead(View view) {
     for (NodeWatch node : nodes.all()) {
       if (isAhead(node.report(), view)) {
         return node.report();
@@ -72,19 +71,15 @@ final class RegisterCheck {
     return isAhead(unlisted, view) ? unlisted : null;
   }
 
-  static Verdict refusal(NodeReport report, View view) {
-    return Verdict.refuse(
-        String.format(
-            Locale.ROOT,
-            "the register is at version %d, epoch %d, but node %d has seen version %d, epoch %d and"
-                + " has a journal up to epoch %d: this is not the newest register of these nodes;"
-                + " give that back, or start the watchdog again with --force NODE@%d",
-            view.version(),
-            view.epoch(),
-            report.nodeId(),
-            Math.max(report.version(), report.ownVersion()),
-            report.epoch(),
-            report.lastEpoch(),
-            view.version()));
+  static Reason behind(NodeReport ahead, View view) {
+    return new Reason.RegisterBehind(
+        view,
+        ahead.nodeId(),
+        Math.max(ahead.version(), ahead.ownVersion()),
+        Math.max(ahead.epoch(), ahead.lastEpoch()));
+  }
+
+  TableSize tableSize() {
+    return new TableSize("unlisted nodes", reportedUnlisted.size(), MAX_REPORTED);
   }
 }

@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/** The register cannot be opened, read or written; the message names it and says what to do. */
+/** The register cannot be opened, read or written. The message names the file and the remedy. */
 public class RegisterException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,11 +6,10 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
 import io.hotpair.engine.protocol.Member;
 import java.util.List;
-import java.util.Locale;
 
 /**
- * Whether what came back is what served: the same directory (I1), with all that it was heard to
- * have (I2), on a host that kept its memory (I7).
+ * Checks that a restarted node has the directory that served (I1), that the directory has lost
+ * nothing (I2), and whether the host has rebooted (I7).
  */
 final class RestartCheck {
   private final Register register;
@@ -19,7 +18,7 @@ final class RestartCheck {
     this.register = register;
   }
 
-  /** Whether a later process of a member has the directory with which that one served. */
+  /** Whether a later process of a member's node runs in the member's directory. */
   boolean isBack(Member member, NodeWatch node) {
     if (!node.isGone(member)) {
       return false;
@@ -29,80 +28,51 @@ final class RestartCheck {
     return served == null || (present != null && served.isTakenOverBy(present));
   }
 
-  /** Whether it is back, on a host that has not booted since: it has all that it ever had. */
-  boolean hasKeptAll(Member member, NodeWatch node) {
+  /** Whether a member is back without a reboot, so that even its unsynced records survived. */
+  boolean hasLostNothing(Member member, NodeWatch node) {
     Home served = register.ledger().home(member);
-    Home present = presentHome(node);
     return isBack(member, node)
         && served != null
-        && served.isSameBoot(present)
-        && lack(node, List.of(node)) == null;
-  }
-
-  /** Which home is waited for, and what came instead. */
-  String awaited(Member member, NodeWatch node) {
-    return "node "
-        + member.nodeId()
-        + " last served as "
-        + Fencing.label(register.ledger().home(member))
-        + ", and came back as "
-        + Fencing.label(presentHome(node))
-        + ": "
-        + Fencing.wayOut(member.nodeId(), register.read());
+        && served.isSameBoot(presentHome(node))
+        && findLoss(node, List.of(node)) == null;
   }
 
   /**
-   * What a node lacks of that which it, or another node, was heard to have: it was put back from a
-   * copy, or emptied; null if it lacks nothing.
+   * Evidence that the chosen node's directory was emptied or restored from an old copy, or null.
+   *
+   * @param witnesses the nodes whose recorded commit positions the journal must reach.
    */
-  String lack(NodeWatch chosen, List<NodeWatch> heard) {
-    if (isMadeAnew(chosen)) {
-      return String.format(
-          Locale.ROOT,
-          "the directory of node %d (%s) was made anew since it served",
-          chosen.nodeId(),
-          Fencing.label(presentHome(chosen)));
+  Reason findLoss(NodeWatch chosen, List<NodeWatch> witnesses) {
+    int nodeId = chosen.nodeId();
+    Home home = presentHome(chosen);
+    if (isRecreated(chosen)) {
+      return new Reason.DirectoryRecreated(nodeId, home);
     }
-    Position journal = chosen.report().journal();
-    long ownVersion = register.lastSeen(chosen.nodeId()).ownVersion();
-    if (chosen.report().ownVersion() < ownVersion) {
-      return String.format(
-          Locale.ROOT,
-          "the directory of node %d (%s) knows views up to version %d only, and had kept version"
-              + " %d",
-          chosen.nodeId(),
-          Fencing.label(presentHome(chosen)),
-          chosen.report().ownVersion(),
-          ownVersion);
+    long expectedVersion = register.lastSeen(nodeId).ownVersion();
+    if (chosen.report().ownVersion() < expectedVersion) {
+      return new Reason.DirectoryRolledBack(
+          nodeId, home, chosen.report().ownVersion(), expectedVersion);
     }
-    for (NodeWatch node : heard) {
-      Position had = counting(node);
-      if (journal.compareTo(had) < 0) {
-        return String.format(
-            Locale.ROOT,
-            "the journal of node %d (%s) ends at %s, and node %d was heard to have committed up to"
-                + " %s",
-            chosen.nodeId(),
-            Fencing.label(presentHome(chosen)),
-            journal,
-            node.nodeId(),
-            had);
+    Position end = chosen.report().journal();
+    for (NodeWatch witness : witnesses) {
+      Position committed = mustHaveSurvived(witness);
+      if (end.compareTo(committed) < 0) {
+        return new Reason.JournalTooShort(nodeId, home, end, witness.nodeId(), committed);
       }
     }
     return null;
   }
 
-  /**
-   * Whether its directory was emptied: the id in it is new, though its lock file has the number.
-   */
-  private boolean isMadeAnew(NodeWatch node) {
+  /** An emptied directory has a new volume id, although its lock file may have the same inode. */
+  private boolean isRecreated(NodeWatch node) {
     Member needed = FormerMembers.neededAs(node.nodeId(), register.read(), register.former());
     Home served = needed == null ? null : register.ledger().home(needed);
     Home present = presentHome(node);
     return served != null && present != null && served.volumeId() != present.volumeId();
   }
 
-  private Position counting(NodeWatch node) {
+  /** Everything committed survives a restart, but only what was fsynced survives a reboot. */
+  private Position mustHaveSurvived(NodeWatch node) {
     LastSeen seen = register.lastSeen(node.nodeId());
     Home present = presentHome(node);
     boolean isSameBoot =

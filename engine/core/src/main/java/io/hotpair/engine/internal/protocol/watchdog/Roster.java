@@ -5,25 +5,30 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import java.util.Set;
 
 /**
- * Who belongs to the pair beside the register's nodes, by a watchdog's settings, and which of them
- * it is itself.
+ * The processes of a cluster other than its nodes, according to one watchdog's settings.
  *
- * @param number of this watchdog, from 0 in the order of the settings.
- * @param wire that this watchdog speaks.
+ * @param watchdogs how many are configured.
+ * @param number of this watchdog, counted from 0 in the order of the settings.
+ * @param wire the wire protocol versions that this watchdog supports.
  */
 public record Roster(Set<Integer> observerIds, int watchdogs, int number, WireVersions wire) {
-  /** Of the one watchdog of a pair without observers. */
+  /** The roster of the only watchdog of a cluster without observers. */
   public static Roster alone(WireVersions wire) {
     return new Roster(Set.of(), 1, 0, wire);
   }
 
-  /** This watchdog among the {@link SpeakerIds}. */
+  /** This watchdog's id among the {@link SpeakerIds}. */
   public int speakerId() {
     return SpeakerIds.watchdog(number);
   }
 
-  /** Why this watchdog may not decide for a pair with a version of the wire; null if it may. */
-  public String objection(int pairVersion) {
-    return wire.objection(SpeakerIds.name(speakerId()), pairVersion);
+  /** Why this watchdog's build cannot serve a cluster with this wire protocol version, or null. */
+  public String objection(int clusterVersion) {
+    return wire.objection(SpeakerIds.name(speakerId()), clusterVersion);
+  }
+
+  /** Whether this watchdog may be the active one of a cluster with this wire protocol version. */
+  public boolean supports(int clusterVersion) {
+    return objection(clusterVersion) == null;
   }
 }

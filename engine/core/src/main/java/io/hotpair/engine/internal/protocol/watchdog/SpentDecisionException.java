@@ -1,10 +1,10 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/** An operator's decision counts no longer, or nothing waits for it: nothing was done (I5). */
+/** An operator's decision no longer applies, or is not needed. Nothing was changed (I5). */
 public final class SpentDecisionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The message says why, and how to decide it again if that is meant. */
+  /** The message gives the reason, and the command to use instead if there is one. */
   public SpentDecisionException(String message) {
     super(message);
   }

@@ -1,15 +1,15 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/** Who is to take over, where several could. */
+/** Breaks ties between members that could become primary. */
 @FunctionalInterface
 public interface SuccessorPreference {
-  /** Whoever is asked about first. */
+  /** Prefers no member, so the lowest id wins. */
   SuccessorPreference NONE = (nodeId, otherId) -> false;
 
-  /** Whether the first of two members is the better choice. */
+  /** Whether the first member is the better choice. */
   boolean isPreferred(int nodeId, int otherId);
 
-  /** Why a member is not to be made primary on purpose, though it could be; empty if it may. */
+  /** Why a member must not be the target of a switchover; empty if it may be. */
   default String objection(int nodeId) {
     return "";
   }

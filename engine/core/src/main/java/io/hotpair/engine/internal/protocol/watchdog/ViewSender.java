@@ -4,29 +4,27 @@ import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.protocol.View;
 
-/** Carries views to nodes. A lost one does no harm: it is told again. */
+/**
+ * Sends the watchdog's messages. No method may block. Lost messages are harmless, because all are
+ * repeated.
+ */
 @FunctionalInterface
 public interface ViewSender {
   /**
-   * Sends the view to the incarnation of a node that was heard last; any other ignores it (P2).
-   * Version 0 only says that the watchdog lives. Must not block.
+   * Sends the view to one process of a node; any other process ignores it (P2). A view with version
+   * 0 is only a heartbeat.
    */
   void tell(View view, int nodeId, long incarnation);
 
-  /**
-   * All nodes were told a new view: it is to be on its way before the watchdog does anything else.
-   */
+  /** Puts the views that were just sent on the network, before the watchdog does anything else. */
   default void flush() {}
 
   /**
-   * Asks all nodes what they keep of the register, and, unless the id is 0, to follow that one
-   * alone from now on.
+   * Asks all nodes for their stored view and, unless the id is 0, for a promise to follow no lower
+   * ballot (W2).
    */
   default void ask(long registerId) {}
 
-  /**
-   * Answers a process that wants to be let in. It asks again when the answer is lost. Must not
-   * block.
-   */
+  /** Answers a request to register. */
   default void answer(Claim claim, Welcome answer) {}
 }

@@ -2,53 +2,51 @@ package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.suspicion.SuspicionEvents;
 import io.hotpair.engine.protocol.View;
-import java.util.List;
 
 /**
- * What the watchdog notices and decides, for logs, counters and people. Called on the watchdog's
- * thread: must not block. Every method may be left as it is. Silences are as the wall has them;
- * times are of the clock that drives the watchdog.
+ * What the watchdog observes and decides, for logs, counters and notices. Methods are called on the
+ * watchdog's thread and must not block. Times are from the clock that drives the watchdog.
  */
 public interface WatchdogEvents extends SuspicionEvents {
-  /** Does nothing. */
+  /** Ignores all events. */
   WatchdogEvents NONE = new WatchdogEvents() {};
 
-  /** A process was let in as a node, and may take part from now on. */
+  /** The state machine has made a transition. */
+  default void stateChanged(WatchdogState from, WatchdogState to, long atNs) {}
+
+  /** The watchdog is blocked, or its blocker has changed. */
+  default void blocked(Blocker blocker, long atNs) {}
+
+  /** The blocker is resolved. */
+  default void resumed(long atNs) {}
+
+  /** The watchdog has become a standby. */
+  default void standsBy(Reason cause, long atNs) {}
+
+  /** A process has registered. */
   default void letIn(int nodeId, long incarnation, String place, long atNs) {}
 
-  /** A process may not take part as a node, for now; told each time that it asks. */
+  /** A process cannot register for now. Called for each of its requests. */
   default void turnedAway(int nodeId, String why, long atNs) {}
 
-  /** A node that is not in the register's list speaks; told once for each. */
+  /** A message has come from a node that the register does not list. Called once for each. */
   default void unknownNode(int nodeId, long incarnation, long atNs) {}
 
-  /** A node's process has ended, says the system that it ran on. */
+  /** A node's liveness connection has closed. */
   default void ended(int nodeId, long incarnation, long atNs) {}
 
-  /** A new view is in the register, and is being told. */
+  /** A new view is in the register, and has been sent. */
   default void granted(View view, GrantReason why, int nodeId, long atNs) {}
 
   /** A node's heartbeat carries the current version for the first time. */
   default void adopted(int nodeId, long incarnation, long version, long atNs) {}
 
-  /** No view can be decided before these nodes are heard. */
-  default void waitingFor(List<Integer> nodeIds, String why, long atNs) {}
-
-  /** The watchdog will decide nothing until an operator has acted. */
-  default void refused(String why, long atNs) {}
-
-  /** What was waited for, or refused, is over. */
-  default void resumed(long atNs) {}
-
-  /** An operator's force was carried out. */
+  /** A forced promotion is complete. */
   default void forced(View view, String whatMayBeLost, long atNs) {}
 
-  /** Another watchdog has moved the register. */
+  /** Another watchdog has written to this register. */
   default void registerMoved(View view, long atNs) {}
 
-  /** The pair's version of the wire is another one, or what it waits for. */
+  /** The cluster's wire protocol version has risen, or now waits for other processes. */
   default void wire(WireAwaited awaited, long atNs) {}
-
-  /** This watchdog decides nothing while another one does. */
-  default void standsBy(String why, long atNs) {}
 }

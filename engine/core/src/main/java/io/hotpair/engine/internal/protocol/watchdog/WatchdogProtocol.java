@@ -3,57 +3,39 @@ package io.hotpair.engine.internal.protocol.watchdog;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Ledger;
 import io.hotpair.engine.internal.protocol.identity.Promise;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
 import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
-import io.hotpair.engine.internal.protocol.suspicion.Progress;
 import io.hotpair.engine.internal.protocol.suspicion.Suspicion;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
-import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * The watchdog: decides which node carries on. Heartbeats, requests and the time go in; views to
- * tell, register writes and events come out. One thread calls everything; the times that are passed
- * in are of one monotonic clock and never decrease.
+ * The watchdog's rules: the arbiter that decides which nodes serve. Heartbeats, requests and the
+ * time go in; views, register writes and events come out. One thread calls every method, with times
+ * from one monotonic clock.
  *
- * <p>There is one change of view at a time: a decision is forced into the register before it is
- * told, and the next one is judged from there. A {@link RegisterException} leaves it unknown what
- * the register holds: throw this object away then, and begin again from the register.
+ * <p>This class only dispatches. {@link WatchdogState} lists the states, {@link ActiveRole} and
+ * {@link StandbyRole} contain the behavior, and {@link OperatorActions} handles operators.
+ *
+ * <p>After a {@link RegisterException} the register's content is unknown. Discard this object then,
+ * and start again from the register.
  */
 public final class WatchdogProtocol {
-  private final Register register;
-  private final WatchdogEvents events;
+  private final SharedParts parts;
   private final NodeTable nodes;
   private final Suspicion suspicion;
-  private final Progress progress;
-  private final FirstStart firstStart;
-  private final RestartEpoch restartEpoch;
-  private final Survivors survivors;
-  private final ViewTeller teller;
-  private final Precedence precedence;
-  private final Fencing fencing;
-  private final Observers observers;
-  private final Takeover takeover;
-  private final WireRule wire;
-  private final Notes notes;
-  private final ViewSender sender;
-  private final RegisterCheck registerCheck;
-  private View view;
-  private long unchangedSince;
-  private long grantedAtNs = NodeWatch.NEVER;
-  private Verdict verdict = Verdict.NOT_YET;
+  private final Roles roles;
+  private final OperatorActions operator;
+  private final LastSeenRecorder lastSeen;
 
-  /** A node that an operator has forced, and that has to be let in first; -1 for none. */
-  private int beingForcedId = -1;
-
-  /** A node whose directory a forced promotion has accepted, until the next view; -1 for none. */
-  private int acceptedByForceId = -1;
-
-  /** Nobody is heard yet. The timings are concluded here. */
+  /** Starts from the register. Concludes the timings. */
   public WatchdogProtocol(
       Register register,
       Roster roster,
@@ -61,511 +43,237 @@ public final class WatchdogProtocol {
       WatchdogEvents events,
       WatchdogTimings timings,
       long nowNs) {
-    this.register = register;
-    this.sender = sender;
-    this.events = events;
     timings.conclude();
-    nodes = new NodeTable(register.nodeIds(), timings, nowNs);
-    suspicion = new Suspicion(nodes, timings, events, nowNs);
-    progress = new Progress(nodes, timings, events);
-    firstStart = new FirstStart(nodes);
-    restartEpoch = new RestartEpoch(register);
-    ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register), restartEpoch);
-    survivors = new Survivors(nodes, coldStart, timings.endedPatienceNs());
-    precedence = new Precedence(register);
-    wire = new WireRule(register, roster, events, timings, nowNs);
-    fencing = new Fencing(register, nodes, precedence, wire, timings);
-    observers = new Observers(register, fencing, this::tell, events, timings);
-    takeover = new Takeover(register, roster, sender, timings);
-    notes = new Notes(register, nodes, timings.noteIntervalNs(), nowNs);
-    registerCheck = new RegisterCheck(nodes, events);
-    teller = new ViewTeller(nodes, this::tell, events, timings);
-    view = register.read();
-    unchangedSince = view.version();
-    progress.restart(suspicion.audibleNs(nowNs), nowNs);
-    if (register.id() == 0) {
-      // No advice yet: the nodes have not been asked, and they usually have all that is needed.
-      standBy(
-          Takeover.unknown(register),
-          "the register is empty: asking the nodes for their view",
-          nowNs);
-    } else if (register.isMoved()) {
-      standBy(Takeover.unknown(register), nowNs);
-    } else if (takeover.objectionToBuild() != null) {
-      // The version may have risen under another watchdog: then the nodes say so.
-      standBy(Verdict.refuse(takeover.objectionToBuild()), nowNs);
-    }
+    parts = SharedParts.create(register, roster, sender, events, timings, nowNs);
+    nodes = parts.nodes();
+    suspicion = parts.suspicion();
+    parts.progress().restart(suspicion.audibleNs(nowNs), nowNs);
+    lastSeen = new LastSeenRecorder(register, nodes, timings.noteIntervalNs(), nowNs);
+    roles = new Roles(parts, nowNs);
+    operator = new OperatorActions(parts, roles);
   }
 
-  /**
-   * Sets who is to take over of those that hold equally much, by default the one with the lowest
-   * id, and who is not to be made primary on purpose.
-   */
+  /** Sets the tie-breaker between equally advanced successors. The default is the lowest id. */
   public void prefer(SuccessorPreference preference) {
-    survivors.prefer(preference);
+    roles.active().failover().prefer(preference);
   }
 
-  /** Who stands by must not pass for the one that decides, not even as a sign of life. */
-  private void tell(View told, int nodeId, long incarnation) {
-    if (!takeover.isStandingBy()) {
-      sender.tell(told, nodeId, incarnation);
-    }
-  }
-
+  /** Handles a heartbeat from a node or an observer. */
   public void onHeartbeat(NodeReport report, long nowNs) {
     NodeWatch node = nodes.find(report.nodeId());
-    if (node == null) {
-      if (report.role() == NodeRole.OBSERVER) {
-        observers.onHeartbeat(report, nowNs);
-      } else {
-        registerCheck.onUnlistedHeartbeat(report, register.id(), nowNs);
-      }
-      return;
-    }
-    takeover.onReport(report);
-    if (report.registerId() > register.id() && !takeover.isStandingBy()) {
-      giveWay(nowNs);
-    }
-    if (takeover.isStandingBy()) {
-      suspicion.onReport(node, report, view, nowNs);
-      return;
-    }
-    boolean wasQuiet = verdict.kind() == Verdict.Kind.KEEP && !node.isSuspected();
-    long incarnation = node.report().incarnation();
-    if (!precedence.isHeard(node, report.incarnation(), view, nowNs)
-        || !suspicion.onReport(node, report, view, nowNs)) {
-      return;
-    }
-    teller.onReport(node, view, nowNs);
-    if (FormerMembers.isTakenUp(view, report) && !register.former().isEmpty()) {
-      register.forgetFormer();
-    }
-    boolean isNewIncarnation = report.incarnation() != incarnation;
-    View before = view;
-    if (!wasQuiet || isNewIncarnation || RegisterCheck.isAhead(report, view)) {
-      decide(nowNs);
-    }
-    if (isNewIncarnation && view == before) {
-      teller.tell(node, view, nowNs);
+    if (node != null) {
+      parts.ballots().observe(report);
+      roles.onBallot(report.registerId(), nowNs);
+      roles.current().onHeartbeat(node, report, nowNs);
+    } else if (report.role() == NodeRole.OBSERVER) {
+      observers().onHeartbeat(report, nowNs);
+    } else {
+      parts.registerCheck().onUnlistedHeartbeat(report, parts.register().id(), nowNs);
     }
   }
 
-  /** A process asks to be let in as a node. It asks again until it is. */
+  /** Handles a process's request to register. The process repeats it until it succeeds. */
   public void onClaim(Claim claim, long nowNs) {
-    boolean isOfNode = !claim.isObserver() && nodes.find(claim.nodeId()) != null;
-    if (isOfNode) {
+    if (!claim.isObserver() && nodes.find(claim.nodeId()) != null) {
       suspicion.onClaim(nowNs);
+      roles.onBallot(claim.registerId(), nowNs);
     }
-    if (isOfNode && claim.registerId() > register.id() && !takeover.isStandingBy()) {
-      giveWay(nowNs); // also of one whose promise came to nothing
-    }
-    String why = verdict.whyNobodyServes();
-    if (!takeover.isStandingBy() || claim.nodeId() == beingForcedId) {
-      answer(claim, why, nowNs);
-    } else if (claim.incarnation() == 0 && !why.isEmpty() && !fencing.hasLetIn(claim)) {
-      sender.answer(claim, fencing.welcome(0, why));
-    }
+    roles.current().onClaim(claim, nowNs);
   }
 
-  /** As the watchdog that decides; with the reason why nobody serves, if so. */
-  private void answer(Claim claim, String whyNobodyServes, long nowNs) {
-    if (claim.isObserver()) {
-      sender.answer(claim, observers.answer(claim, view, nowNs));
-    } else if (nodes.find(claim.nodeId()) == null) {
-      registerCheck.onUnlisted(claim.nodeId(), 0, nowNs);
-      if (claim.incarnation() == 0) { // who was let in once may be right, and this list wrong
-        sender.answer(claim, fencing.turnAway(claim, view, nowNs));
-      }
-    } else if (claim.incarnation() == 0) {
-      sender.answer(claim, letIn(claim, nowNs));
-    } else {
-      Welcome answer = fencing.know(claim, view, nowNs);
-      if (answer != null) {
-        sender.answer(claim, answer.whileWaiting(whyNobodyServes));
-      }
-    }
-  }
-
-  private Welcome letIn(Claim claim, long nowNs) {
-    long last = register.ledger().lastIncarnation();
-    Welcome answer = fencing.answer(claim, view, nowNs);
-    if (answer.incarnation() > last) {
-      events.letIn(claim.nodeId(), answer.incarnation(), claim.home().label(), nowNs);
-    } else if (!answer.isLetIn()) {
-      events.turnedAway(claim.nodeId(), answer.reason(), nowNs);
-    }
-    return answer;
-  }
-
-  /** A process says which versions of the wire it speaks; for a watchdog a node does. */
+  /** Records the wire protocol versions that a process supports. Nodes relay those of standbys. */
   public void onSpeaks(int speakerId, long incarnation, int oldest, int newest, long nowNs) {
-    wire.onSpeaks(speakerId, incarnation, oldest, newest, nowNs);
+    roles.active().wire().onSpeaks(speakerId, incarnation, oldest, newest, nowNs);
   }
 
-  /** A process says what it keeps of the register, and whom it follows. */
+  /** Handles a node's answer to a standby: the view that it stores, and the ballot it follows. */
   public void onPromise(Promise promise, long nowNs) {
-    if (takeover.isStandingBy() && nodes.find(promise.claim().nodeId()) != null) {
-      takeover.onPromise(promise, nowNs);
+    if (nodes.find(promise.claim().nodeId()) != null) {
+      roles.current().onPromise(promise, nowNs);
     }
   }
 
-  /**
-   * A primary asks to admit a newcomer that holds its Admit record (P8 c). A request of another
-   * than the current primary, or for another than the current version, changes nothing; the asking
-   * node is told the current view.
-   */
+  /** Handles a primary's request to add a node that has appended its Admit record (P8c). */
   public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
-    Member from = request.from();
-    NodeWatch node = nodes.find(from.nodeId());
-    if (node == null
-        || node.report().incarnation() != from.incarnation()
-        || takeover.isStandingBy()) {
-      return;
-    }
-    boolean isOfNow =
-        request.version() == view.version()
-            && from.nodeId() == view.primaryId()
-            && view.names(from.nodeId(), from.incarnation())
-            && verdict.kind() != Verdict.Kind.REFUSE;
-    if (isOfNow) {
-      Member newcomer = request.newcomer();
-      NodeWatch watch = nodes.find(newcomer.nodeId());
-      grant(AdmissionRule.answer(view, newcomer, watch, register.id(), nowNs), nowNs);
-    } else {
-      teller.tell(node, view, nowNs);
-    }
+    roles.current().onAdmitRequest(request, nowNs);
   }
 
   /**
-   * The system on which a node runs says whether its process has ended: a hint, so that its silence
-   * need not be waited for. It may be wrong, and it may be missing.
+   * Handles a change of a node's liveness connection. It is only a hint that saves waiting for the
+   * failure-detection timeout, and may be wrong or missing.
    */
   public void onProcess(int nodeId, long incarnation, boolean hasEnded, long nowNs) {
     NodeWatch node = nodes.find(nodeId);
     if (node != null) {
       node.onProcess(incarnation, hasEnded);
       if (hasEnded) {
-        events.ended(nodeId, incarnation, nowNs);
+        parts.events().ended(nodeId, incarnation, nowNs);
       }
     }
   }
 
-  /**
-   * Time passes. To be called at least every {@code ownStallNs}, after all that has arrived was
-   * passed in.
-   */
+  /** Advances time. Call it at least every {@code ownStallNs}, after all received messages. */
   public void onTick(long nowNs) {
-    boolean isNew = suspicion.onTick(view, nowNs);
-    isNew |= progress.onTick(view, suspicion.audibleNs(nowNs), nowNs);
-    if (takeover.isStandingBy()) {
-      Takeover.Found found = takeover.onTick(registerCheck.find(view), nowNs);
-      note(takeover.isDecidedElsewhere() ? Verdict.KEEP : takeover.verdict(), nowNs);
-      View newest = takeover.newest(view);
-      unchangedSince = newest == view ? unchangedSince : newest.version();
-      view = newest;
-      if (found != null) {
-        goOn(found, GrantReason.TAKEN_OVER, nowNs);
-      }
-    } else if (isNew) {
-      decide(nowNs);
-    }
-    if (!takeover.isStandingBy()) {
-      wire.onTick(nowNs);
-    }
-    teller.onTick(view, nowNs);
-    notes.onTick(view, nowNs);
-    observers.onTick(view, nowNs);
+    boolean hasNewSuspect = suspicion.onTick(view(), nowNs);
+    hasNewSuspect |= parts.progress().onTick(view(), suspicion.audibleNs(nowNs), nowNs);
+    roles.current().onTick(hasNewSuspect, nowNs);
+    lastSeen.onTick(view(), nowNs);
+    Invariants.check(roles.isActive() == state().isActive(), "the role matches the state");
   }
 
   /**
-   * Carries out what an operator decided, which counts once.
+   * Shows what a forced promotion would do. Changes nothing.
+   *
+   * @param nodeId to promote, or -1 for the running node with the newest journal.
+   * @throws SpentDecisionException if the watchdog is not blocked.
+   * @throws IllegalArgumentException if the node is not configured.
+   * @throws IllegalStateException if the node is not running, or the state is about to change.
+   */
+  public PromotionPlan planPromotion(int nodeId, long nowNs) {
+    return operator.planPromotion(nodeId, nowNs);
+  }
+
+  /**
+   * Shows which moved directories, or moved register, are waiting to be accepted. Changes nothing.
+   *
+   * @param nodeIds to accept; empty for everything that has moved.
+   * @throws SpentDecisionException if there is nothing to accept.
+   * @throws IllegalStateException if the state is about to change.
+   */
+  public AcceptancePlan planAcceptance(Set<Integer> nodeIds) {
+    return AcceptancePlan.of(operator.requireBlocker(), nodeIds, view().version());
+  }
+
+  /** Like {@link #carryOut} for a decision from a plan, but only while the blocker persists. */
+  public boolean confirm(OperatorDecision decision, long nowNs) {
+    return operator.confirm(decision, nowNs);
+  }
+
+  /**
+   * Carries out an operator's decision, at most once (I5).
    *
    * @return false if a forced promotion has begun and is not complete, as with {@link #force}.
-   * @throws SpentDecisionException if it counts no longer, or nothing waits for it.
+   * @throws SpentDecisionException if the decision no longer applies.
    * @throws IllegalArgumentException if the node is not configured.
-   * @throws IllegalStateException if it cannot be carried out yet: say it again in a moment.
+   * @throws IllegalStateException if the decision may apply in a moment.
    */
   public boolean carryOut(OperatorDecision decision, long nowNs) {
-    takeover.checkThatNobodyElseDecides(decision, nowNs);
-    boolean isUnderWay =
-        decision.kind() == OperatorDecision.Kind.FORCE && decision.nodeId() == beingForcedId;
-    if (!isUnderWay && takeover.isStandingBy() && decision.version() > view.version()) {
-      throw new IllegalStateException(
-          "no node that is heard has kept version "
-              + decision.version()
-              + ": start the nodes, or give the version that this watchdog names");
-    }
-    boolean isServed = isServed(nowNs);
-    if (!isUnderWay) {
-      DecisionRule.check(
-          decision, unchangedSince, view, takeover.forcedNodeId(), isServed, verdict.isWaiting());
-    }
-    switch (decision.kind()) {
-      case ACCEPT -> {
-        if (takeover.isStandingBy()) {
-          takeover.accept(decision.nodeId(), nowNs);
-        } else {
-          fencing.accept(decision.nodeId());
-        }
-      }
-      case ACCEPT_REGISTER -> takeover.urge();
-      case FORCE -> {
-        if (!force(decision.nodeId(), nowNs)) {
-          return false;
-        }
-        if (decision.version() == OperatorDecision.UNNAMED) {
-          register.keep(register.ledger().forced(decision.nodeId()));
-        }
-      }
-    }
-    return true;
-  }
-
-  private boolean isServed(long nowNs) {
-    return view.version() > 0
-        && nodes.get(view.primaryId()).isAlive(view.incarnationOf(view.primaryId()), nowNs);
+    return operator.carryOut(decision, nowNs);
   }
 
   /**
-   * Makes a node primary alone, with a higher epoch, because an operator says so now (P9). What no
-   * longer counts then is told as an event. This register is the one that counts from then on, also
-   * if another one did until now (I8).
+   * Makes a node the primary and only member under a new ballot, whatever is lost (P9). This
+   * watchdog is the active one afterwards (I8).
    *
    * @return false if the node's process has to register first. The register was changed to allow
    *     that; call again until the result is true.
    * @throws IllegalArgumentException if the node is not configured. Nothing was changed.
-   * @throws IllegalStateException if the node sends no heartbeats. Nothing was changed.
+   * @throws IllegalStateException if the node is not running. Nothing was changed.
    */
   public boolean force(int nodeId, long nowNs) {
-    NodeWatch node = nodes.get(nodeId);
-    if (!node.isAlive(node.report().incarnation(), nowNs)) {
-      registerForForce(nodeId, nowNs);
-      return false;
-    }
-    String loss = ForceRule.whatMayBeLost(nodes, node);
-    Member primary = new Member(nodeId, node.report().incarnation());
-    goOn(takeover.forced(primary, nowNs), GrantReason.FORCED, nowNs);
-    events.forced(view, loss, nowNs);
-    return true;
-  }
-
-  /** Clears the way for a process that is running, but that no watchdog would register. */
-  private void registerForForce(int nodeId, long nowNs) {
-    if (takeover.isStandingBy() && takeover.isThere(nodeId, nowNs)) {
-      goOn(takeover.forced(null, nowNs), GrantReason.FORCED, nowNs);
-      beingForcedId = nodeId;
-    } else if (fencing.isWaiting(nodeId)) {
-      fencing.accept(nodeId);
-      acceptedByForceId = nodeId;
-    } else if (nodeId != beingForcedId && nodeId != acceptedByForceId) {
-      throw new IllegalStateException(
-          "node " + nodeId + " is not heard: start it before it is forced");
-    }
+    return operator.force(nodeId, nowNs);
   }
 
   /**
-   * Makes another member primary while all live (P11): away from a node, -1 for whichever is
-   * primary, and to a node, -1 for the one that holds most.
+   * Switches over to another member (P11).
    *
-   * @throws IllegalArgumentException if a node is not configured, or the primary is the right one.
-   * @throws IllegalStateException if it cannot be done now or here, with the reason.
+   * @param fromId the expected primary, or -1 for any.
+   * @param toId the new primary, or -1 for the most advanced hot standby.
+   * @throws IllegalArgumentException if a node is not configured, or does not have that role.
+   * @throws IllegalStateException if this watchdog cannot switch over now.
    */
   public void move(int fromId, int toId, long nowNs) {
-    if (takeover.isStandingBy()) {
-      throw new IllegalStateException("this watchdog stands by: move it where the other one runs");
-    }
-    Verdict now = judge(nowNs);
-    if (now.kind() != Verdict.Kind.KEEP) {
-      throw new IllegalStateException(
-          now.why().isEmpty() ? "a node is being judged: try again in a moment" : now.why());
-    }
-    if (fromId >= 0 && nodes.get(fromId).nodeId() != view.primaryId()) {
-      throw new IllegalArgumentException(
-          "node " + fromId + " is not primary: node " + view.primaryId() + " is");
-    }
-    if (!grant(MoveRule.judge(view, nodes, survivors, toId, nowNs), nowNs)) {
-      throw new IllegalStateException(
-          "another watchdog moved the register to version " + view.version() + ": look again");
-    }
+    requireActive().switchOver(fromId, toId, nowNs);
   }
 
   /**
-   * Raises the pair's version of the wire because an operator says so, without the processes named,
-   * one bit for each speaker's id.
+   * Raises the cluster's wire protocol version although some processes are down.
    *
-   * @throws IllegalArgumentException if that version is not the one that waits.
-   * @throws IllegalStateException if it cannot be done now or here, with the reason.
+   * @param without those processes, with one bit for each speaker id.
+   * @throws IllegalArgumentException if that version is not the pending one.
+   * @throws IllegalStateException if this watchdog cannot raise the version now.
    */
   public void raiseWire(int next, long without, long nowNs) {
-    if (takeover.isStandingBy()) {
-      throw new IllegalStateException("this watchdog stands by: say it where the other one runs");
+    requireActive().wire().raise(next, without, nowNs);
+  }
+
+  private ActiveRole requireActive() {
+    if (!roles.isActive()) {
+      throw new IllegalStateException(OperatorTexts.NOT_ACTIVE);
     }
-    wire.raise(next, without, nowNs);
+    return roles.active();
   }
 
-  /** A node follows a higher ballot, which is no cause for concern while the nodes keep a view. */
-  private void giveWay(long nowNs) {
-    standBy(Takeover.passedOver(register), "", nowNs);
-  }
-
-  private void standBy(Verdict refusal, long nowNs) {
-    standBy(refusal, refusal.why(), nowNs);
-  }
-
-  private void standBy(Verdict withoutAnswers, String why, long nowNs) {
-    takeover.standBy(withoutAnswers, nowNs);
-    wire.standBy();
-    events.standsBy(why, nowNs);
-  }
-
-  /** This register takes the place of every other one. */
-  private void goOn(Takeover.Found found, GrantReason why, long nowNs) {
-    register.takeOver(
-        found.registerId(), found.clusterId(), found.view(), found.former(), found.ledger());
-    takeover.end();
-    restartEpoch.onIssued();
-    fencing.startAnew();
-    goBy(found.view(), nowNs);
-    if (view.version() > 0) {
-      events.granted(view, why, view.primaryId(), nowNs);
-    }
-    note(Verdict.KEEP, nowNs);
-    verdict = Verdict.NOT_YET;
-  }
-
-  private void decide(long nowNs) {
-    Verdict next = judge(nowNs);
-    if (next.kind() == Verdict.Kind.GRANT) {
-      grant(next, nowNs);
-    } else {
-      note(next, nowNs);
-    }
-  }
-
-  private Verdict judge(long nowNs) {
-    if (takeover.isStandingBy()) {
-      return takeover.verdict();
-    }
-    NodeReport ahead = registerCheck.find(view);
-    if (ahead != null && register.read().version() > view.version()) {
-      goBy(register.read(), nowNs);
-      events.registerMoved(view, nowNs);
-      return Verdict.NOT_YET;
-    }
-    if (ahead != null) {
-      Verdict first =
-          view.version() == 0 ? firstStart.judge(register.id(), nowNs) : Verdict.NOT_YET;
-      boolean isRefused = first.kind() == Verdict.Kind.REFUSE;
-      standBy(isRefused ? first : RegisterCheck.refusal(ahead, view), nowNs);
-      return takeover.verdict();
-    }
-    return view.version() == 0
-        ? firstStart.judge(register.id(), nowNs)
-        : survivors.judge(view, register.former(), grantedAtNs, nowNs);
-  }
-
-  private boolean grant(Verdict next, long nowNs) {
-    List<Member> former = FormerMembers.after(view, register.former(), next.next());
-    boolean isKept = register.compareAndSet(view.version(), next.next(), former);
-    if (isKept) {
-      if (next.next().epoch() != view.epoch()) {
-        restartEpoch.onIssued();
-      }
-      view = next.next();
-      grantedAtNs = nowNs;
-      unchangedSince = next.reason() == GrantReason.ROLL_CALL ? unchangedSince : view.version();
-      onNewView(nowNs);
-      if (next.reason() == GrantReason.ADMITTED) {
-        suspicion.onAdmitted(nowNs);
-      }
-      events.granted(view, next.reason(), next.nodeId(), nowNs);
-      note(Verdict.KEEP, nowNs);
-    } else {
-      goBy(register.read(), nowNs);
-      events.registerMoved(view, nowNs);
-    }
-    // What else there is to decide is judged from the new view, at the next sign of life.
-    verdict = Verdict.NOT_YET;
-    return isKept;
-  }
-
-  /** A view that does not follow from the one before by this watchdog's own judgement. */
-  private void goBy(View found, long nowNs) {
-    view = found;
-    unchangedSince = view.version();
-    grantedAtNs = NodeWatch.NEVER;
-    onNewView(nowNs);
-  }
-
-  private void onNewView(long nowNs) {
-    beingForcedId = -1;
-    acceptedByForceId = -1;
-    teller.tellAll(view, nowNs);
-    sender.flush();
-    progress.restart(suspicion.audibleNs(nowNs), nowNs);
-  }
-
-  private void note(Verdict next, long nowNs) {
-    if (next.isWaiting() && !next.equals(verdict)) {
-      if (next.kind() == Verdict.Kind.WAIT) {
-        events.waitingFor(next.waitingFor(), next.why(), nowNs);
-      } else {
-        events.refused(next.why(), nowNs);
-      }
-    }
-    boolean wasTold = verdict.isWaiting();
-    if (wasTold && next.kind() == Verdict.Kind.KEEP) {
-      events.resumed(nowNs);
-    }
-    boolean isUndecided = wasTold && next.kind() == Verdict.Kind.NOT_YET;
-    verdict = isUndecided ? verdict : next;
-  }
-
-  /**
-   * Whether the next look may wait for a moment: each node that is heard at all was heard within
-   * half of {@code patienceFloorNs}.
-   */
+  /** Whether the caller may idle: no node is close to its failure-detection timeout. */
   public boolean isCalm(long nowNs) {
     return suspicion.isCalm(nowNs);
   }
 
-  /** Whether the next look is to follow at once: this one came too late to judge a silence. */
+  /** Whether the next tick must follow at once, because this one was too late to judge silence. */
   public boolean isPressing(long nowNs) {
     return suspicion.isPressing(nowNs);
   }
 
-  /** Whether another watchdog decides, or is to be followed by this one. */
+  /** The current state. */
+  public WatchdogState state() {
+    return parts.machine().state();
+  }
+
+  /** The deadline of the current state, which must have one. */
+  public long deadlineNs() {
+    return parts.machine().deadlineNs();
+  }
+
+  /** Why the watchdog is blocked, and the remedies. */
+  public Optional<Blocker> blocker() {
+    return parts.machine().blocker();
+  }
+
+  /** Whether this watchdog is in one of the standby states. */
   public boolean isStandingBy() {
-    return takeover.isStandingBy();
+    return !roles.isActive();
   }
 
-  /** The view in force, as far as this watchdog knows. */
+  /** The newest view that this watchdog knows of. */
   public View view() {
-    return view;
+    return parts.view().get();
   }
 
-  /** The pair's version of the wire, as far as this watchdog knows; 0 before the pair begins. */
+  /** The cluster's wire protocol version, or 0 before the first node has registered. */
   public int wireVersion() {
-    return takeover.isStandingBy() ? takeover.wireVersion() : register.ledger().wireVersion();
+    return roles.current().wireVersion();
   }
 
-  /** Those that only watch. */
+  /** The size and bound of every table that can grow (L3). */
+  public List<TableSize> tableSizes() {
+    Register register = parts.register();
+    List<TableSize> sizes = new ArrayList<>(roles.active().tableSizes());
+    if (!roles.isActive()) {
+      sizes.addAll(roles.current().tableSizes());
+    }
+    sizes.add(new TableSize("registrations", register.ledger().seats().size(), Ledger.MAX_SEATS));
+    sizes.add(new TableSize("former members", register.former().size(), nodes.all().length));
+    sizes.add(parts.registerCheck().tableSize());
+    return sizes;
+  }
+
+  /** The observers. */
   public Observers observers() {
-    return observers;
+    return roles.active().observers();
   }
 
-  /** What was last heard of a node, not to be kept; with incarnation 0 if it was never heard. */
+  /** A node's last heartbeat, with incarnation 0 if there was none. The object is reused. */
   public NodeReport report(int nodeId) {
     return nodes.get(nodeId).report();
   }
 
-  /** Whether a node is suspected, or beats without moving. */
+  /** Whether a node is suspected, or sends heartbeats without making progress. */
   public boolean isSuspected(int nodeId) {
     NodeWatch node = nodes.get(nodeId);
     return node.isSuspected() || node.isStuck();
   }
 
-  /** All that is known of a node, to be read only. */
+  /** The failure detector's state of a node, for reading only. */
   public NodeWatch node(int nodeId) {
     return nodes.get(nodeId);
   }

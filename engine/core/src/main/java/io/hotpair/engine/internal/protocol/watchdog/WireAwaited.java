@@ -5,39 +5,37 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The pair's version of the wire, and what keeps it from rising. Sets are of {@link SpeakerIds}.
+ * The cluster's wire protocol version, and the processes that keep it from rising. The sets have
+ * one bit for each of the {@link SpeakerIds}.
  *
- * @param next that some process speaks; the same as {@code version} where nothing is waited for.
- * @param away processes that have not said lately what they speak.
- * @param older processes that do not speak the next version.
+ * @param next the pending version, or the same as {@code version} if none is pending.
+ * @param away processes that have not reported their versions recently.
+ * @param older processes that do not support the pending version.
  */
 public record WireAwaited(int version, int next, long away, long older) {
-  /** Whether the pair is between two versions, so that each process may have either build. */
+  /** Whether an upgrade is in progress, so that any process can still be rolled back. */
   public boolean isWayBackOpen() {
     return next > version;
   }
 
-  /** Who is waited for, and why. */
+  /** The processes that the upgrade waits for, each with the reason. */
   public List<String> processes() {
     return speakers(away | older)
         .mapToObj(id -> SpeakerIds.name(id) + (has(away, id) ? " (away)" : " (older build)"))
         .toList();
   }
 
-  /** What is waited for, and what goes on, in one sentence. */
+  /** The state, impact and action, for a notice. */
   public String text() {
     String without = String.join(",", speakers(away).mapToObj(SpeakerIds::word).toList());
     String command = "hotpair wire " + next + " --without " + without;
-    return "version "
-        + next
-        + " of the wire waits for "
-        + String.join(", ", processes())
-        + ", and the way back to the older build is open: until then the pair's version is "
-        + version
-        + "; start the newer build there"
+    return BlockerTexts.format(
+            "The upgrade to wire protocol version %d is waiting for %s. The cluster stays at"
+                + " version %d, so a rollback is still possible. Start the newer build there.",
+            next, String.join(", ", processes()), version)
         + (away == 0
             ? ""
-            : "; if who is away is gone for good, run '" + command + "' on this host");
+            : " If the absent processes are gone for good, run '" + command + "' on this host.");
   }
 
   private static IntStream speakers(long set) {

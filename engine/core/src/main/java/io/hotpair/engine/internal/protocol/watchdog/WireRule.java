@@ -6,9 +6,9 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 
 /**
- * The pair's version of the wire (I4). It rises once every configured process speaks a newer one,
- * and only builds that speak it are let in; so whoever was away, with whichever build it had, finds
- * a pair that hears it. Allocates nothing while nothing changes.
+ * Keeps the cluster's wire protocol version (I4). The version rises once every configured process
+ * supports a newer one, and only builds that support it may register. So a process that returns
+ * with any accepted build can talk to all others. Allocates nothing while nothing changes.
  */
 final class WireRule {
   private final Register register;
@@ -16,14 +16,14 @@ final class WireRule {
   private final WatchdogEvents events;
   private final long freshNs;
   private final long configured;
-  private final Said[] said = new Said[SpeakerIds.LIMIT];
+  private final Supported[] supported = new Supported[SpeakerIds.LIMIT];
   private final long startedNs;
-  private long lookedAtNs;
+  private long checkedAtNs;
   private WireAwaited awaited = new WireAwaited(0, 0, 0, 0);
-  private WireAwaited told = awaited;
+  private boolean isReported = true;
 
-  /** What a process last said that it speaks. */
-  private static final class Said {
+  /** The versions that a process last reported. */
+  private static final class Supported {
     private long incarnation;
     private int oldest;
     private int newest;
@@ -39,20 +39,20 @@ final class WireRule {
     this.register = register;
     this.roster = roster;
     this.events = events;
-    freshNs = timings.takeoverPatienceNs(); // those that stand by ask four times in it
+    freshNs = timings.takeoverPatienceNs(); // Standbys poll four times in this period.
     startedNs = nowNs;
-    lookedAtNs = nowNs;
+    checkedAtNs = nowNs;
     long all = ((1L << roster.watchdogs()) - 1) << SpeakerIds.watchdog(0);
     for (int id = 0; id < SpeakerIds.LIMIT; id++) {
-      said[id] = new Said();
+      supported[id] = new Supported();
       all |= register.nodeIds().contains(id) || roster.observerIds().contains(id) ? 1L << id : 0;
     }
     configured = all;
   }
 
-  /** What an earlier process said may come late, and must not pass for what its successor can. */
+  /** A late message from an earlier process must not pass for its successor's. */
   void onSpeaks(int speaker, long incarnation, int oldest, int newest, long nowNs) {
-    Said last = said[speaker];
+    Supported last = supported[speaker];
     if (incarnation >= last.incarnation || !isHeard(speaker, nowNs)) {
       last.incarnation = incarnation;
       last.oldest = oldest;
@@ -61,76 +61,71 @@ final class WireRule {
     }
   }
 
-  /** From now on its build counts, not that of the process before it. */
-  void onLetIn(Claim claim, long incarnation, long nowNs) {
+  /** From now on the new process's build counts, not its predecessor's. */
+  void onRegistered(Claim claim, long incarnation, long nowNs) {
     onSpeaks(claim.nodeId(), incarnation, claim.wire().oldest(), claim.wire().newest(), nowNs);
   }
 
-  /** The pair's version once a process is let in: the first one and this watchdog choose it. */
+  /**
+   * The cluster's version once a process has registered. The first process and this watchdog choose
+   * it.
+   */
   int versionWith(Claim claim) {
     return version() != 0 ? version() : Math.min(claim.wire().newest(), roster.wire().newest());
   }
 
-  /** Why a process is not let in with its build; null if it is. */
+  /** Why a process's build cannot register, or null if it can. */
   String objection(Claim claim, long nowNs) {
     WireVersions own = claim.wire();
     String name = SpeakerIds.name(claim.nodeId()) + " (" + claim.home().label() + ")";
     String objection = own.objection(name, version());
     for (int id = 0; id < SpeakerIds.LIMIT && objection == null; id++) {
-      Said other = said[id];
+      Supported other = supported[id];
       boolean isThere = id != claim.nodeId() && isHeard(id, nowNs) && other.oldest <= version();
       if (isThere && (other.oldest > own.newest() || other.newest < own.oldest())) {
         objection =
-            name
-                + " speaks "
-                + own
-                + ", and "
-                + SpeakerIds.name(id)
-                + " speaks "
-                + new WireVersions(other.oldest, other.newest)
-                + ", so they would not hear each other: give the older of them a build that speaks "
-                + version();
+            RejectionTexts.noCommonWire(
+                claim, id, new WireVersions(other.oldest, other.newest), version());
       }
     }
     return objection;
   }
 
-  /** Time passes for the watchdog that decides. */
+  /** Raises the version when possible. Only the active watchdog calls this. */
   void onTick(long nowNs) {
-    if (nowNs - lookedAtNs < freshNs / 8 || version() == 0) {
+    if (nowNs - checkedAtNs < freshNs / 8 || version() == 0) {
       return;
     }
-    lookedAtNs = nowNs;
-    look(nowNs);
+    checkedAtNs = nowNs;
+    update(nowNs);
     if (awaited.isWayBackOpen() && (awaited.away() | awaited.older()) == 0) {
       rise(nowNs);
     }
-    // Right after its start all are away, for all that this watchdog knows.
-    if (nowNs - startedNs >= freshNs && awaited != told) {
-      tell(nowNs);
+    // Just after the start, every process would be reported as absent.
+    if (nowNs - startedNs >= freshNs && !isReported) {
+      report(nowNs);
     }
   }
 
   /**
-   * An operator says that processes which are away need not be waited for. It names the version, so
-   * it counts once (I5).
+   * Raises the version without absent processes, on an operator's request. The request names the
+   * version, so it counts once (I5).
    *
-   * @throws SpentDecisionException if the pair has that version.
-   * @throws IllegalArgumentException if it cannot be the next one.
-   * @throws IllegalStateException if others are waited for, too.
+   * @throws SpentDecisionException if the cluster already has that version.
+   * @throws IllegalArgumentException if that version is not pending.
+   * @throws IllegalStateException if the upgrade also waits for other processes.
    */
   void raise(int next, long without, long nowNs) {
     if (next <= version()) {
       throw new SpentDecisionException(
-          "the pair's version of the wire is " + version() + " already");
+          "the cluster already uses wire protocol version " + version());
     }
-    look(nowNs);
+    update(nowNs);
     if (version() == 0 || next != awaited.next()) {
       throw new IllegalArgumentException(
-          "no process waits for version "
+          "wire protocol version "
               + next
-              + " of the wire: 'hotpair status' names the one"
-              + " that waits, once a newer build runs");
+              + " is not pending. Once a newer build runs, 'hotpair status' shows the pending version");
     }
     if (awaited.older() != 0 || (awaited.away() & ~without) != 0) {
       throw new IllegalStateException(awaited.text());
@@ -140,16 +135,16 @@ final class WireRule {
 
   private void rise(long nowNs) {
     register.keep(register.ledger().withWire(awaited.next()));
-    look(nowNs);
-    tell(nowNs);
+    update(nowNs);
+    report(nowNs);
   }
 
-  private void tell(long nowNs) {
-    told = awaited;
+  private void report(long nowNs) {
+    isReported = true;
     events.wire(awaited, nowNs);
   }
 
-  private void look(long nowNs) {
+  private void update(long nowNs) {
     onSpeaks(roster.speakerId(), 0, roster.wire().oldest(), roster.wire().newest(), nowNs);
     int version = version();
     long away = 0;
@@ -157,7 +152,7 @@ final class WireRule {
     for (int id = 0; id < SpeakerIds.LIMIT; id++) {
       if (WireAwaited.has(configured, id)) {
         away |= isHeard(id, nowNs) ? 0 : 1L << id;
-        older |= isHeard(id, nowNs) && said[id].newest <= version ? 1L << id : 0;
+        older |= isHeard(id, nowNs) && supported[id].newest <= version ? 1L << id : 0;
       }
     }
     boolean isAnyNewer = (away | older) != configured;
@@ -174,16 +169,17 @@ final class WireRule {
         || away != awaited.away()
         || older != awaited.older()) {
       awaited = new WireAwaited(version, next, away, older);
+      isReported = false;
     }
   }
 
-  /** Another watchdog decides, and says what is waited for; this one says it anew after that. */
-  void standBy() {
-    told = null;
+  /** Makes the next tick in the active role report the status again. */
+  void onStepDown() {
+    isReported = false;
   }
 
   private boolean isHeard(int speaker, long nowNs) {
-    return said[speaker].newest != 0 && nowNs - said[speaker].atNs < freshNs;
+    return supported[speaker].newest != 0 && nowNs - supported[speaker].atNs < freshNs;
   }
 
   private int version() {

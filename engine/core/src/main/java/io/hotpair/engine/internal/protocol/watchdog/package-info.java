@@ -1,6 +1,7 @@
 /**
- * The watchdog's judgement (P1, P7, P8c and P9): which view comes next. Who is suspected meanwhile,
- * the package {@code suspicion} says. Reports and the time go in; views to tell and events come
- * out. No threads, sockets, files, clocks or chance may ever be used here.
+ * The watchdog's rules: which watchdog is active, which processes may register, and which view
+ * comes next. Start at {@code WatchdogProtocol} and {@code WatchdogState}. Failure detection is in
+ * the package {@code suspicion}. This code uses no threads, sockets, files, clocks or randomness,
+ * so the simulator can run it.
  */
 package io.hotpair.engine.internal.protocol.watchdog;

@@ -115,6 +115,6 @@ class AdmissionTest {
     ask(1, 1);
     assertEquals(1, cluster.view().version());
     cluster.run(1_000 * MS);
-    assertTrue(cluster.hasEvent("refused the register is at version 1, epoch 1, but node 1"));
+    assertTrue(cluster.hasEvent("refused REGISTER_BEHIND"));
   }
 }

@@ -58,8 +58,7 @@ class ColdStartTest {
     cluster.run(1_000 * MS);
     assertTrue(cluster.hasEvent("granted 3 ROLL_CALL"));
     assertEquals(3, cluster.view().version());
-    assertTrue(
-        cluster.hasEvent("waiting [0] it came back and went silent"), cluster.events.toString());
+    assertTrue(cluster.hasEvent("waiting [0] NODES_UNRESPONSIVE"), cluster.events.toString());
     cluster.node(0).restart();
     cluster.run(MS);
     assertEquals(new View(5, 2, 0, FakeCluster.members(cluster.node(0))), cluster.view());
@@ -119,8 +118,8 @@ class ColdStartTest {
         cluster.hasEvent(
             "forced "
                 + forced.version()
-                + " everything behind epoch 1, sequence 40 that node 0 does not hold; node 1"
-                + " holds up to epoch 1, sequence 60; node 2 was last heard to hold no more"),
+                + " Any operation after epoch 1, sequence 40 is LOST. Node 1 has operations up to"
+                + " epoch 1, sequence 60. Node 2 had none at its last report."),
         cluster.events.toString());
   }
 

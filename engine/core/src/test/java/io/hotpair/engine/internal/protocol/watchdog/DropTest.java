@@ -155,7 +155,7 @@ class DropTest {
     cluster.node(0).restart();
     cluster.run(1_000 * MS);
     assertEquals(before, cluster.view());
-    assertTrue(cluster.hasEvent("waiting [1] they are members"), cluster.events.toString());
+    assertTrue(cluster.hasEvent("waiting [1] MEMBERS_MISSING"), cluster.events.toString());
   }
 
   @Test
@@ -211,9 +211,7 @@ class DropTest {
     cluster.node(1).kill();
     cluster.run(1_000 * MS);
     assertEquals(2, cluster.view().version());
-    assertTrue(
-        cluster.hasEvent("refused the register is at version 2, epoch 1, but node 0 has seen"),
-        cluster.events.toString());
+    assertTrue(cluster.hasEvent("refused REGISTER_BEHIND"), cluster.events.toString());
     cluster.watchdog.force(0, cluster.nowNs);
     View forced = cluster.view();
     assertTrue(forced.isForced() && forced.version() > 9 && forced.epoch() > 4, forced.toString());

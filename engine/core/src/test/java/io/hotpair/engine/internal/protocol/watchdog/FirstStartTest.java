@@ -40,7 +40,8 @@ class FirstStartTest {
     assertEquals(View.NONE, cluster.view());
     assertTrue(
         cluster.hasEvent(
-            "refused this register is new, but node 1 has a journal (last epoch 4, sequence 900)"),
+            "refused JOURNAL_WITHOUT_REGISTER: The register is new, but node 1 already has a journal"
+                + " up to epoch 4, sequence 900."),
         cluster.events.toString());
     assertEquals(1, cluster.countEvents("refused"));
   }

@@ -76,7 +76,7 @@ class LongLivedStandbyTest {
 
   @Test
   void shouldKeepTheHighestViewAndItsNewcomerWhileItForgetsProcesses() {
-    Promises promises = new Promises();
+    Promises promises = new Promises(MS);
     KeptView kept = site.directories[0].kept;
     Promise admitting = new Promise(site.node(0).claim(), 1, 0, kept, new Member(2, 9));
     promises.add(admitting, 0);

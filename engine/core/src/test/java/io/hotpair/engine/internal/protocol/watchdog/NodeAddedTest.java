@@ -40,13 +40,13 @@ class NodeAddedTest {
     View pair = site.view();
     FakeProcess added = site.start(2, new FakeDirectory(new FakeHost("host-2"), "/node-2"));
     site.run(SECOND);
-    assertTrue(added.refusal.contains("knows nodes [0, 1] only"), added.refusal);
+    assertTrue(added.refusal.contains("list only nodes [0, 1]"), added.refusal);
 
     site.register.list(2);
     site.startWatchdog();
     site.run(SECOND);
     assertEquals(pair, site.view());
-    assertTrue(added.refusal.contains("does not know node 2"), added.refusal);
+    assertTrue(added.refusal.contains("do not list node 2"), added.refusal);
 
     for (int id = 0; id < 2; id++) {
       site.kill(id);

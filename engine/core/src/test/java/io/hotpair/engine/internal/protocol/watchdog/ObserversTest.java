@@ -72,7 +72,7 @@ class ObserversTest {
     FakeProcess second = watch(site, OBSERVER, new FakeDirectory(away, "/other"));
     site.run(SECOND);
     assertEquals(0, second.incarnation);
-    assertTrue(second.refusal.contains("observer 5 is there already"), second.refusal);
+    assertTrue(second.refusal.contains("Observer 5 is already running"), second.refusal);
     assertEquals(site.view(), first.view);
   }
 

@@ -47,7 +47,7 @@ class OperatorWordTest {
     FakeSite site = FakeSite.whole(2);
     site.startWatchdog();
     site.run(10 * MS);
-    assertSpent(site, FORCE, "carries on");
+    assertSpent(site, FORCE, "the primary is serving");
     assertTrue(site.isWhole());
   }
 
@@ -69,7 +69,7 @@ class OperatorWordTest {
     site.startWatchdog();
     site.start(1);
     site.run(SECOND);
-    assertSpent(site, FORCE, "give --force 1@" + site.view().version());
+    assertSpent(site, FORCE, "hotpair promote --node 1");
   }
 
   @Test
@@ -83,7 +83,7 @@ class OperatorWordTest {
     site.startAll();
     site.run(SECOND);
     long version = site.view().version();
-    assertTrue(site.hasEvent("refused", "--force 0@" + version), site.events.toString());
+    assertTrue(site.hasEvent("refused", "hotpair promote"), site.events.toString());
     site.startWatchdog();
     site.run(100 * MS);
     assertTrue(site.view().version() > version, "the roll is called again");
@@ -96,12 +96,12 @@ class OperatorWordTest {
   void shouldNotForceForAnotherVersion() {
     FakeSite site = FakeSite.whole(2);
     long version = site.view().version();
-    assertSpent(site, new OperatorDecision(Kind.FORCE, 1, version - 1), "it was made for version");
+    assertSpent(site, new OperatorDecision(Kind.FORCE, 1, version - 1), "was made for view");
     site.watchdog.carryOut(new OperatorDecision(Kind.FORCE, 1, version), site.nowNs);
     site.run(SECOND);
     assertTrue(site.node(1).isPrimary());
     assertTrue(site.isWhole());
-    assertSpent(site, new OperatorDecision(Kind.FORCE, 1, version), "it was made for version");
+    assertSpent(site, new OperatorDecision(Kind.FORCE, 1, version), "was made for view");
   }
 
   @Test

@@ -71,18 +71,20 @@ final class RecordedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void waitingFor(List<Integer> nodeIds, String why, long atNs) {
-    lines.add("waiting " + nodeIds + " " + why);
+  public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
+    lines.add("state " + to);
   }
 
   @Override
-  public void refused(String why, long atNs) {
-    lines.add("refused " + why);
+  public void blocked(Blocker blocker, long atNs) {
+    List<Integer> awaited = blocker.reason().awaitedNodeIds();
+    String kind = awaited.isEmpty() ? "refused " : "waiting " + awaited + " ";
+    lines.add(kind + BlockerTexts.describe(blocker));
   }
 
   @Override
-  public void standsBy(String why, long atNs) {
-    lines.add("standby " + why);
+  public void standsBy(Reason cause, long atNs) {
+    lines.add("standby " + cause.code());
   }
 
   @Override

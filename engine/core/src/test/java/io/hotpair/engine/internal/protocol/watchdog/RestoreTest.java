@@ -97,7 +97,7 @@ class RestoreTest {
     site.startWatchdog();
     site.start(1);
     site.run(20 * MS);
-    assertTrue(site.hasEvent("not the newest register"), site.events.toString());
+    assertTrue(site.hasEvent("REGISTER_BEHIND"), site.events.toString());
   }
 
   @Test
@@ -138,7 +138,7 @@ class RestoreTest {
     }
     site.startAll();
     site.run(SECOND);
-    assertTrue(site.hasEvent("refused", "--force NODE@0"), site.events.toString());
+    assertTrue(site.hasEvent("refused", "NO_STORED_VIEW"), site.events.toString());
     assertFalse(site.hasEvent("--create"), site.events.toString());
   }
 }

@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.protocol.View;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -150,18 +151,25 @@ class TakeoverTest {
     site.startAll();
     site.run(5 * SECOND);
     assertEquals(version, site.view().version(), "the other one may have granted views");
-    assertTrue(site.hasEvent("refused", "--force NODE@" + version), site.events.toString());
+    assertTrue(
+        site.hasEvent("refused", "REGISTER_SUPERSEDED", "hotpair promote"), site.events.toString());
     site.startWatchdog();
     assertForced(site, version);
   }
 
   @Test
   void shouldAdviseToCreateARegisterOnlyInPlaceOfACopyThatNeverGrantedAView() {
-    MemoryRegister unused = new FakeSite(2).register.copiedElsewhere();
-    MemoryRegister used = FakeSite.whole(2).register.copiedElsewhere();
+    assertEquals(new Remedy.CreateRegister(), lastRemedyForCopy(new FakeSite(2)));
+    assertEquals(new Remedy.AcceptRegister(), lastRemedyForCopy(FakeSite.whole(2)));
+  }
 
-    assertTrue(Takeover.unknown(unused).why().contains("--create"));
-    assertFalse(Takeover.unknown(used).why().contains("--create"));
+  private static Remedy lastRemedyForCopy(FakeSite site) {
+    site.killAll();
+    site.register = site.register.copiedElsewhere();
+    site.startWatchdog();
+    site.run(SECOND);
+    List<Remedy> remedies = site.watchdog.blocker().orElseThrow().remedies();
+    return remedies.get(remedies.size() - 1);
   }
 
   /** New hosts, a backup, a copy for a test: one word for all of it. */
@@ -270,7 +278,6 @@ class TakeoverTest {
   @Test
   void shouldSayHowToGoOnWhereOnlyThePrimaryIsLeft() {
     FakeSite site = FakeSite.whole(2);
-    long version = site.view().version();
     site.kill(1);
     loseRegister(site);
     site.run(SECOND);
@@ -281,6 +288,6 @@ class TakeoverTest {
         assertThrows(SpentDecisionException.class, () -> site.watchdog.carryOut(force, site.nowNs))
             .getMessage();
 
-    assertTrue(said.endsWith("--force 0@" + version), said);
+    assertTrue(said.endsWith("'hotpair promote --node 0'"), said);
   }
 }

@@ -35,7 +35,7 @@ class WhoIsWhoTest {
     assertEquals(view, site.view());
     assertTrue(first.isPrimary());
     assertEquals(0, second.incarnation);
-    assertTrue(second.refusal.contains("node 0 is there already"), second.refusal);
+    assertTrue(second.refusal.contains("Node 0 is already running"), second.refusal);
     assertTrue(second.refusal.contains("process " + first.processId), second.refusal);
     assertTrue(second.refusal.contains("process " + second.processId), second.refusal);
   }
@@ -67,7 +67,7 @@ class WhoIsWhoTest {
       assertEquals(1, site.view().members().size());
       assertFalse(process.isPrimary());
       assertTrue(
-          site.hasEvent("last served as", "(/node-0)", "(" + wrong.path + ")", "--accept 0@"),
+          site.hasEvent("last served as", "(/node-0)", "(" + wrong.path + ")"),
           site.events.toString());
       assertFalse(site.node(1).isPrimary());
     }
@@ -96,7 +96,7 @@ class WhoIsWhoTest {
     long epoch = site.view().epoch();
     site.run(2 * SECOND);
     assertEquals(epoch, site.view().epoch(), site.events.toString());
-    assertTrue(site.hasEvent("refused", "node 0", "--force 0@"), site.events.toString());
+    assertTrue(site.hasEvent("refused", "node 0", "hotpair promote"), site.events.toString());
   }
 
   @Test
@@ -111,7 +111,7 @@ class WhoIsWhoTest {
     long epoch = site.view().epoch();
     site.run(2 * SECOND);
     assertEquals(epoch, site.view().epoch());
-    assertTrue(site.hasEvent("refused", "--force"), site.events.toString());
+    assertTrue(site.hasEvent("refused", "hotpair promote"), site.events.toString());
     View view = site.view();
     site.watchdog.carryOut(
         new OperatorDecision(OperatorDecision.Kind.FORCE, 0, view.version()), site.nowNs);
@@ -129,7 +129,8 @@ class WhoIsWhoTest {
     site.startAll();
     site.run(SECOND);
     assertFalse(site.node(0).isPrimary());
-    assertTrue(site.hasEvent("refused", "made anew", "--force 0@"), site.events.toString());
+    assertTrue(
+        site.hasEvent("refused", "DIRECTORY_RECREATED", "hotpair promote"), site.events.toString());
   }
 
   @Test
@@ -147,7 +148,8 @@ class WhoIsWhoTest {
       other.terms = others[i];
       site.run(SECOND);
       assertEquals(0, other.incarnation);
-      assertTrue(other.refusal.contains("node 1 has " + names[i] + "; the pair"), other.refusal);
+      assertTrue(
+          other.refusal.contains("Node 1 has " + names[i] + ", but the cluster"), other.refusal);
       assertTrue(site.node(0).isPrimary());
     }
   }
@@ -174,7 +176,7 @@ class WhoIsWhoTest {
     Terms before = site.register.ledger().terms();
     site.processes.forEach(process -> process.terms = new Terms(511, 64, 64));
     site.run(2 * SECOND);
-    assertTrue(site.hasEvent("turned away", "may hold operations"), site.events.toString());
+    assertTrue(site.hasEvent("turned away", "may contain operations"), site.events.toString());
     assertEquals(before, site.register.ledger().terms());
     site.processes.forEach(process -> process.terms = before);
     site.run(2 * SECOND);
@@ -261,7 +263,7 @@ class WhoIsWhoTest {
     FakeProcess clone = site.start(0, site.directories[0].copiedTo(SPARE, "/node-0"));
     site.run(2 * SECOND);
     assertFalse(clone.isPrimary());
-    assertTrue(clone.refusal.contains("--accept 0@" + site.view().version()), clone.refusal);
+    assertTrue(clone.refusal.contains("hotpair accept"), clone.refusal);
     site.watchdog.carryOut(
         new OperatorDecision(OperatorDecision.Kind.ACCEPT, 0, site.view().version()), site.nowNs);
     site.run(SECOND);

@@ -20,7 +20,7 @@ class WhyNobodyServesTest {
     FakeProcess first = site.start(0);
     site.run(500 * MS);
     String why = told(site, first);
-    assertTrue(why.startsWith("the pair waits for nodes [1], because "), why);
+    assertTrue(why.startsWith("FIRST_START_INCOMPLETE: ") && why.contains("node 1"), why);
 
     site.start(1);
     site.run(500 * MS);

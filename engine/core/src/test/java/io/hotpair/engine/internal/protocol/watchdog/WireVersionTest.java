@@ -152,7 +152,7 @@ class WireVersionTest {
     assertTrue(replace(1, FOUR).isMember());
     assertEquals(5, version());
     String why = replace(0, SIX).refusal;
-    assertTrue(why.contains("node 1 speaks version 4 of the wire, so they would not hear"), why);
+    assertTrue(why.contains("node 1 supports version 4, so they cannot communicate"), why);
     replace(0, FIVE);
     replace(1, FIVE);
     assertTrue(replace(0, SIX).isMember());
@@ -175,7 +175,7 @@ class WireVersionTest {
     long registerId = site.register.id();
     replaceWatchdog(Roster.alone(SIX));
     assertTrue(site.watchdog.isStandingBy());
-    assertTrue(site.hasEvent("refused watchdog 0 speaks versions 5 to 6"), site.events::toString);
+    assertTrue(site.hasEvent("refused WIRE_UNSUPPORTED"), site.events::toString);
     assertThrows(IllegalArgumentException.class, () -> site.watchdog.force(0, site.nowNs));
     assertEquals(registerId, site.register.id());
   }

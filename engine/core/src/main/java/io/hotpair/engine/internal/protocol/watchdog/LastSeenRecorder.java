@@ -10,37 +10,38 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Notes in the register, each second, what the members were heard to have (I2). Nothing waits for
- * it: what a member committed in the last second is known to its journal only.
+ * Records the members' commit positions in the register once a second, so that a cold start can
+ * detect a directory that was rolled back (I2). Nothing waits for these writes, so the last second
+ * of commits is known to the journals only.
  */
-final class Notes {
+final class LastSeenRecorder {
   private final Register register;
   private final NodeTable nodes;
   private final long intervalNs;
-  private long notedAtNs;
+  private long recordedAtNs;
 
-  Notes(Register register, NodeTable nodes, long intervalNs, long nowNs) {
+  LastSeenRecorder(Register register, NodeTable nodes, long intervalNs, long nowNs) {
     this.register = register;
     this.nodes = nodes;
     this.intervalNs = intervalNs;
-    notedAtNs = nowNs;
+    recordedAtNs = nowNs;
   }
 
   void onTick(View view, long nowNs) {
-    if (nowNs - notedAtNs < intervalNs) {
+    if (nowNs - recordedAtNs < intervalNs) {
       return;
     }
-    notedAtNs = nowNs;
+    recordedAtNs = nowNs;
     for (Member member : view.members()) {
       NodeWatch node = nodes.get(member.nodeId());
-      // Only a member that has taken the view up is known to be on the way that counts.
-      if (FormerMembers.isTakenUp(view, node.report())) {
-        note(member, node.report());
+      // Until a member has installed the view, its journal may belong to a discarded history.
+      if (FormerMembers.isInstalled(view, node.report())) {
+        store(member, node.report());
       }
     }
   }
 
-  private void note(Member member, NodeReport report) {
+  private void store(Member member, NodeReport report) {
     Home home = register.ledger().home(member);
     LastSeen before = register.lastSeen(member.nodeId());
     LastSeen now =

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Three processes of node 1: the member 5, 7 in another directory, and 8 in that of the member. */
-class PrecedenceTest {
+class ProcessPrecedenceTest {
   private static final long NOW_NS = 1_000_000_000;
   private static final long LATER_NS = 2 * NOW_NS;
   private static final Member OTHER = new Member(0, 2);
@@ -22,9 +22,9 @@ class PrecedenceTest {
   private static final View WITHOUT_IT = new View(4, 1, 0, List.of(OTHER));
 
   private final MemoryRegister register = new MemoryRegister(0, 1);
-  private final Precedence precedence = new Precedence(register);
+  private final ProcessPrecedence precedence = new ProcessPrecedence(register);
 
-  PrecedenceTest() {
+  ProcessPrecedenceTest() {
     register.keep(register.ledger().with(List.of(seat(5, 10), seat(7, 11), seat(8, 10))));
   }
 
@@ -42,34 +42,34 @@ class PrecedenceTest {
 
   @Test
   void shouldListenToTheMemberAsLongAsItSpeaks() {
-    assertFalse(precedence.isHeard(heardAs(5), 7, WITH_IT, NOW_NS));
-    assertTrue(precedence.isHeard(heardAs(5), 7, WITH_IT, LATER_NS), "the member is silent");
-    assertTrue(precedence.isHeard(heardAs(7), 5, WITH_IT, NOW_NS), "it speaks again");
+    assertFalse(precedence.counts(heardAs(5), 7, WITH_IT, NOW_NS));
+    assertTrue(precedence.counts(heardAs(5), 7, WITH_IT, LATER_NS), "the member is silent");
+    assertTrue(precedence.counts(heardAs(7), 5, WITH_IT, NOW_NS), "it speaks again");
   }
 
   @Test
   void shouldTakeTheMemberForDeadOnceItsDirectoryIsTakenOver() {
-    assertTrue(precedence.isHeard(heardAs(5), 8, WITH_IT, NOW_NS));
-    assertFalse(precedence.isHeard(heardAs(8), 5, WITH_IT, NOW_NS));
+    assertTrue(precedence.counts(heardAs(5), 8, WITH_IT, NOW_NS));
+    assertFalse(precedence.counts(heardAs(8), 5, WITH_IT, NOW_NS));
   }
 
   @Test
   void shouldListenToTheLatestOfANodeThatIsNoMember() {
-    assertTrue(precedence.isHeard(heardAs(5), 7, WITHOUT_IT, NOW_NS));
-    assertFalse(precedence.isHeard(heardAs(7), 5, WITHOUT_IT, NOW_NS));
+    assertTrue(precedence.counts(heardAs(5), 7, WITHOUT_IT, NOW_NS));
+    assertFalse(precedence.counts(heardAs(7), 5, WITHOUT_IT, NOW_NS));
   }
 
   @Test
   void shouldNotListenToAReplacedProcessWhosePlaceIsForgotten() {
     NodeWatch unheard = new NodeWatch(1, FakeCluster.timings(), NOW_NS);
-    assertFalse(precedence.isHeard(unheard, 4, View.NONE, NOW_NS));
-    assertTrue(precedence.isHeard(unheard, 5, View.NONE, NOW_NS), "its place is known");
+    assertFalse(precedence.counts(unheard, 4, View.NONE, NOW_NS));
+    assertTrue(precedence.counts(unheard, 5, View.NONE, NOW_NS), "its place is known");
   }
 
   @Test
   void shouldNotListenToWhomOnlyTheRegisterBeforeAMoveLetIn() {
-    assertTrue(precedence.isHeard(heardAs(8), 9, WITHOUT_IT, NOW_NS));
+    assertTrue(precedence.counts(heardAs(8), 9, WITHOUT_IT, NOW_NS));
     register.takeOver(2L << 32, 7, register.read(), List.of(), register.ledger());
-    assertFalse(precedence.isHeard(heardAs(8), 9, WITHOUT_IT, NOW_NS));
+    assertFalse(precedence.counts(heardAs(8), 9, WITHOUT_IT, NOW_NS));
   }
 }

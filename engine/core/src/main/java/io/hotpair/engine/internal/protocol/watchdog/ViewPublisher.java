@@ -7,51 +7,53 @@ import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Tells the view to every node that was heard, in the incarnation last heard: at once, again and
- * again until its heartbeat carries the version, and then slowly, as a sign of life (P1, P2).
+ * Sends the view to the latest known process of each node: at once, repeatedly until its heartbeat
+ * carries the version, and then slowly as the watchdog's own heartbeat (P1, P2).
  */
-final class ViewTeller {
+final class ViewPublisher {
   private final NodeTable nodes;
   private final ViewSender sender;
   private final WatchdogEvents events;
-  private final long tellIntervalNs;
+  private final long resendIntervalNs;
   private final long keepAliveIntervalNs;
-  private final long[] toldAtNs = new long[NodeIds.MAX];
+  private final long[] sentAtNs = new long[NodeIds.MAX];
   private final long[] adoptedVersions = new long[NodeIds.MAX];
 
-  ViewTeller(NodeTable nodes, ViewSender sender, WatchdogEvents events, WatchdogTimings timings) {
+  ViewPublisher(
+      NodeTable nodes, ViewSender sender, WatchdogEvents events, WatchdogTimings timings) {
     this.nodes = nodes;
     this.sender = sender;
     this.events = events;
-    tellIntervalNs = timings.tellIntervalNs();
+    resendIntervalNs = timings.tellIntervalNs();
     keepAliveIntervalNs = timings.keepAliveIntervalNs();
   }
 
-  void tellAll(View view, long nowNs) {
+  void sendToAll(View view, long nowNs) {
     for (NodeWatch node : nodes.all()) {
       if (node.isHeard()) {
-        tell(node, view, nowNs);
+        send(node, view, nowNs);
       }
     }
   }
 
-  void tell(NodeWatch node, View view, long nowNs) {
-    toldAtNs[node.nodeId()] = nowNs;
+  void send(NodeWatch node, View view, long nowNs) {
+    sentAtNs[node.nodeId()] = nowNs;
     sender.tell(view, node.nodeId(), node.report().incarnation());
   }
 
   void onTick(View view, long nowNs) {
     for (NodeWatch node : nodes.all()) {
       if (node.isHeard()) {
-        boolean isPatient = node.report().version() >= view.version() || node.isSuspected();
-        if (nowNs - toldAtNs[node.nodeId()] >= (isPatient ? keepAliveIntervalNs : tellIntervalNs)) {
-          tell(node, view, nowNs);
+        boolean isUnhurried = node.report().version() >= view.version() || node.isSuspected();
+        if (nowNs - sentAtNs[node.nodeId()]
+            >= (isUnhurried ? keepAliveIntervalNs : resendIntervalNs)) {
+          send(node, view, nowNs);
         }
       }
     }
   }
 
-  /** A heartbeat was taken over. */
+  /** Handles a heartbeat that the failure detector has accepted. */
   void onReport(NodeWatch node, View view, long nowNs) {
     long version = node.report().version();
     if (version != adoptedVersions[node.nodeId()]) {

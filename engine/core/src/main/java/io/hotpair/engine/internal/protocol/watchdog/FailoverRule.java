@@ -8,34 +8,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Drops dead members while one is alive (P7), leaves it to {@link ColdStart} when none is, and
- * otherwise waits.
+ * Drops dead members while at least one is alive (P7), and leaves a view without live members to
+ * {@link ColdStart}.
  *
- * <p>Alive means: not found dead, and read again after the last of the others was found dead. What
- * is read may have waited in a socket, so it may still be that a node is dropped in favour of one
- * that died with it; {@link FormerMembers} makes that harmless.
+ * <p>A survivor must have sent a heartbeat around or after the time when the last of the others was
+ * found dead. That heartbeat may have waited in a socket, so the survivor may be dead too. {@link
+ * FormerMembers} makes that harmless.
  */
-final class Survivors {
+final class FailoverRule {
   private final NodeTable nodes;
   private final ColdStart coldStart;
   private final long signOfLifeNs;
   private SuccessorPreference preference = SuccessorPreference.NONE;
 
   /**
-   * A survivor that was heard no longer than {@code signOfLifeNs} before another was found dead
-   * counts as alive: its next heartbeat need not be waited for, as the system may keep the cores
-   * busy with what the dead one left. If it is dead as well, no answer is lost (former members).
+   * A heartbeat up to {@code signOfLifeNs} before another member was found dead shows that its
+   * sender is alive. Waiting for the next one would slow the failover, because cleaning up the dead
+   * process may keep the host's cores busy.
    */
-  Survivors(NodeTable nodes, ColdStart coldStart, long signOfLifeNs) {
+  FailoverRule(NodeTable nodes, ColdStart coldStart, long signOfLifeNs) {
     this.nodes = nodes;
     this.coldStart = coldStart;
     this.signOfLifeNs = signOfLifeNs;
   }
 
-  /**
-   * {@code grantedAtNs} is when this watchdog granted the view; {@link NodeWatch#NEVER} if another
-   * did.
-   */
+  /** {@code grantedAtNs} is when this watchdog granted the view, or {@link NodeWatch#NEVER}. */
   Verdict judge(View view, List<Member> former, long grantedAtNs, long nowNs) {
     long evidenceNs = NodeWatch.NEVER;
     int dead = 0;
@@ -72,7 +69,7 @@ final class Survivors {
       }
     }
     if (mostAdvanced == null) {
-      return Verdict.NOT_YET;
+      return new Verdict.Pending(kept);
     }
     for (Member member : kept) {
       if (member.nodeId() == view.primaryId()) {
@@ -86,12 +83,12 @@ final class Survivors {
     preference = value;
   }
 
-  /** Why a member is not to be made primary on purpose; empty if it may be. */
+  /** Why a member must not be the target of a switchover; empty if it may be. */
   String objection(int nodeId) {
     return preference.objection(nodeId);
   }
 
-  /** Who holds more has less to wait for; only then the preference counts. */
+  /** The more advanced node has less to catch up on. The preference only breaks ties. */
   boolean isBetter(NodeWatch node, NodeWatch other) {
     return isAhead(node, other)
         || (!isAhead(other, node) && preference.isPreferred(node.nodeId(), other.nodeId()));

@@ -7,27 +7,27 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Which of two processes of one node is listened to. A later one that holds the directory of the
- * earlier proves that one dead (I1). One with another directory was let in while the member was
- * silent: if that one speaks again it goes on, and the later one counts once it is silent for good.
+ * Decides whose heartbeats count when a node has two processes. A later process that has locked the
+ * earlier one's directory proves it dead (I1). A later process in another directory was registered
+ * while the member was silent: it counts only as long as the member stays silent.
  */
-final class Precedence {
+final class ProcessPrecedence {
   private final Register register;
 
-  Precedence(Register register) {
+  ProcessPrecedence(Register register) {
     this.register = register;
   }
 
-  /** Whether a process counts beside the one that was last heard of its node. */
-  boolean isHeard(NodeWatch node, long incarnation, View view, long nowNs) {
+  /** Whether a process's heartbeats count, given the process of that node that was heard last. */
+  boolean counts(NodeWatch node, long incarnation, View view, long nowNs) {
     long present = node.report().incarnation();
     if (incarnation == present && view.names(node.nodeId(), incarnation)) {
-      return true; // nearly always, and nothing is allocated for it
+      return true; // The common case, which allocates nothing.
     }
     Member needed = FormerMembers.neededAs(node.nodeId(), view, register.former());
     long member = needed == null ? 0 : needed.incarnation();
-    if (incarnation != member && isStranger(new Member(node.nodeId(), incarnation))) {
-      return false; // it says who it is, or asks to be let in
+    if (incarnation != member && isUnknown(new Member(node.nodeId(), incarnation))) {
+      return false; // It counts once its claim has arrived.
     }
     if (incarnation == present || present == 0) {
       return true;
@@ -40,10 +40,10 @@ final class Precedence {
   }
 
   /**
-   * Whether nobody knows which directory a process has, so that none could prove it dead: another
-   * register has let it in, or later ones have taken its seat.
+   * Whether a process's directory is unknown, so that no successor could prove it dead. Another
+   * register issued its incarnation, or its registration was evicted.
    */
-  private boolean isStranger(Member process) {
+  private boolean isUnknown(Member process) {
     Ledger ledger = register.ledger();
     boolean hasTakenOver = register.id() >>> Integer.SIZE != 0;
     return ledger.home(process) == null

@@ -1,0 +1,88 @@
+package io.hotpair.engine.internal.operator;
+
+import io.hotpair.engine.events.EventLog;
+import java.nio.file.Path;
+import java.util.concurrent.Future;
+
+/**
+ * How {@code hotpair promote} and {@code hotpair accept} talk to a watchdog on the same host. The
+ * command first asks for a plan, which changes nothing, and then confirms it. Sets of nodes have
+ * one bit for each node id.
+ */
+public final class DecisionRequests extends OperatorRequests {
+  private static final int PLAN = 0;
+  private static final int CONFIRM = 1;
+
+  private final String done;
+
+  /**
+   * What the watchdog would do.
+   *
+   * @param nodes that the decision is about; none if it is about the register.
+   * @param version of the view for which the plan holds.
+   * @param text what the watchdog found, and what would be lost.
+   */
+  public record Plan(long nodes, long version, String text) {}
+
+  /** The watchdog's side. Each future fails with an exception that gives the reason. */
+  public interface Decider {
+    /** Plans a decision about these nodes. If there are none, the watchdog chooses. */
+    Future<Plan> plan(long nodes);
+
+    /** Carries out a plan, and describes the result. */
+    Future<String> confirm(long nodes, long version);
+  }
+
+  private DecisionRequests(Path directory, String name, String done) {
+    super(directory, name, name + "-ANSWER");
+    this.done = done;
+  }
+
+  /** The requests for a forced promotion. */
+  public static DecisionRequests ofPromotions(Path directory) {
+    return new DecisionRequests(directory, "PROMOTE", "promoted");
+  }
+
+  /** The requests to accept moved directories, or a moved register. */
+  public static DecisionRequests ofAcceptances(Path directory) {
+    return new DecisionRequests(directory, "ACCEPT", "accepted");
+  }
+
+  /**
+   * Asks for a plan.
+   *
+   * @throws NotDoneException if there is nothing to decide, or the watchdog does not answer.
+   */
+  public Plan plan(long nodes, int seconds) {
+    String answer = ask(done, PLAN + " " + nodes, seconds);
+    if (!answer.matches("(?s)[0-9]{1,18} [0-9]{1,18} .*")) {
+      throw new NotDoneException(
+          "not " + done + ": another operator is running this command. Check 'hotpair status'");
+    }
+    String[] fields = answer.split(" ", 3);
+    return new Plan(Long.parseLong(fields[0]), Long.parseLong(fields[1]), fields[2]);
+  }
+
+  /**
+   * Confirms a plan, and returns the description of the result.
+   *
+   * @throws NotDoneException if the plan no longer holds, or the watchdog does not answer.
+   */
+  public String confirm(long nodes, long version, int seconds) {
+    return ask(done, CONFIRM + " " + nodes + " " + version, seconds);
+  }
+
+  /** Answers the pending request, if there is one. */
+  public void serve(Decider watchdog, EventLog log) {
+    serveNumbers(
+        done,
+        request -> {
+          if (request[0] == CONFIRM) {
+            return watchdog.confirm(request[1], request[2]).get();
+          }
+          Plan plan = watchdog.plan(request[1]).get();
+          return plan.nodes() + " " + plan.version() + " " + plan.text();
+        },
+        log);
+  }
+}

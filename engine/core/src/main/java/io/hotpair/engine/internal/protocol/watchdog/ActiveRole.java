@@ -1,0 +1,399 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Ledger;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.identity.Welcome;
+import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
+import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The active watchdog: registers processes, applies the failover rules to the heartbeats, and
+ * grants views. There is one view change at a time, and each view is durable in the register before
+ * any node learns of it (P1).
+ */
+final class ActiveRole implements Role {
+  /** The deadline of a forced promotion, in takeover timeouts. Callers give up earlier. */
+  private static final int FORCING_TIMEOUTS = 10;
+
+  /** How often the rules run without a heartbeat while waiting, per takeover timeout. */
+  private static final int REVIEWS_PER_TIMEOUT = 4;
+
+  private final SharedParts parts;
+  private final Roles roles;
+  private final Register register;
+  private final StateMachine machine;
+  private final CurrentView view;
+  private final long timeoutNs;
+  private final ProcessPrecedence precedence;
+  private final WireRule wire;
+  private final Registrar registrar;
+  private final Observers observers;
+  private final FirstStart firstStart;
+  private final RestartEpoch restartEpoch;
+  private final FailoverRule failover;
+  private final ViewPublisher publisher;
+
+  /** When this watchdog's own rules granted the view, or {@link NodeWatch#NEVER}. */
+  private long grantedAtNs = NodeWatch.NEVER;
+
+  private long reviewedAtNs;
+
+  /** Whether the rules have yet to run on the current view. */
+  private boolean needsReview = true;
+
+  /** The process that is being promoted. Meaningful in {@link WatchdogState#FORCING} only. */
+  private Claim beingForced;
+
+  ActiveRole(SharedParts parts, Roles roles, long nowNs) {
+    this.parts = parts;
+    this.roles = roles;
+    register = parts.register();
+    machine = parts.machine();
+    view = parts.view();
+    NodeTable nodes = parts.nodes();
+    WatchdogTimings timings = parts.timings();
+    timeoutNs = timings.takeoverPatienceNs();
+    precedence = new ProcessPrecedence(register);
+    wire = new WireRule(register, parts.roster(), parts.events(), timings, nowNs);
+    registrar = new Registrar(register, nodes, precedence, wire, parts.events(), timings);
+    observers = new Observers(register, registrar, this::send, parts.events(), timings);
+    firstStart = new FirstStart(nodes);
+    restartEpoch = new RestartEpoch(register);
+    ColdStart coldStart = new ColdStart(nodes, new RestartCheck(register), registrar, restartEpoch);
+    failover = new FailoverRule(nodes, coldStart, timings.endedPatienceNs());
+    publisher = new ViewPublisher(nodes, this::send, parts.events(), timings);
+  }
+
+  private void send(View sent, int nodeId, long incarnation) {
+    // Nodes would take a standby's view for the active watchdog's heartbeat.
+    Invariants.check(machine.state().isActive(), "a standby sends no views");
+    parts.sender().tell(sent, nodeId, incarnation);
+  }
+
+  @Override
+  public void onHeartbeat(NodeWatch node, NodeReport report, long nowNs) {
+    View before = view.get();
+    boolean wasQuiet = machine.is(WatchdogState.ACTIVE) && !needsReview && !node.isSuspected();
+    boolean isNewProcess = report.incarnation() != node.report().incarnation();
+    if (!precedence.counts(node, report.incarnation(), before, nowNs)
+        || !parts.suspicion().onReport(node, report, before, nowNs)) {
+      return;
+    }
+    publisher.onReport(node, before, nowNs);
+    if (FormerMembers.isInstalled(before, report) && !register.former().isEmpty()) {
+      register.forgetFormer();
+    }
+    if (!wasQuiet || isNewProcess || RegisterCheck.isAhead(report, before)) {
+      review(nowNs);
+    }
+    if (isNewProcess && view.get().version() == before.version() && roles.isActive()) {
+      publisher.send(node, before, nowNs);
+    }
+  }
+
+  @Override
+  public void onClaim(Claim claim, long nowNs) {
+    if (isExcludedByForce(claim)) {
+      return;
+    }
+    Welcome answer;
+    if (claim.isObserver()) {
+      answer = observers.answer(claim, view.get(), nowNs);
+    } else if (parts.nodes().find(claim.nodeId()) == null) {
+      parts.registerCheck().onUnlisted(claim.nodeId(), 0, nowNs);
+      // A process that is registered already may be right, and this watchdog's list wrong.
+      answer = claim.incarnation() == 0 ? registrar.rejectUnlisted(claim, view.get(), nowNs) : null;
+    } else if (claim.incarnation() == 0) {
+      answer = registrar.register(claim, view.get(), nowNs);
+    } else {
+      answer = registrar.confirm(claim, view.get(), nowNs);
+      answer = answer == null ? null : answer.whileWaiting(machine.blockerText());
+    }
+    if (answer != null) {
+      parts.sender().answer(claim, answer);
+    }
+  }
+
+  /**
+   * A forced promotion by a standby leaves the register without a view until the node registers, so
+   * the registrar cannot tell the chosen directory from any other.
+   */
+  private boolean isExcludedByForce(Claim claim) {
+    return machine.is(WatchdogState.FORCING)
+        && view.get().version() == 0
+        && claim.processId() != beingForced.processId()
+        && !beingForced.home().isTakenOverBy(claim.home());
+  }
+
+  @Override
+  public void onPromise(Promise promise, long nowNs) {
+    // This answers a standby's question.
+  }
+
+  /** A request that is not from the current primary in the current view gets the view (P8c). */
+  @Override
+  public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
+    Member from = request.from();
+    NodeWatch node = parts.nodes().find(from.nodeId());
+    if (node == null || node.report().incarnation() != from.incarnation()) {
+      return;
+    }
+    View current = view.get();
+    boolean isCurrent =
+        request.version() == current.version()
+            && from.nodeId() == current.primaryId()
+            && current.names(from.nodeId(), from.incarnation());
+    if (isCurrent) {
+      NodeWatch newcomer = parts.nodes().find(request.newcomer().nodeId());
+      grant(
+          AdmissionRule.answer(current, request.newcomer(), newcomer, register.id(), nowNs), nowNs);
+    } else {
+      publisher.send(node, current, nowNs);
+    }
+  }
+
+  @Override
+  public void onTick(boolean hasNewSuspect, long nowNs) {
+    boolean isOverdue = machine.isOverdue(nowNs);
+    if (isOverdue && machine.is(WatchdogState.FORCING)) {
+      machine.enter(WatchdogState.ACTIVE, nowNs);
+    }
+    boolean isReviewDue =
+        !machine.is(WatchdogState.ACTIVE)
+            && nowNs - reviewedAtNs >= timeoutNs / REVIEWS_PER_TIMEOUT;
+    if (hasNewSuspect || isOverdue || isReviewDue) {
+      review(nowNs);
+    }
+    if (roles.isActive()) {
+      wire.onTick(nowNs);
+      publisher.onTick(view.get(), nowNs);
+      observers.onTick(view.get(), nowNs);
+    }
+  }
+
+  /** Runs the rules and acts on their verdict. The watchdog may be a standby afterwards. */
+  private void review(long nowNs) {
+    needsReview = false;
+    reviewedAtNs = nowNs;
+    View current = view.get();
+    NodeReport ahead = parts.registerCheck().findAhead(current);
+    if (ahead != null) {
+      onNodeAhead(ahead, nowNs);
+      return;
+    }
+    Verdict verdict =
+        current.version() == 0
+            ? firstStart.judge(register.id(), nowNs)
+            : failover.judge(current, register.former(), grantedAtNs, nowNs);
+    if (verdict instanceof Verdict.Grant next) {
+      grant(next, nowNs);
+    } else if (!machine.is(WatchdogState.FORCING)) {
+      keepView(verdict, nowNs);
+    }
+  }
+
+  private void keepView(Verdict verdict, long nowNs) {
+    if (verdict instanceof Verdict.Block block) {
+      machine.block(WatchdogState.BLOCKED, block.blocker(), nowNs);
+    } else if (verdict instanceof Verdict.Pending pending) {
+      awaitHeartbeats(pending.awaited(), nowNs);
+    } else {
+      machine.enter(WatchdogState.ACTIVE, nowNs);
+    }
+  }
+
+  private void awaitHeartbeats(List<Member> members, long nowNs) {
+    boolean hasTimedOutBefore =
+        machine.is(WatchdogState.BLOCKED)
+            && machine.blocker().orElseThrow().reason() instanceof Reason.NodesUnresponsive;
+    if (hasTimedOutBefore || machine.isOverdue(nowNs)) {
+      List<AwaitedNode> awaited = registrar.awaited(members, nowNs);
+      Reason reason = new Reason.NodesUnresponsive(AwaitedNode.ids(awaited));
+      machine.block(WatchdogState.BLOCKED, Blocker.of(reason, awaited), nowNs);
+    } else {
+      machine.await(WatchdogState.CONFIRMING, timeoutNs, nowNs);
+    }
+  }
+
+  /** A node knows a later view or epoch than this watchdog. A forced promotion expects that. */
+  private void onNodeAhead(NodeReport ahead, long nowNs) {
+    View current = view.get();
+    if (register.read().version() > current.version()) {
+      reloadRegister(nowNs);
+    } else if (!machine.is(WatchdogState.FORCING)) {
+      Reason cause = current.version() == 0 ? firstStart.findJournal() : null;
+      roles.stepDown(cause != null ? cause : RegisterCheck.behind(ahead, current), nowNs);
+    }
+  }
+
+  /** Returns false if another watchdog has written to the register. */
+  private boolean grant(Verdict.Grant grant, long nowNs) {
+    View current = view.get();
+    View next = grant.next();
+    Invariants.check(next.version() > current.version(), "view versions only rise");
+    Invariants.check(
+        next.epoch() > current.epoch() || (next.epoch() == current.epoch() && isSamePrimary(next)),
+        "a new primary has a higher epoch");
+    List<Member> former = FormerMembers.after(current, register.former(), next);
+    if (!register.compareAndSet(current.version(), next, former)) {
+      reloadRegister(nowNs);
+      return false;
+    }
+    if (next.epoch() != current.epoch()) {
+      restartEpoch.onIssued();
+    }
+    if (grant.reason() == GrantReason.ROLL_CALL) {
+      view.onRollCall(next);
+    } else {
+      view.set(next);
+    }
+    grantedAtNs = nowNs;
+    publish(nowNs);
+    if (grant.reason() == GrantReason.ADMITTED) {
+      parts.suspicion().onAdmitted(nowNs);
+    }
+    parts.events().granted(next, grant.reason(), grant.nodeId(), nowNs);
+    machine.enter(WatchdogState.ACTIVE, nowNs);
+    return true;
+  }
+
+  private boolean isSamePrimary(View next) {
+    int primaryId = view.get().primaryId();
+    return next.primaryId() == primaryId
+        && next.incarnationOf(primaryId) == view.get().incarnationOf(primaryId);
+  }
+
+  private void reloadRegister(long nowNs) {
+    adopt(register.read(), nowNs);
+    parts.events().registerMoved(view.get(), nowNs);
+  }
+
+  /** Continues from a view that this watchdog's rules did not derive from the previous one. */
+  private void adopt(View found, long nowNs) {
+    view.set(found);
+    grantedAtNs = NodeWatch.NEVER;
+    publish(nowNs);
+  }
+
+  private void publish(long nowNs) {
+    needsReview = true;
+    publisher.sendToAll(view.get(), nowNs);
+    parts.sender().flush();
+    parts.progress().restart(parts.suspicion().audibleNs(nowNs), nowNs);
+  }
+
+  /** The register has a new ballot. Only the first step of a forced promotion brings no view. */
+  void onActivated(View first, GrantReason reason, long nowNs) {
+    if (reason == GrantReason.FORCED) {
+      machine.await(WatchdogState.FORCING, FORCING_TIMEOUTS * timeoutNs, nowNs);
+    }
+    if (reason != GrantReason.FORCED || first.version() > 0) {
+      machine.enter(WatchdogState.ACTIVE, nowNs);
+    }
+    restartEpoch.onIssued();
+    registrar.reset();
+    adopt(first, nowNs);
+    if (first.version() > 0) {
+      parts.events().granted(first, reason, first.primaryId(), nowNs);
+    }
+  }
+
+  void onStepDown() {
+    wire.onStepDown();
+  }
+
+  /** Begins the forced promotion of a process that has yet to register. */
+  void beginForcing(Claim claim, long nowNs) {
+    beingForced = claim;
+    machine.await(WatchdogState.FORCING, FORCING_TIMEOUTS * timeoutNs, nowNs);
+  }
+
+  boolean isForcing(int nodeId) {
+    return machine.is(WatchdogState.FORCING) && beingForced.nodeId() == nodeId;
+  }
+
+  /** See {@link WatchdogProtocol#move}. */
+  void switchOver(int fromId, int toId, long nowNs) {
+    View before = view.get();
+    review(nowNs);
+    if (!machine.is(WatchdogState.ACTIVE) || view.get().version() != before.version()) {
+      String blocker = machine.blockerText();
+      throw new IllegalStateException(
+          blocker.isEmpty() ? "a view change is in progress. Try again in a moment" : blocker);
+    }
+    if (!grant(SwitchoverRule.judge(before, parts.nodes(), failover, fromId, toId, nowNs), nowNs)) {
+      throw new IllegalStateException(
+          "another watchdog has written to the register. Check 'hotpair status'");
+    }
+  }
+
+  @Override
+  public int wireVersion() {
+    return register.ledger().wireVersion();
+  }
+
+  @Override
+  public int forcedNodeId() {
+    return register.ledger().forcedNodeId();
+  }
+
+  @Override
+  public Claim waitingClaim(int nodeId, long nowNs) {
+    return registrar.waitingClaim(nodeId, nowNs);
+  }
+
+  @Override
+  public void checkResponsible(OperatorDecision decision, long nowNs) {
+    // Every decision is for the active watchdog.
+  }
+
+  @Override
+  public void acceptDirectory(int nodeId, long nowNs) {
+    registrar.acceptDirectory(nodeId, view.get(), nowNs);
+  }
+
+  @Override
+  public void acceptRegister() {
+    throw new SpentDecisionException("this watchdog is already active");
+  }
+
+  @Override
+  public RegisterContent forcedContent(long ballot, View forced, long nowNs) {
+    Ledger ledger =
+        RegisterContent.rebuildLedger(
+            register, ballot, KeptView.NONE, register.ledger().seats(), List.of(), wireVersion());
+    return new RegisterContent(ballot, register.clusterId(), forced, List.of(), ledger);
+  }
+
+  @Override
+  public List<TableSize> tableSizes() {
+    List<TableSize> sizes = new ArrayList<>(registrar.tableSizes());
+    sizes.add(observers.tableSize());
+    return sizes;
+  }
+
+  Registrar registrar() {
+    return registrar;
+  }
+
+  WireRule wire() {
+    return wire;
+  }
+
+  Observers observers() {
+    return observers;
+  }
+
+  FailoverRule failover() {
+    return failover;
+  }
+}

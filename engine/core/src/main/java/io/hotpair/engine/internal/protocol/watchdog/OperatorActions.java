@@ -1,0 +1,173 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Plans and carries out operators' decisions, each at most once (I5). */
+final class OperatorActions {
+  private final SharedParts parts;
+  private final Roles roles;
+
+  OperatorActions(SharedParts parts, Roles roles) {
+    this.parts = parts;
+    this.roles = roles;
+  }
+
+  /** See {@link WatchdogProtocol#planPromotion}. */
+  PromotionPlan planPromotion(int nodeId, long nowNs) {
+    if (nodeId >= 0) {
+      parts.nodes().get(nodeId);
+    }
+    requireBlocker();
+    requireSupportedWire();
+    return plan(nodeId, nowNs);
+  }
+
+  private PromotionPlan plan(int nodeId, long nowNs) {
+    List<PromotionPlan.Journal> journals = new ArrayList<>();
+    for (NodeWatch node : parts.nodes().all()) {
+      journals.add(journal(node, nowNs));
+    }
+    PromotionPlan.Journal chosen =
+        journals.stream()
+            .filter(each -> each.isRunning() && (nodeId < 0 || each.nodeId() == nodeId))
+            .max(Comparator.comparing(PromotionPlan.Journal::end))
+            .orElseThrow(() -> new IllegalStateException(OperatorTexts.notRunning(nodeId)));
+    journals.remove(chosen);
+    Reason reason = parts.machine().blocker().map(Blocker::reason).orElse(null);
+    return new PromotionPlan(reason, chosen, List.copyOf(journals), parts.view().get().version());
+  }
+
+  private PromotionPlan.Journal journal(NodeWatch node, long nowNs) {
+    int nodeId = node.nodeId();
+    Position committed = parts.register().lastSeen(nodeId).committed();
+    if (isAlive(node, nowNs)) {
+      Home home = parts.register().ledger().home(new Member(nodeId, node.report().incarnation()));
+      return new PromotionPlan.Journal(nodeId, true, home, node.report().journal(), committed);
+    }
+    Claim waiting = roles.current().waitingClaim(nodeId, nowNs);
+    if (waiting != null) {
+      return new PromotionPlan.Journal(nodeId, true, waiting.home(), waiting.journal(), committed);
+    }
+    Position end = node.isHeard() ? node.report().journal() : null;
+    return new PromotionPlan.Journal(nodeId, false, null, end, committed);
+  }
+
+  /** Returns the blocker that an operator's command could resolve, or throws. */
+  Blocker requireBlocker() {
+    WatchdogState state = parts.machine().state();
+    return parts
+        .machine()
+        .blocker()
+        .orElseThrow(
+            () ->
+                state.hasDeadline()
+                    ? new IllegalStateException(OperatorTexts.notBlocked(state))
+                    : new SpentDecisionException(OperatorTexts.notBlocked(state)));
+  }
+
+  /** See {@link WatchdogProtocol#confirm}. */
+  boolean confirm(OperatorDecision decision, long nowNs) {
+    if (!isInProgress(decision)) {
+      DecisionRule.checkVersion(decision, parts.view());
+      // A partition can heal without a view change, so the version alone does not show the need.
+      DecisionRule.checkOffered(decision, requireBlocker());
+    }
+    return carryOut(decision, nowNs);
+  }
+
+  /** See {@link WatchdogProtocol#carryOut}. */
+  boolean carryOut(OperatorDecision decision, long nowNs) {
+    Role role = roles.current();
+    if (!isInProgress(decision)) {
+      role.checkResponsible(decision, nowNs);
+      if (decision.version() != OperatorDecision.UNNAMED) {
+        DecisionRule.checkVersion(decision, parts.view());
+      } else {
+        boolean isBlocked = parts.machine().blocker().isPresent();
+        DecisionRule.checkNeeded(decision, role.forcedNodeId(), isPrimaryAlive(nowNs), isBlocked);
+      }
+    }
+    switch (decision.kind()) {
+      case ACCEPT -> role.acceptDirectory(decision.nodeId(), nowNs);
+      case ACCEPT_REGISTER -> role.acceptRegister();
+      case FORCE -> {
+        if (!force(decision.nodeId(), nowNs)) {
+          return false;
+        }
+        if (decision.version() == OperatorDecision.UNNAMED) {
+          parts.register().keep(parts.register().ledger().forced(decision.nodeId()));
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean isInProgress(OperatorDecision decision) {
+    return decision.kind() == OperatorDecision.Kind.FORCE
+        && roles.active().isForcing(decision.nodeId());
+  }
+
+  private boolean isPrimaryAlive(long nowNs) {
+    View view = parts.view().get();
+    return view.version() > 0
+        && parts.nodes().get(view.primaryId()).isAlive(view.incarnationOf(view.primaryId()), nowNs);
+  }
+
+  /** See {@link WatchdogProtocol#force}. */
+  boolean force(int nodeId, long nowNs) {
+    NodeWatch node = parts.nodes().get(nodeId);
+    requireSupportedWire();
+    if (!isAlive(node, nowNs)) {
+      if (!roles.active().isForcing(nodeId)) {
+        allowRegistration(nodeId, nowNs);
+      }
+      return false;
+    }
+    PromotionPlan plan = plan(nodeId, nowNs);
+    long ballot = parts.ballots().draw();
+    View view =
+        NextView.forced(Ballot.base(ballot), new Member(nodeId, node.report().incarnation()));
+    RegisterContent content = roles.current().forcedContent(ballot, view, nowNs);
+    roles.activate(content, GrantReason.FORCED, nowNs);
+    parts.events().forced(view, OperatorTexts.loss(plan), nowNs);
+    return true;
+  }
+
+  /** The first step for a process that is running, but that no watchdog would register. */
+  private void allowRegistration(int nodeId, long nowNs) {
+    Claim waiting = roles.current().waitingClaim(nodeId, nowNs);
+    if (waiting == null) {
+      throw new IllegalStateException(OperatorTexts.notRunning(nodeId));
+    }
+    if (roles.isActive()) {
+      roles.active().acceptDirectory(nodeId, nowNs);
+      roles.active().beginForcing(waiting, nowNs);
+    } else {
+      RegisterContent content =
+          roles.current().forcedContent(parts.ballots().draw(), View.NONE, nowNs);
+      roles.active().beginForcing(waiting, nowNs);
+      roles.activate(content, GrantReason.FORCED, nowNs);
+    }
+  }
+
+  private void requireSupportedWire() {
+    int version = roles.current().wireVersion();
+    if (!parts.roster().supports(version)) {
+      Reason reason = new Reason.WireUnsupported(parts.roster().wire(), version);
+      throw new IllegalArgumentException(BlockerTexts.describe(Blocker.of(reason)));
+    }
+  }
+
+  private static boolean isAlive(NodeWatch node, long nowNs) {
+    return node.isAlive(node.report().incarnation(), nowNs);
+  }
+}

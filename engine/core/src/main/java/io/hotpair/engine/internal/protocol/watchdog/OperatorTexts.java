@@ -1,0 +1,177 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
+import io.hotpair.engine.protocol.View;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The wording of the plans, results and errors of operators' decisions. */
+public final class OperatorTexts {
+  static final String NOT_ACTIVE =
+      "this watchdog is a standby. Run the command on the active watchdog's host";
+
+  private OperatorTexts() {}
+
+  /** What the watchdog found, and what a forced promotion would lose. Several lines. */
+  public static String describe(PromotionPlan plan) {
+    List<String> lines = new ArrayList<>();
+    lines.add(BlockerTexts.describe(plan.reason()));
+    Stream.concat(Stream.of(plan.chosen()), plan.others().stream())
+        .sorted(Comparator.comparingInt(PromotionPlan.Journal::nodeId))
+        .forEach(journal -> lines.add("  " + describe(journal)));
+    lines.add(loss(plan));
+    lines.add(
+        BlockerTexts.format(
+            "This makes node %d the primary and the only member. Nodes that return later truncate"
+                + " their journals to match it. First make sure that the nodes and watchdogs that"
+                + " do not respond are stopped, or there will be two primaries.",
+            plan.chosen().nodeId()));
+    return String.join("\n", lines);
+  }
+
+  private static String describe(PromotionPlan.Journal journal) {
+    String node = "node " + journal.nodeId();
+    if (journal.isRunning()) {
+      String home = journal.home() == null ? "" : " as " + journal.home().label();
+      return node + " is running" + home + "; its journal ends at " + at(journal.end());
+    }
+    return journal.end() == null
+        ? node + " does not respond; the end of its journal is unknown"
+        : node + " does not respond; its journal last ended at " + at(journal.end());
+  }
+
+  /** What a forced promotion loses, for the prompt and for the event log. */
+  static String loss(PromotionPlan plan) {
+    Position end = plan.chosen().end();
+    StringBuilder text = new StringBuilder("Any operation after " + at(end) + " is LOST.");
+    if (plan.chosen().committed().compareTo(end) > 0) {
+      text.append(hadCommitted(plan.chosen()));
+    }
+    for (PromotionPlan.Journal other : plan.others()) {
+      if (other.committed().compareTo(end) > 0) {
+        text.append(hadCommitted(other));
+      }
+      text.append(" Node ").append(other.nodeId());
+      if (other.end() == null) {
+        text.append(" has not reported, and may have such operations.");
+      } else if (other.end().compareTo(end) > 0) {
+        text.append(" has operations up to ").append(at(other.end())).append('.');
+      } else {
+        text.append(" had none at its last report.");
+      }
+    }
+    return text.toString();
+  }
+
+  private static String hadCommitted(PromotionPlan.Journal journal) {
+    return " Node " + journal.nodeId() + " had COMMITTED up to " + at(journal.committed()) + '.';
+  }
+
+  /** What has moved, and what accepting it would lose. Several lines. */
+  public static String describe(AcceptancePlan plan) {
+    List<String> lines = new ArrayList<>();
+    lines.add(BlockerTexts.describe(plan.reason()));
+    for (AwaitedNode node : plan.nodes()) {
+      lines.add("  node " + node.nodeId() + " last served as " + BlockerTexts.label(node.served()));
+      lines.add("  node " + node.nodeId() + " is running as " + node.found().label());
+    }
+    lines.add(
+        plan.nodes().isEmpty()
+            ? "This makes the register the cluster's only one. First make sure that its previous"
+                + " watchdog is stopped."
+            : "If these directories are backups, all operations committed after the backup are"
+                + " LOST. If they were moved, nothing is lost. First make sure that nothing runs at"
+                + " the old locations, or there will be two primaries.");
+    return String.join("\n", lines);
+  }
+
+  /** The result of a decision that was carried out, given the view after it. */
+  public static String done(OperatorDecision decision, View view) {
+    String version = ViewNumbers.format(view.version());
+    return switch (decision.kind()) {
+      case FORCE ->
+          BlockerTexts.format(
+              "WARNING: committed operations that only other nodes have are LOST, and clients are"
+                  + " not told. Node %d was forced, and is the primary and only member of view %s,"
+                  + " epoch %s. The event 'forced' in the event log records what may be lost.",
+              decision.nodeId(), version, ViewNumbers.format(view.epoch()));
+      case ACCEPT ->
+          BlockerTexts.format(
+              "accepted: the process that waits as node %d replaces the member of view %s. If its"
+                  + " directory is a backup, all operations committed after the backup are LOST.",
+              decision.nodeId(), version);
+      case ACCEPT_REGISTER ->
+          "accepted: this register, at view "
+              + version
+              + ". The watchdog becomes active once every member has promised to follow it.";
+    };
+  }
+
+  static String notBlocked(WatchdogState state) {
+    if (state.hasDeadline()) {
+      return "the watchdog is in state " + state + ". Try again in a few seconds";
+    }
+    return state.isActive()
+        ? "the watchdog is not blocked, so there is nothing to decide. To change the primary"
+            + " without loss, run 'hotpair move'"
+        : NOT_ACTIVE;
+  }
+
+  /** The node id is -1 for any node. */
+  static String notRunning(int nodeId) {
+    return nodeId < 0
+        ? "no node is running. Start the nodes that you have first"
+        : "node " + nodeId + " is not running. Start it first";
+  }
+
+  static String notElsewhere(int nodeId) {
+    return "node " + nodeId + " is not running in another directory, so there is nothing to accept";
+  }
+
+  /** The node id is -1 if the operator named no node. */
+  static String nothingToAccept(int nodeId, Blocker blocker) {
+    String what =
+        nodeId < 0
+            ? "no moved directory or register is waiting to be accepted. "
+            : "node " + nodeId + " is not running in a moved directory. ";
+    return what + BlockerTexts.describe(blocker);
+  }
+
+  static String otherVersion(OperatorDecision decision, View view) {
+    return BlockerTexts.format(
+        "the decision was made for view %s, but the current view is %s. Nothing was changed",
+        ViewNumbers.format(decision.version()), ViewNumbers.format(view.version()));
+  }
+
+  static String unknownVersion(OperatorDecision decision, View view) {
+    return BlockerTexts.format(
+        "no running node has stored view %s, and the newest known view is %s. Start the nodes, or"
+            + " correct the version",
+        ViewNumbers.format(decision.version()), ViewNumbers.format(view.version()));
+  }
+
+  static String alreadyForced(OperatorDecision decision) {
+    return "it was carried out before, and counts once. To repeat it, run " + command(decision);
+  }
+
+  static String primaryIsAlive(OperatorDecision decision, boolean isBlocked) {
+    return isBlocked
+        ? "the primary is still running. To proceed anyway, run " + command(decision)
+        : "the primary is serving, so there is nothing to decide";
+  }
+
+  private static String command(OperatorDecision decision) {
+    return switch (decision.kind()) {
+      case FORCE -> "'hotpair promote --node " + decision.nodeId() + "'";
+      case ACCEPT -> "'hotpair accept --node " + decision.nodeId() + "'";
+      case ACCEPT_REGISTER -> "'hotpair accept'";
+    };
+  }
+
+  private static String at(Position position) {
+    return BlockerTexts.position(position);
+  }
+}

@@ -1,0 +1,218 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.identity.Home;
+import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import io.hotpair.engine.protocol.View;
+import java.util.List;
+
+/** Why a watchdog is blocked. {@link BlockerTexts} has the wording. */
+public sealed interface Reason {
+  /** The stable code that begins the notice and leads to its runbook. */
+  String code();
+
+  /** The nodes whose return ends the wait; empty if an operator has to act in any case. */
+  default List<Integer> awaitedNodeIds() {
+    return List.of();
+  }
+
+  /** The remedies that are left if starting the awaited nodes is impossible or is not enough. */
+  List<Remedy> otherRemedies();
+
+  /** The first view of a new cluster needs every configured node (P9). */
+  record FirstStartIncomplete(List<Integer> awaitedNodeIds) implements Reason {
+    @Override
+    public String code() {
+      return "FIRST_START_INCOMPLETE";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of();
+    }
+  }
+
+  /** A cold start needs members that have not returned with their directories (P9, I1). */
+  record MembersMissing(List<Integer> awaitedNodeIds) implements Reason {
+    @Override
+    public String code() {
+      return "MEMBERS_MISSING";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The next view needs nodes that were running, but have stopped responding. */
+  record NodesUnresponsive(List<Integer> awaitedNodeIds) implements Reason {
+    @Override
+    public String code() {
+      return "NODES_UNRESPONSIVE";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.ForcePromotion());
+    }
+  }
+
+  /** A takeover needs the promises of members, or of a node that is being added (W3). */
+  record PromisesMissing(List<Integer> awaitedNodeIds) implements Reason {
+    @Override
+    public String code() {
+      return "PROMISES_MISSING";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The last view needs nodes that this watchdog's settings do not list. */
+  record MembersUnlisted(List<Integer> awaitedNodeIds) implements Reason {
+    @Override
+    public String code() {
+      return "MEMBERS_UNLISTED";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.ListNodes(awaitedNodeIds));
+    }
+  }
+
+  /** The directory of the most advanced node was emptied after the node last served (I2). */
+  record DirectoryRecreated(int nodeId, Home home) implements Reason {
+    @Override
+    public String code() {
+      return "DIRECTORY_RECREATED";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.RestoreDirectory(nodeId), new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The directory of the most advanced node has an older view than it once had (I2). */
+  record DirectoryRolledBack(int nodeId, Home home, long version, long expectedVersion)
+      implements Reason {
+    @Override
+    public String code() {
+      return "DIRECTORY_ROLLED_BACK";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.RestoreDirectory(nodeId), new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The newest journal ends before a position that a node once reported as committed (I2). */
+  record JournalTooShort(int nodeId, Home home, Position end, int witnessId, Position committed)
+      implements Reason {
+    @Override
+    public String code() {
+      return "JOURNAL_TOO_SHORT";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.RestoreDirectory(witnessId), new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The register is empty, and no node has answered. */
+  record RegisterMissing() implements Reason {
+    @Override
+    public String code() {
+      return "REGISTER_MISSING";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.CreateRegister());
+    }
+  }
+
+  /** The register is empty, and the nodes that answered have stored no view to rebuild it from. */
+  record NoStoredView() implements Reason {
+    @Override
+    public String code() {
+      return "NO_STORED_VIEW";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.RestoreRegister(), new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The register was opened on another host or in another directory, and may be a copy (I8). */
+  record RegisterMoved(long version) implements Reason {
+    @Override
+    public String code() {
+      return "REGISTER_MOVED";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(version == 0 ? new Remedy.CreateRegister() : new Remedy.AcceptRegister());
+    }
+  }
+
+  /** A node has promised to follow a higher ballot than this register's (W2). */
+  record RegisterSuperseded() implements Reason {
+    @Override
+    public String code() {
+      return "REGISTER_SUPERSEDED";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.ForcePromotion());
+    }
+  }
+
+  /** A node has seen a later view or epoch than the register's view. */
+  record RegisterBehind(View view, int nodeId, long nodeVersion, long nodeEpoch) implements Reason {
+    @Override
+    public String code() {
+      return "REGISTER_BEHIND";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.RestoreRegister(), new Remedy.ForcePromotion());
+    }
+  }
+
+  /** The register is new, but a node already has a journal. */
+  record JournalWithoutRegister(int nodeId, Position end) implements Reason {
+    @Override
+    public String code() {
+      return "JOURNAL_WITHOUT_REGISTER";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.RestoreRegister(), new Remedy.ForcePromotion());
+    }
+  }
+
+  /** This watchdog's build does not support the cluster's wire protocol version (I4). */
+  record WireUnsupported(WireVersions supported, int clusterVersion) implements Reason {
+    @Override
+    public String code() {
+      return "WIRE_UNSUPPORTED";
+    }
+
+    @Override
+    public List<Remedy> otherRemedies() {
+      return List.of(new Remedy.InstallBuild(clusterVersion));
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
+import io.hotpair.engine.internal.protocol.suspicion.Progress;
+import io.hotpair.engine.internal.protocol.suspicion.Suspicion;
+import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
+
+/** What both roles of a watchdog use. All of it outlives a change of role. */
+record SharedParts(
+    Register register,
+    Roster roster,
+    ViewSender sender,
+    WatchdogEvents events,
+    WatchdogTimings timings,
+    NodeTable nodes,
+    Suspicion suspicion,
+    Progress progress,
+    RegisterCheck registerCheck,
+    Ballots ballots,
+    CurrentView view,
+    StateMachine machine) {
+
+  static SharedParts create(
+      Register register,
+      Roster roster,
+      ViewSender sender,
+      WatchdogEvents events,
+      WatchdogTimings timings,
+      long nowNs) {
+    NodeTable nodes = new NodeTable(register.nodeIds(), timings, nowNs);
+    return new SharedParts(
+        register,
+        roster,
+        sender,
+        events,
+        timings,
+        nodes,
+        new Suspicion(nodes, timings, events, nowNs),
+        new Progress(nodes, timings, events),
+        new RegisterCheck(nodes, events),
+        new Ballots(register),
+        new CurrentView(register.read()),
+        new StateMachine(events));
+  }
+}

@@ -1,0 +1,323 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.identity.Promise;
+import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
+import io.hotpair.engine.internal.protocol.watchdog.Promises.Answer;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A standby watchdog, and its takeover (W3, W6). The standby polls the nodes. Once every member has
+ * lost the active watchdog, it draws a ballot, collects the members' promises, and continues from
+ * the highest view that they have stored. Polling first keeps a standby from deposing a watchdog
+ * that still works, like Raft's pre-vote.
+ *
+ * <p>A watchdog whose register is empty, out of date or a copy is a standby like any other.
+ */
+final class StandbyRole implements Role {
+  private static final int POLLS_PER_TIMEOUT = 4;
+
+  /** An answer shows that its process is running for this many polls. */
+  private static final int FRESH_POLLS = 3;
+
+  /** The deadline of {@link WatchdogState#DISCOVERING}, in takeover timeouts. */
+  private static final int DISCOVERY_TIMEOUTS = 5;
+
+  /** The ballot of a poll that asks for no promise. */
+  private static final long POLL_ONLY = 0;
+
+  private final SharedParts parts;
+  private final Roles roles;
+  private final Register register;
+  private final StateMachine machine;
+  private final Reason cause;
+  private final long timeoutNs;
+  private final long pollIntervalNs;
+  private final long sinceNs;
+  private final Promises promises;
+  private final TakeoverQuorum quorum;
+  private long polledAtNs;
+  private boolean hasNews;
+
+  /** Meaningful while {@link #isPreparing} only. */
+  private long ballot;
+
+  StandbyRole(SharedParts parts, Roles roles, Reason cause, long nowNs) {
+    this.parts = parts;
+    this.roles = roles;
+    this.cause = cause;
+    register = parts.register();
+    machine = parts.machine();
+    timeoutNs = parts.timings().takeoverPatienceNs();
+    pollIntervalNs = timeoutNs / POLLS_PER_TIMEOUT;
+    sinceNs = nowNs;
+    polledAtNs = nowNs - pollIntervalNs;
+    promises = new Promises(FRESH_POLLS * pollIntervalNs);
+    quorum = new TakeoverQuorum(register, promises);
+    discover(nowNs);
+  }
+
+  @Override
+  public void onHeartbeat(NodeWatch node, NodeReport report, long nowNs) {
+    parts.suspicion().onReport(node, report, parts.view().get(), nowNs);
+  }
+
+  /** A standby registers no process. It only tells new ones why no watchdog does. */
+  @Override
+  public void onClaim(Claim claim, long nowNs) {
+    Registrar registrar = roles.active().registrar();
+    String blocker = machine.blockerText();
+    if (claim.incarnation() == 0 && !blocker.isEmpty() && !registrar.hasRegistered(claim)) {
+      parts.sender().answer(claim, registrar.reject(blocker));
+    }
+  }
+
+  @Override
+  public void onAdmitRequest(PeerMessage.AdmitRequest request, long nowNs) {
+    // This is for the active watchdog.
+  }
+
+  @Override
+  public void onPromise(Promise promise, long nowNs) {
+    parts.ballots().observe(promise);
+    quorum.add(promise, nowNs);
+    hasNews = true;
+    if (isPreparing() && isBallotTooLow(promise)) {
+      discover(nowNs);
+    }
+  }
+
+  /** Another standby has a higher ballot, or a cold start has used this ballot's epochs (W1). */
+  private boolean isBallotTooLow(Promise promise) {
+    KeptView stored = promise.kept();
+    return promise.registerId() > ballot
+        || (stored.registerId() < ballot && stored.view().epoch() > Ballot.base(ballot));
+  }
+
+  @Override
+  public void onTick(boolean hasNewSuspect, long nowNs) {
+    boolean isPollDue = nowNs - polledAtNs >= pollIntervalNs;
+    if (isPollDue) {
+      poll(nowNs);
+    }
+    if (isPollDue || hasNews || machine.isOverdue(nowNs)) {
+      hasNews = false;
+      review(nowNs);
+    }
+  }
+
+  private void poll(long nowNs) {
+    polledAtNs = nowNs;
+    parts.sender().ask(isPreparing() ? ballot : POLL_ONLY);
+  }
+
+  private void review(long nowNs) {
+    KeptView stored = quorum.highestView();
+    NodeReport ahead = parts.registerCheck().findAhead(parts.view().get());
+    List<Integer> unlisted =
+        NodeListRule.missing(register.nodeIds(), stored.view(), stored.former());
+    learn(stored.view());
+    if (stored.view().version() == 0 && !isNewCluster()) {
+      blockAfterDeadline(withoutStoredView(nowNs), nowNs);
+    } else if (!parts.roster().supports(wireVersion())) {
+      block(Blocker.of(new Reason.WireUnsupported(parts.roster().wire(), wireVersion())), nowNs);
+    } else if (!unlisted.isEmpty()) {
+      block(Blocker.of(new Reason.MembersUnlisted(unlisted)), nowNs);
+    } else if (isPreparing()) {
+      collectPromises(stored, nowNs);
+    } else {
+      preVote(stored, ahead, nowNs);
+    }
+  }
+
+  /** Follows the views that the nodes report, for status output and operators' decisions. */
+  private void learn(View stored) {
+    if (stored.version() > parts.view().get().version()
+        && NodeListRule.missing(register.nodeIds(), stored, List.of()).isEmpty()) {
+      parts.view().set(stored);
+    }
+  }
+
+  /** Whether the register never granted a view, and cannot grant the first without a takeover. */
+  private boolean isNewCluster() {
+    return register.id() != 0
+        && register.read().version() == 0
+        && (register.isMoved() || parts.ballots().isRegisterSuperseded());
+  }
+
+  /** Draws a ballot once every needed node would promise, and it is this standby's turn. */
+  private void preVote(KeptView stored, NodeReport ahead, long nowNs) {
+    List<AwaitedNode> missing =
+        quorum.missing(stored, answer -> wouldPromise(answer, nowNs), nowNs);
+    if (missing.isEmpty() && ahead != null && isTakeoverFutile(stored, ahead)) {
+      block(Blocker.of(RegisterCheck.behind(ahead, register.read()), silentNodes(nowNs)), nowNs);
+    } else if (missing.isEmpty()) {
+      long turnNs = parts.roster().number() * (2 * pollIntervalNs);
+      machine.await(WatchdogState.CANDIDATE, turnNs, nowNs);
+      if (quorum.isOperatorVouching() || machine.isOverdue(nowNs)) {
+        ballot = parts.ballots().draw();
+        machine.await(WatchdogState.PREPARING, timeoutNs, nowNs);
+        poll(nowNs);
+      }
+    } else if (promises.anyFresh(answer -> true, nowNs)) {
+      block(withoutPromises(stored, missing), nowNs);
+    } else {
+      blockAfterDeadline(withoutPromises(stored, missing), nowNs);
+    }
+  }
+
+  private boolean wouldPromise(Answer answer, long nowNs) {
+    return promises.isFresh(answer, nowNs)
+        && (quorum.isOperatorVouching() || !hearsActiveWatchdog(answer));
+  }
+
+  /** A takeover keeps the epoch. If one has not caught up with the node, another would not. */
+  private boolean isTakeoverFutile(KeptView stored, NodeReport ahead) {
+    View own = register.read();
+    return Ballot.base(register.id()) != 0
+        && stored.view().version() <= own.version()
+        && RegisterCheck.hasLaterEpoch(ahead, own);
+  }
+
+  private void collectPromises(KeptView stored, long nowNs) {
+    List<AwaitedNode> missing =
+        quorum.missing(stored, answer -> answer.promise().registerId() == ballot, nowNs);
+    if (missing.isEmpty()) {
+      View view = NextView.takenOver(Ballot.base(ballot), stored.view());
+      List<Member> former = view.version() == 0 ? List.of() : stored.former();
+      roles.activate(quorum.content(ballot, view, former, nowNs), GrantReason.TAKEN_OVER, nowNs);
+    } else if (machine.isOverdue(nowNs) || machine.is(WatchdogState.PREPARE_BLOCKED)) {
+      machine.block(WatchdogState.PREPARE_BLOCKED, withoutPromises(stored, missing), nowNs);
+    }
+  }
+
+  private Blocker withoutPromises(KeptView stored, List<AwaitedNode> missing) {
+    if (stored.view().version() > 0) {
+      return Blocker.of(new Reason.PromisesMissing(AwaitedNode.ids(missing)), missing);
+    }
+    return Blocker.of(
+        register.isMoved()
+            ? new Reason.RegisterMoved(0)
+            : new Reason.FirstStartIncomplete(AwaitedNode.ids(missing)),
+        missing);
+  }
+
+  private Blocker withoutStoredView(long nowNs) {
+    // Nodes that answer belong to an existing cluster, which a new register would lock out.
+    boolean hasLostRegister = register.id() == 0 && !promises.all().isEmpty();
+    return Blocker.of(hasLostRegister ? new Reason.NoStoredView() : cause, silentNodes(nowNs));
+  }
+
+  private List<AwaitedNode> silentNodes(long nowNs) {
+    return register.nodeIds().stream()
+        .filter(nodeId -> waitingClaim(nodeId, nowNs) == null)
+        .map(AwaitedNode::anyProcess)
+        .toList();
+  }
+
+  /** Gives up any ballot, and blocks unless another watchdog is active. */
+  private void block(Blocker blocker, long nowNs) {
+    if (isPreparing()) {
+      discover(nowNs);
+    }
+    if (promises.anyFresh(this::hearsActiveWatchdog, nowNs)) {
+      machine.enter(WatchdogState.STANDBY, nowNs);
+    } else {
+      machine.block(WatchdogState.TAKEOVER_BLOCKED, blocker, nowNs);
+    }
+  }
+
+  /** The same for a blocker that the first answers of nodes that are starting would resolve. */
+  private void blockAfterDeadline(Blocker blocker, long nowNs) {
+    boolean hasWaited =
+        machine.is(WatchdogState.TAKEOVER_BLOCKED)
+            || (machine.is(WatchdogState.DISCOVERING) && machine.isOverdue(nowNs));
+    if (hasWaited || promises.anyFresh(this::hearsActiveWatchdog, nowNs)) {
+      block(blocker, nowNs);
+    } else {
+      discover(nowNs);
+    }
+  }
+
+  private void discover(long nowNs) {
+    machine.await(WatchdogState.DISCOVERING, DISCOVERY_TIMEOUTS * timeoutNs, nowNs);
+  }
+
+  private boolean isPreparing() {
+    return machine.is(WatchdogState.PREPARING) || machine.is(WatchdogState.PREPARE_BLOCKED);
+  }
+
+  private boolean hearsActiveWatchdog(Answer answer) {
+    return answer.promise().silentNs() < timeoutNs;
+  }
+
+  @Override
+  public int wireVersion() {
+    return quorum.wireVersion();
+  }
+
+  @Override
+  public int forcedNodeId() {
+    KeptView stored = quorum.highestView();
+    return stored.view().version() > register.read().version()
+        ? stored.forcedNodeId()
+        : register.ledger().forcedNodeId();
+  }
+
+  @Override
+  public Claim waitingClaim(int nodeId, long nowNs) {
+    return promises.running(nodeId, nowNs).max(Comparator.comparing(Claim::journal)).orElse(null);
+  }
+
+  @Override
+  public void checkResponsible(OperatorDecision decision, long nowNs) {
+    boolean isOtherActive =
+        promises.anyFresh(
+            answer -> answer.claim().incarnation() != 0 && hearsActiveWatchdog(answer), nowNs);
+    if (isOtherActive && decision.kind() != OperatorDecision.Kind.ACCEPT_REGISTER) {
+      // Just after a restart, the nodes may still remember this watchdog's previous process.
+      boolean isCertain = nowNs - sinceNs >= DISCOVERY_TIMEOUTS * timeoutNs;
+      throw isCertain
+          ? new SpentDecisionException(OperatorTexts.NOT_ACTIVE)
+          : new IllegalStateException(OperatorTexts.NOT_ACTIVE);
+    }
+    if (decision.version() > parts.view().get().version()) {
+      throw new IllegalStateException(OperatorTexts.unknownVersion(decision, parts.view().get()));
+    }
+  }
+
+  @Override
+  public void acceptDirectory(int nodeId, long nowNs) {
+    if (waitingClaim(nodeId, nowNs) == null) {
+      throw new IllegalStateException(OperatorTexts.notRunning(nodeId));
+    }
+    quorum.acceptDirectory(nodeId);
+    hasNews = true;
+  }
+
+  @Override
+  public void acceptRegister() {
+    quorum.acceptRegister();
+    hasNews = true;
+  }
+
+  @Override
+  public RegisterContent forcedContent(long forcedBallot, View view, long nowNs) {
+    return quorum.content(forcedBallot, view, List.of(), nowNs);
+  }
+
+  @Override
+  public List<TableSize> tableSizes() {
+    int nodes = parts.nodes().all().length;
+    return List.of(
+        new TableSize("promises", promises.all().size(), Promises.MAX_PER_NODE * nodes),
+        new TableSize("accepted directories", quorum.acceptedCount(), nodes));
+  }
+}

@@ -1,0 +1,80 @@
+package io.hotpair.engine.internal.watchdog;
+
+import io.hotpair.engine.internal.operator.DecisionRequests.Decider;
+import io.hotpair.engine.internal.operator.DecisionRequests.Plan;
+import io.hotpair.engine.internal.protocol.watchdog.AcceptancePlan;
+import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
+import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision.Kind;
+import io.hotpair.engine.internal.protocol.watchdog.OperatorTexts;
+import io.hotpair.engine.internal.protocol.watchdog.PromotionPlan;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Runs the requests of {@code hotpair promote} and {@code accept} on the watchdog's thread. */
+final class Deciders {
+  private Deciders() {}
+
+  /** Serves {@code hotpair promote}. */
+  record Promotions(OperatorQueue operators) implements Decider {
+    @Override
+    public Future<Plan> plan(long nodes) {
+      int nodeId = nodes == 0 ? -1 : Long.numberOfTrailingZeros(nodes);
+      return operators.query(
+          (protocol, nowNs) -> {
+            PromotionPlan plan = protocol.planPromotion(nodeId, nowNs);
+            return new Plan(
+                1L << plan.chosen().nodeId(), plan.version(), OperatorTexts.describe(plan));
+          });
+    }
+
+    @Override
+    public Future<String> confirm(long nodes, long version) {
+      OperatorDecision decision =
+          new OperatorDecision(Kind.FORCE, Long.numberOfTrailingZeros(nodes), version);
+      return operators
+          .askUntilDone((protocol, nowNs) -> protocol.confirm(decision, nowNs))
+          .thenApply(view -> OperatorTexts.done(decision, view));
+    }
+  }
+
+  /** Serves {@code hotpair accept}. */
+  record Acceptances(OperatorQueue operators) implements Decider {
+    @Override
+    public Future<Plan> plan(long nodes) {
+      return operators.query(
+          (protocol, nowNs) -> {
+            AcceptancePlan plan = protocol.planAcceptance(Set.copyOf(idsOf(nodes)));
+            long moved = plan.nodes().stream().mapToLong(node -> 1L << node.nodeId()).sum();
+            return new Plan(moved, plan.version(), OperatorTexts.describe(plan));
+          });
+    }
+
+    @Override
+    public Future<String> confirm(long nodes, long version) {
+      List<OperatorDecision> decisions =
+          nodes == 0
+              ? List.of(new OperatorDecision(Kind.ACCEPT_REGISTER, -1, version))
+              : idsOf(nodes).stream()
+                  .map(nodeId -> new OperatorDecision(Kind.ACCEPT, nodeId, version))
+                  .toList();
+      return operators
+          .ask(
+              (protocol, nowNs) -> {
+                protocol.planAcceptance(Set.copyOf(idsOf(nodes))); // Accept all or none.
+                decisions.forEach(decision -> protocol.confirm(decision, nowNs));
+              })
+          .thenApply(
+              view ->
+                  decisions.stream()
+                      .map(decision -> OperatorTexts.done(decision, view))
+                      .collect(Collectors.joining("\n")));
+    }
+  }
+
+  private static List<Integer> idsOf(long nodes) {
+    return IntStream.range(0, Long.SIZE).filter(id -> ((nodes >>> id) & 1) != 0).boxed().toList();
+  }
+}

@@ -1,0 +1,36 @@
+package io.hotpair.engine.cli;
+
+import io.hotpair.engine.internal.operator.DecisionRequests;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Asks the running watchdog to accept moved directories, or its own moved register. */
+@Command(
+    name = "accept",
+    description = {
+      "Confirms that node directories or the register have moved to another host or path. If they"
+          + " are backups, all operations committed after the backup are LOST.",
+      "Start the nodes first. Run it on the host of the blocked watchdog, with that watchdog's"
+          + " settings. It shows what has moved, and asks for confirmation."
+    })
+final class AcceptCommand extends DecisionCommand {
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      split = ",",
+      description =
+          "The nodes to accept; with --system, their hosts. Default: everything that has moved.")
+  private List<String> nodes = List.of();
+
+  @Override
+  DecisionRequests requests(Path directory) {
+    return DecisionRequests.ofAcceptances(directory);
+  }
+
+  @Override
+  List<String> nodes() {
+    return nodes;
+  }
+}
