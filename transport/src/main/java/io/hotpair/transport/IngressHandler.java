@@ -10,6 +10,12 @@ import org.agrona.DirectBuffer;
  */
 public interface IngressHandler {
   /**
+   * The client sequence of an empty offer with which an idle client checks the cluster. Nodes of
+   * every release treat it as a repeat, and respond with {@code SESSION_OPENED}.
+   */
+  long PROBE = 0;
+
+  /**
    * In place of the sequence that the state must have reached: the question gets a sequence of its
    * own, as operations do. No state ever reaches this one, so a node that does not know better is
    * silent.

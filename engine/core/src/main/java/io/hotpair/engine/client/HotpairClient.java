@@ -25,6 +25,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,6 +97,8 @@ public final class HotpairClient implements AutoCloseable {
   private final IdleStrategy idle;
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final PollPace pace = new PollPace(clock.nanoTime());
+  private final Silence silence = new Silence(clock.nanoTime());
+  private final DirectBuffer noPayload = new UnsafeBuffer(new byte[0]);
   private final ClientDriver usedDriver;
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
@@ -336,10 +339,12 @@ public final class HotpairClient implements AutoCloseable {
     }
     // Answers wait unread because of the listener, which must not count as the nodes' silence.
     lastAnswerNs = clock.nanoTime();
+    silence.reset();
     return work;
   }
 
   private void onTime(long nowNs) {
+    silence.onPoll(nowNs);
     switch (state) {
       case OPENING -> open(nowNs);
       case NAMING, RELEASING -> awaitNameReply(nowNs);
@@ -435,6 +440,12 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   private void onOpened(DirectBuffer told, int offset, int length) {
+    if (outbox.isEmpty()) {
+      silence.reset();
+    }
+    if (state == State.OPEN && transport.answeringCluster() == cluster.get()) {
+      return; // the response to a probe, which must not allocate
+    }
     finder.onOpened(transport.answeringCluster(), transport.answeringSource(), lastAnswerNs);
     if (state == State.OPENING) {
       terms = PairTerms.read(told, offset, length);
@@ -460,6 +471,9 @@ public final class HotpairClient implements AutoCloseable {
     if (nowNs - nextKeepAliveNs >= 0) {
       nextKeepAliveNs = nowNs + terms.keepAliveIntervalNs();
       transport.ingress().keepAlive(sessionId);
+      if (outbox.isEmpty() && silence.isProbeDue()) {
+        transport.ingress().offer(sessionId, IngressHandler.PROBE, noPayload, 0, 0);
+      }
     }
     if (outbox.isEmpty() && queries.open() == 0) {
       lastAnswerNs = nowNs;
@@ -513,6 +527,7 @@ public final class HotpairClient implements AutoCloseable {
         if (outbox.onAnswer(
             nodeId, clientSequence, sequence, payload, offset, length, isRefused, lastAnswerNs)) {
           firstNodeId = nodeId;
+          silence.reset();
         } else {
           second++;
         }
@@ -580,10 +595,34 @@ public final class HotpairClient implements AutoCloseable {
    */
   public String standstill() {
     boolean isTold = standstill != null && clock.nanoTime() - standstillToldNs < STANDSTILL_NS;
-    if (!isTold && state == State.NAMING) {
-      return naming.obstacle();
+    if (isTold) {
+      return standstill;
     }
-    return isTold ? standstill : state == State.OPENING ? driver.unheard() : null;
+    return switch (state) {
+      case OPENING -> driver.unheard();
+      case NAMING -> naming.obstacle();
+      case OPEN -> silence.isLong() ? Silence.NO_PRIMARY : null;
+      case RELEASING, OVER -> null;
+    };
+  }
+
+  /**
+   * The time since the last sign of a working primary. A client without operations in flight probes
+   * the cluster every second, so up to two seconds are normal. After five seconds, {@link
+   * #standstill} reports {@code NO_PRIMARY}.
+   *
+   * @return nanoseconds. A pause between two polls counts for one second at most.
+   */
+  public long silenceNs() {
+    return silence.ns();
+  }
+
+  PairTerms terms() {
+    return terms;
+  }
+
+  MediaDriverLauncher driver() {
+    return driver;
   }
 
   /**
@@ -685,6 +724,7 @@ public final class HotpairClient implements AutoCloseable {
       outbox.continueAfter(session.firstRedelivered(), session.lastApplied(), clock.nanoTime());
       seen = Math.max(seen, session.generation()); // queries must reflect the earlier sessions
       state = State.OPEN;
+      silence.reset();
       listener.onNameOpened(session);
     }
 

@@ -39,6 +39,7 @@ public final class StreamFollower implements AutoCloseable {
   private final CloseOnce closer = new CloseOnce(this::release);
   private final Deliveries deliveries = new Deliveries(guard::isShut);
   private final NanoClock clock = SystemNanoClock.INSTANCE;
+  private final Silence silence = new Silence(clock.nanoTime());
   private final PairFinder finder = new PairFinder();
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final long followerId;
@@ -141,10 +142,14 @@ public final class StreamFollower implements AutoCloseable {
 
   private int receive(int limit) {
     int count = deliveries.redeliver(limit);
+    if (!deliveries.isClear()) {
+      silence.reset(); // frames wait unread because of the listener
+    }
     return count < limit && deliveries.isClear() ? count + transport.poll(limit - count) : count;
   }
 
   private void onTime(long nowNs) {
+    silence.onPoll(nowNs);
     if (!isFound && finder.isDone(nowNs) && !isAmbiguous) {
       if (finder.isAmbiguous()) {
         isAmbiguous = true;
@@ -188,6 +193,7 @@ public final class StreamFollower implements AutoCloseable {
       return;
     }
     standstill = null;
+    silence.reset();
     long nowNs = clock.nanoTime();
     if (isFound || status == AnswerStatus.OUTPUTS_REFUSED) {
       following.onFrame(nodeId, status, number, payload, offset, length, nowNs);
@@ -227,12 +233,23 @@ public final class StreamFollower implements AutoCloseable {
 
   /**
    * Why no node sends outputs yet: the pair waits for a node, for instance, or has another name or
-   * key than this follower. It goes on by itself.
+   * key than this follower. It goes on by itself. After a first contact, it also reports five
+   * seconds in which no node has responded.
    *
    * @return one sentence with the way out; null if no node has said so.
    */
   public String standstill() {
-    return standstill == null && !isConnected() ? driver.unheard() : standstill;
+    if (standstill != null) {
+      return standstill;
+    }
+    if (!isConnected()) {
+      return driver.unheard();
+    }
+    return silence.isLong() && !isStopped() ? Silence.NO_NODE : null;
+  }
+
+  MediaDriverLauncher driver() {
+    return driver;
   }
 
   /**

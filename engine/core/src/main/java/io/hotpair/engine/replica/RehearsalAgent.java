@@ -61,6 +61,7 @@ final class RehearsalAgent implements Agent {
     }
     try {
       rehearse();
+      sharedRole.onWarm();
     } catch (IOException | RuntimeException | Error e) {
       // The node's end cancels the warm-up, which is not a failure.
       if (!Thread.currentThread().isInterrupted() && !sharedRole.isStopped()) {

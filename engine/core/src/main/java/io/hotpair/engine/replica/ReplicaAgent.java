@@ -9,10 +9,12 @@ import io.hotpair.engine.internal.node.Node;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.repair.RepairTrigger;
+import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.Journal;
 import io.hotpair.transport.MediaDriverLauncher;
 import io.hotpair.transport.NodeTransport;
+import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.Agent;
 
@@ -38,6 +40,9 @@ final class ReplicaAgent implements Agent {
   private static final int CATCH_UP_ROW = 96;
 
   private static final long COUNTER_INTERVAL_NS = 1_000_000;
+
+  /** Far longer than a heartbeat interval, or than a working watchdog needs to drop a member. */
+  private static final long SILENT_NS = 1_000_000_000;
 
   private final MediaDriverLauncher driver;
   private final NodeTransport transport;
@@ -172,6 +177,7 @@ final class ReplicaAgent implements Agent {
     ReplicaProtocol protocol = node.protocol();
     counters.role(protocol.role(), protocol.view());
     counters.state(node);
+    node.sharedRole().progress(protocol.committed(), isMemberSilent(protocol, nowNs));
     showStorage.run();
     repair.onDuty(nowNs);
     if (registration.isPassed()) {
@@ -190,6 +196,21 @@ final class ReplicaAgent implements Agent {
           node.applied(),
           nowNs);
     }
+  }
+
+  /** A node outside the view does not receive every member's heartbeats, so it cannot tell. */
+  private static boolean isMemberSilent(ReplicaProtocol protocol, long nowNs) {
+    if (protocol.role() != NodeRole.PRIMARY && protocol.role() != NodeRole.HOT) {
+      return false;
+    }
+    List<Member> members = protocol.view().members();
+    for (int i = 0; i < members.size(); i++) {
+      int id = members.get(i).nodeId();
+      if (id != protocol.self().nodeId() && protocol.peers().silentNs(id, nowNs) > SILENT_NS) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static long primarySilentNs(ReplicaProtocol protocol, long nowNs) {

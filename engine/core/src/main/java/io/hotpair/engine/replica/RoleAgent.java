@@ -73,6 +73,7 @@ final class RoleAgent implements Agent {
   private void tellChanges() {
     for (Change change = changes.poll(); change != null; change = changes.poll()) {
       tellRole(change);
+      tellView(change);
     }
     long divergedAt = failure.divergedAt();
     if (divergedAt > 0 && !isDivergenceTold) {
@@ -93,6 +94,10 @@ final class RoleAgent implements Agent {
       tell(() -> listener.onDropped(change.view()));
     }
     tell(() -> listener.onRoleChange(change.role().told(), change.view()));
+  }
+
+  private void tellView(Change change) {
+    tell(() -> listener.onViewChange(change.role().told(), change.view()));
   }
 
   private void tellProgress() {

@@ -23,6 +23,15 @@ public interface RoleListener {
   default void onRoleChange(ReplicaRole role, View view) {}
 
   /**
+   * The replica has installed a view, whether or not its role has changed. For example, a primary
+   * learns here that its standby was dropped or has rejoined. Called after {@link #onRoleChange}.
+   *
+   * @param role the replica's role in the view.
+   * @param view the new view. With fewer than two members, there is no standby.
+   */
+  default void onViewChange(ReplicaRole role, View view) {}
+
+  /**
    * The replica was hot or primary and is not in the view any more: the watchdog took it for dead,
    * or the others could not reach it. It catches up and comes back by itself. Called before the
    * change of role.

@@ -37,9 +37,11 @@ class RehearsalAgentTest {
       RehearsalAgent agent = agent(stage, log);
       agent.doWork();
       assertFalse(Files.exists(stage));
+      assertFalse(sharedRole.isWarm());
       sharedRole.set(NodeRole.HOT, 0, true, true);
       assertThrows(AgentTerminationException.class, agent::doWork);
     }
+    assertTrue(sharedRole.isWarm());
     assertTrue(Files.readString(events).contains("\"rehearsed\""), Files.readString(events));
     assertFalse(Files.exists(stage), "journals of the rehearsal");
   }
@@ -51,6 +53,7 @@ class RehearsalAgentTest {
     try (EventLog log = EventLog.open(events, "node-0")) {
       assertThrows(AgentTerminationException.class, agent(noDirectory, log)::doWork);
     }
+    assertFalse(sharedRole.isWarm());
     assertTrue(Files.readString(events).contains("\"notRehearsed\""), Files.readString(events));
   }
 

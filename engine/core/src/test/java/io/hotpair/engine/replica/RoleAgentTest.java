@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RoleAgentTest {
   @TempDir private Path directory;
   private final List<String> told = new ArrayList<>();
+  private final List<String> views = new ArrayList<>();
   private final FailureLatch failure = new FailureLatch(error -> {}, error -> {});
   private boolean isThrowing;
   private long applied;
@@ -54,6 +55,16 @@ class RoleAgentTest {
     change(5, NodeRole.HOT);
     agent.doWork();
     assertEquals(List.of("CATCHING_UP 1", "HOT 2", "PRIMARY 4", "HOT 5"), told);
+  }
+
+  @Test
+  void shouldReportEveryViewEvenIfTheRoleStays() {
+    change(1, NodeRole.PRIMARY);
+    change(2, NodeRole.PRIMARY);
+    change(3, NodeRole.HOT);
+    agent.doWork();
+    agent.onClose();
+    assertEquals(List.of("PRIMARY 1", "PRIMARY 2", "HOT 3"), views);
   }
 
   @Test
@@ -114,6 +125,11 @@ class RoleAgentTest {
     @Override
     public void onRoleChange(ReplicaRole role, View view) {
       add(role + " " + view.version());
+    }
+
+    @Override
+    public void onViewChange(ReplicaRole role, View view) {
+      views.add(role + " " + view.version());
     }
 
     @Override

@@ -41,7 +41,10 @@ final class ClientAdapter implements IngressHandler {
   @Override
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
+    // A node that cannot commit must not tell an idle client that all is well.
+    boolean isMisleading = clientSequence == PROBE && node.sharedRole().isMemberSilent();
     return isIgnored(sessionId)
+        || isMisleading
         || node.ingress().onOffer(sessionId, clientSequence, buffer, offset, length);
   }
 

@@ -17,10 +17,16 @@ public final class SharedRole {
   private volatile String whyIntakeIsStopped;
   private volatile Supplier<String> lackForClients = () -> null;
   private volatile long incarnation;
-  private volatile long version;
   private volatile boolean isFirstToAnswer;
   private volatile long heldByPrimary;
   private volatile boolean isStopped;
+  private volatile Membership membership = new Membership(NodeRole.RECOVERING, View.NONE);
+  private volatile long committed;
+  private volatile boolean isMemberSilent;
+  private volatile boolean isWarm;
+
+  /** A view, and this node's role in it. */
+  public record Membership(NodeRole role, View view) {}
 
   /** Sequencing thread. */
   public void set(NodeRole newRole, long newSequencingEpoch, boolean connected, boolean answering) {
@@ -121,8 +127,8 @@ public final class SharedRole {
   }
 
   /** The view that this node has adopted. Sequencing thread. */
-  void view(View adopted, int nodeId) {
-    version = adopted.version();
+  void view(View adopted, NodeRole roleInView, int nodeId) {
+    membership = new Membership(roleInView, adopted);
     isFirstToAnswer = firstToAnswer(adopted) == nodeId;
   }
 
@@ -143,6 +149,39 @@ public final class SharedRole {
 
   /** Version of the last view that this node adopted; 0 for none. */
   public long version() {
-    return version;
+    return membership.view().version();
+  }
+
+  /** The installed view with its role, read atomically. */
+  public Membership membership() {
+    Membership installed = membership;
+    // An observer has its role before its first view.
+    return installed.view().version() == 0 && role == NodeRole.OBSERVER
+        ? new Membership(NodeRole.OBSERVER, View.NONE)
+        : installed;
+  }
+
+  /** Publishes what changes too often to be published on each change. Sequencing thread. */
+  public void progress(long committedSequence, boolean memberSilent) {
+    committed = committedSequence;
+    isMemberSilent = memberSilent;
+  }
+
+  public long committed() {
+    return committed;
+  }
+
+  /** Whether another member of the view has been silent for so long that commits are stalled. */
+  public boolean isMemberSilent() {
+    return isMemberSilent;
+  }
+
+  /** The warm-up has finished, or the node has none. Any thread. */
+  public void onWarm() {
+    isWarm = true;
+  }
+
+  public boolean isWarm() {
+    return isWarm;
   }
 }

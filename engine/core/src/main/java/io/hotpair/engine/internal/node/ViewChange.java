@@ -90,7 +90,7 @@ final class ViewChange {
     } else {
       joinView(view);
     }
-    sharedRole.view(view, nodeId);
+    sharedRole.view(view, protocol.role(), nodeId);
     events.onView(view, protocol.role());
     role.publish();
   }
