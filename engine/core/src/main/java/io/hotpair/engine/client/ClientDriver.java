@@ -67,7 +67,7 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /** An exception from the handler would end the media driver's thread that called it. */
-  private static ErrorHandler guarded(ErrorHandler handler) {
+  static ErrorHandler guarded(ErrorHandler handler) {
     return error -> {
       try {
         CallbackThreads.runMarked(() -> handler.onError(error));

@@ -1,0 +1,320 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.client.ClientStatus.State;
+import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.SessionName;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
+
+/**
+ * The state machine behind an {@link AsyncClient}: it passes requests to one connection after
+ * another, and turns what each reports into outcomes. It runs no application code, and has no
+ * thread, clock or socket of its own.
+ */
+final class AsyncSession {
+  static final String CLOSED = "The client was closed.";
+
+  /** Opens a connection. The name is null for an anonymous session. */
+  interface Connector {
+    Connection connect(SessionName name, AnswerListener listener);
+  }
+
+  /** How a connection ended. The next state is CONNECTING if another one is to be opened. */
+  private record Ending(State next, long lastApplied, String problem) {}
+
+  private final Completer completer;
+  private final OperationQueue operations;
+  private final QueryQueue queries;
+  private final SessionHistory history;
+  private final Reconnector reconnector;
+  private final Connector connector;
+  private final AnswerListener listener = new Listener();
+  private final Supplier<Supplier<Connection>> nextAttempt = this::nextAttempt;
+  private final CompletableFuture<SessionInfo> opened = new CompletableFuture<>();
+  private final SessionName name;
+  private final long maxIdleSilenceNs;
+  private final Deadlines deadlines;
+  private State state = State.CONNECTING;
+  private boolean isOpenedReported;
+
+  /** Null between two connections. */
+  private Connection connection;
+
+  /** Set during a poll, and acted on after it, because that poll may still bring responses. */
+  private Ending ending;
+
+  /** Why the last connection ended. Null while the session is open. */
+  private String lastProblem;
+
+  private long primaryHeardNs;
+
+  /** The session's collaborators. */
+  record Parts(
+      Completer completer,
+      OperationQueue operations,
+      SessionHistory history,
+      Reconnector reconnector,
+      Connector connector) {}
+
+  /** Opens the first connection on the calling thread, so that bad settings throw. */
+  AsyncSession(Parts parts, SessionName name, long sessionTimeoutNs, long nowNs) {
+    completer = parts.completer;
+    operations = parts.operations;
+    history = parts.history;
+    reconnector = parts.reconnector;
+    connector = parts.connector;
+    queries = new QueryQueue(completer);
+    this.name = name;
+    maxIdleSilenceNs = Math.max(sessionTimeoutNs, Silence.LONG_NS); // probes are a second apart
+    deadlines = new Deadlines(nowNs);
+    primaryHeardNs = nowNs;
+    connection = nextAttempt().get();
+  }
+
+  private Supplier<Connection> nextAttempt() {
+    SessionName next;
+    if (name == null) {
+      next = null;
+    } else {
+      SessionName own = history.latest() == null ? name : history.latest().resume();
+      next = own.withAnswersAfter(history.settled());
+    }
+    return () -> connector.connect(next, listener);
+  }
+
+  /** Takes a request. After {@link #stop}, the next call of that method fails it. */
+  void add(Request request) {
+    deadlines.add(request);
+    switch (request.kind) {
+      case OPERATION -> operations.add(request);
+      case QUERY, LINEARIZABLE_QUERY -> queries.add(request);
+      case LOOKUP -> history.add(request);
+    }
+  }
+
+  /** Sends, receives and reconnects. Returns 0 if the caller may idle. */
+  int doWork(long nowNs) {
+    if (history.hasLookups()) {
+      history.resolve(operations::isAssigned);
+    }
+    if (connection == null) {
+      reconnect(nowNs);
+      return 0;
+    }
+    int work = 0;
+    if (state == State.OPEN) {
+      work += operations.send(connection, nowNs) + queries.send(connection, nowNs);
+    }
+    work += connection.poll();
+    if (ending == null && connection.isOpen()) {
+      work += onOpenConnection(nowNs);
+    }
+    if (ending != null) {
+      end(nowNs);
+    }
+    return work;
+  }
+
+  private void reconnect(long nowNs) {
+    try {
+      connection = reconnector.poll(nextAttempt, nowNs);
+    } catch (CompletionException e) {
+      lastProblem = "CONNECT_FAILED: Requests wait, and the client retries. Cause: " + e.getCause();
+    }
+  }
+
+  private int onOpenConnection(long nowNs) {
+    primaryHeardNs = nowNs - connection.silenceNs();
+    // The polling client notices a lost session only while it has requests in flight.
+    if (connection.silenceNs() > maxIdleSilenceNs && !operations.hasInFlight()) {
+      listener.onSessionLost("no primary has responded within the session timeout");
+    }
+    if (!isOpenedReported && (name == null || history.inherited() != null)) {
+      isOpenedReported = true;
+      completer.complete(opened, name == null ? SessionInfo.ANONYMOUS : history.inherited(), null);
+    }
+    if (state == State.OPEN) {
+      return 0;
+    }
+    state = State.OPEN;
+    lastProblem = null;
+    reconnector.onOpen();
+    return 1;
+  }
+
+  private void end(long nowNs) {
+    Ending ended = ending;
+    ending = null;
+    if (ended.next != State.CONNECTING) {
+      stop(ended.next, ended.lastApplied, ended.problem);
+      return;
+    }
+    state = State.CONNECTING;
+    lastProblem = ended.problem;
+    queries.onSessionLost();
+    if (name == null) {
+      operations.onAnonymousSessionLost(
+          "Its anonymous session was lost. Query the service, or use a session name.");
+    }
+    reconnector.onLost(connection, nowNs);
+    connection = null;
+  }
+
+  /** Fails the requests whose time is up. */
+  void expire(long nowNs) {
+    if (deadlines.beginScan(nowNs)) {
+      operations.expire(deadlines);
+      queries.expire(deadlines);
+      history.expire(deadlines);
+    }
+  }
+
+  /** Enters a final state, unless it is in one, and settles every request. */
+  void stop(State finalState, String problem) {
+    if (isStopped()) {
+      stop(state, OperationQueue.UNKNOWN, lastProblem);
+    } else {
+      stop(finalState, OperationQueue.UNKNOWN, problem);
+    }
+  }
+
+  private void stop(State finalState, long lastApplied, String problem) {
+    state = finalState;
+    lastProblem = problem;
+    Reason reason = stopReason(finalState);
+    operations.failAll(lastApplied, reason, problem);
+    queries.failAll(reason, problem);
+    history.failAll(problem);
+    if (!isOpenedReported) {
+      isOpenedReported = true;
+      completer.complete(opened, null, new NotAppliedException(reason, problem));
+    }
+  }
+
+  static Reason stopReason(State finalState) {
+    return finalState == State.FENCED ? Reason.FENCED : Reason.CLOSED;
+  }
+
+  /** Releases the network. */
+  void close() {
+    if (connection != null) {
+      connection.close();
+    }
+    reconnector.close();
+  }
+
+  boolean isStopped() {
+    return state != State.CONNECTING && state != State.OPEN;
+  }
+
+  boolean hasRequests() {
+    return !operations.isEmpty() || !queries.isEmpty() || history.hasLookups();
+  }
+
+  State state() {
+    return state;
+  }
+
+  /** Null between two connections. */
+  Connection connection() {
+    return connection;
+  }
+
+  /** Any thread. */
+  CompletableFuture<SessionInfo> opened() {
+    return opened.copy();
+  }
+
+  long silenceNs(long nowNs) {
+    return nowNs - primaryHeardNs;
+  }
+
+  /** What keeps requests from completing, or null. */
+  String problem(long nowNs) {
+    String reported = connection == null || isStopped() ? null : connection.problem();
+    if (reported != null) {
+      return reported;
+    }
+    boolean isSilent =
+        state == State.CONNECTING && connection != null && silenceNs(nowNs) >= Silence.LONG_NS;
+    return isSilent && lastProblem == null ? Silence.NO_PRIMARY : lastProblem;
+  }
+
+  private void endWith(State next, long lastApplied, String problem) {
+    if (ending == null) {
+      ending = new Ending(next, lastApplied, problem);
+    }
+  }
+
+  private final class Listener implements AnswerListener {
+    @Override
+    public void onAnswer(
+        long clientSequence, long sequence, int node, DirectBuffer buffer, int offset, int length) {
+      Response response = new Response(clientSequence, sequence, buffer, offset, length);
+      operations.onResponse(response);
+      if (name != null) {
+        history.onResponse(response, connection.terms().window());
+      }
+    }
+
+    @Override
+    public void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
+      operations.onResponseGone(clientSequence, reason);
+      if (name != null) {
+        history.onSettled(clientSequence);
+      }
+    }
+
+    @Override
+    public void onQueryAnswer(
+        long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
+      queries.onResponse(query, new Response(0, sequence, buffer, offset, length));
+    }
+
+    @Override
+    public void onQueryRefused(long query, String reason) {
+      queries.onRefused(query, reason);
+    }
+
+    @Override
+    public void onNameOpened(NamedSession session) {
+      if (session.lastApplied() < history.settled()) {
+        endWith(
+            State.FAILED,
+            OperationQueue.UNKNOWN,
+            ("HISTORY_LOST: The cluster has LOST this session's acknowledged operations %s to %s,"
+                    + " for example in a forced promotion. The client has stopped. Reconcile those"
+                    + " operations, then start a new client.")
+                .formatted(session.lastApplied() + 1, history.settled()));
+        return;
+      }
+      history.onNameOpened(session);
+      operations.onNameOpened(
+          session.generation(), session.lastApplied(), session.firstRedelivered());
+    }
+
+    @Override
+    public void onFenced(long lastApplied, String reason) {
+      long known = lastApplied == NamedSession.UNKNOWN ? OperationQueue.UNKNOWN : lastApplied;
+      endWith(State.FENCED, known, reason);
+    }
+
+    @Override
+    public void onNameRefused(String reason) {
+      endWith(State.FAILED, OperationQueue.UNKNOWN, reason);
+    }
+
+    @Override
+    public void onSessionLost(String reason) {
+      endWith(
+          State.CONNECTING,
+          OperationQueue.UNKNOWN,
+          "SESSION_LOST: The client has no session and is opening a new one. Requests wait."
+              + " Cause: "
+              + reason);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.hotpair.engine.client;
+
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A snapshot of an {@link AsyncClient}'s state.
+ *
+ * @param state whether the client has a session.
+ * @param pending the number of requests whose futures are not complete.
+ * @param silence the time since the last sign of a working primary. An idle client probes the
+ *     cluster every second, so up to two seconds are normal.
+ * @param problem what keeps requests from completing and what to do about it, or null.
+ */
+@NullMarked
+public record ClientStatus(State state, int pending, Duration silence, @Nullable String problem) {
+  /** The client's lifecycle. The last three states are final. */
+  public enum State {
+    /** The client is opening its first session, or another one after a loss. Requests queue. */
+    CONNECTING,
+    /** The session is open. */
+    OPEN,
+    /** Another process has taken over the session name. */
+    FENCED,
+    /** The client cannot continue, for the reason in {@link ClientStatus#problem}. */
+    FAILED,
+    /** The application has closed the client. */
+    CLOSED
+  }
+
+  /**
+   * Whether the client can serve requests.
+   *
+   * @return true if the session is open and there is no problem.
+   */
+  public boolean isHealthy() {
+    return state == State.OPEN && problem == null;
+  }
+}

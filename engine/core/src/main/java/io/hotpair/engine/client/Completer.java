@@ -1,0 +1,185 @@
+package io.hotpair.engine.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Completes futures, and so runs the application's continuations, away from the session's thread.
+ *
+ * <p>Normally one thread does this. A thread is added whenever completions wait while all threads
+ * are inside continuations. There is no fixed pool size, because a continuation may wait for a
+ * future that is queued behind it. Instead, new requests are refused while too many threads are
+ * busy, which bounds the threads and cannot deadlock.
+ */
+final class Completer {
+  static final int MAX_BUSY_THREADS = 256;
+
+  /** The interval at which {@link #relieve} must be called. */
+  static final long RELIEF_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  private static final long SPARE_THREAD_LIFE_MS = 5_000;
+
+  private final int maxPending;
+  private final AtomicInteger pending = new AtomicInteger();
+  private volatile boolean isSaturated;
+
+  // Guarded by this.
+  private final Queue<Completion<?>> queue = new ArrayDeque<>();
+  private final List<Worker> workers = new ArrayList<>();
+  private long taken;
+  private long addedAtLastRelief;
+  private boolean isShutDown;
+
+  private record Completion<T>(
+      CompletableFuture<T> future, T value, Throwable failure, boolean isAdmitted) {
+    void run() {
+      if (failure == null) {
+        future.complete(value);
+      } else {
+        future.completeExceptionally(failure);
+      }
+    }
+  }
+
+  Completer(int maxPending) {
+    this.maxPending = maxPending;
+  }
+
+  /** Counts a new request as pending and returns null, or returns why there is no room. */
+  String admit() {
+    if (isSaturated) {
+      return saturation();
+    }
+    if (pending.getAndUpdate(count -> count < maxPending ? count + 1 : count) < maxPending) {
+      return null;
+    }
+    return maxPending + " requests are pending. Retry later, or raise maxPending.";
+  }
+
+  /** Undoes {@link #admit} for a request that the caller fails by itself. */
+  void release() {
+    pending.decrementAndGet();
+  }
+
+  int pending() {
+    return pending.get();
+  }
+
+  /** Describes the blocked continuations, or returns null if there are not too many. */
+  String problem() {
+    return isSaturated ? saturation() : null;
+  }
+
+  private static String saturation() {
+    return "CALLBACKS_BLOCKED: "
+        + MAX_BUSY_THREADS
+        + " or more continuations have not returned. New requests are refused until some do. Run"
+        + " slow continuations on an executor of your own, for example with thenApplyAsync.";
+  }
+
+  /** Queues the completion of an admitted request. */
+  synchronized <T> void completeAdmitted(CompletableFuture<T> future, T value, Throwable failure) {
+    queue.add(new Completion<>(future, value, failure, true));
+  }
+
+  /** Queues the completion of any other future. */
+  synchronized <T> void complete(CompletableFuture<T> future, T value, Throwable failure) {
+    queue.add(new Completion<>(future, value, failure, false));
+  }
+
+  /** Wakes a thread for what was queued. One call for a whole batch saves context switches. */
+  synchronized void flush() {
+    if (!queue.isEmpty()) {
+      if (workers.isEmpty()) {
+        addWorker();
+      }
+      notify();
+    }
+  }
+
+  /** Finds another thread if a completion has been waiting since the previous call. */
+  synchronized void relieve() {
+    int busy = 0;
+    for (int i = 0; i < workers.size(); i++) {
+      busy += workers.get(i).current == null ? 0 : 1;
+    }
+    isSaturated = busy >= MAX_BUSY_THREADS;
+    if (taken < addedAtLastRelief) {
+      if (busy == workers.size()) {
+        addWorker();
+      }
+      notifyAll();
+    }
+    addedAtLastRelief = taken + queue.size();
+  }
+
+  private void addWorker() {
+    Worker worker = new Worker();
+    try {
+      DaemonThreads.start("hotpair-client-callback", worker);
+      workers.add(worker);
+    } catch (OutOfMemoryError e) {
+      isSaturated = true; // the system has no thread to give; relieve() tries again
+    }
+  }
+
+  /** Waits until every queued future is done, but not for its continuations. */
+  void shutDown() {
+    flush();
+    while (!tryShutDown()) {
+      LockSupport.parkNanos(RELIEF_INTERVAL_NS);
+      relieve();
+    }
+  }
+
+  private synchronized boolean tryShutDown() {
+    isShutDown =
+        queue.isEmpty()
+            && workers.stream().allMatch(w -> w.current == null || w.current.future.isDone());
+    notifyAll();
+    return isShutDown;
+  }
+
+  /** Returns the worker's next completion, or null if the worker is to end. */
+  private synchronized Completion<?> next(Worker worker) {
+    worker.current = null;
+    long idleSinceNs = queue.isEmpty() ? System.nanoTime() : 0;
+    while (queue.isEmpty()) {
+      long idleMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - idleSinceNs);
+      if (isShutDown || (workers.size() > 1 && idleMs >= SPARE_THREAD_LIFE_MS)) {
+        workers.remove(worker);
+        return null;
+      }
+      try {
+        wait(SPARE_THREAD_LIFE_MS);
+      } catch (InterruptedException e) {
+        // Only the shutdown ends the last worker: futures would be left incomplete.
+      }
+    }
+    taken++;
+    worker.current = queue.remove();
+    return worker.current;
+  }
+
+  private final class Worker implements Runnable {
+    /** Guarded by the completer. */
+    private Completion<?> current;
+
+    @Override
+    public void run() {
+      for (Completion<?> completion = next(this); completion != null; completion = next(this)) {
+        if (completion.isAdmitted) {
+          release(); // first, so that a continuation finds room for its next request
+        }
+        completion.run();
+        Thread.interrupted(); // one continuation's flag must not reach the next
+      }
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.hotpair.engine.client;
+
+import org.agrona.DirectBuffer;
+
+/** One session as an {@link AsyncSession} uses it. Tests replace the network behind it. */
+interface Connection extends AutoCloseable {
+  /** See {@link HotpairClient#poll}. */
+  int poll();
+
+  boolean isOpen();
+
+  /** See {@link HotpairClient#offer}. */
+  long offer(DirectBuffer operation);
+
+  /** See {@link HotpairClient#query}. */
+  long query(DirectBuffer query, boolean isLinearizable);
+
+  /** The cluster's limits, once the session is open. */
+  PairTerms terms();
+
+  /** See {@link HotpairClient#silenceNs}. */
+  long silenceNs();
+
+  /** See {@link HotpairClient#standstill}. */
+  String problem();
+
+  /** Waits for a datagram or for {@link #wake}, for about a millisecond at most. */
+  void idle(int workCount);
+
+  /** Ends the given thread's wait in {@link #idle}. Any thread, also after {@link #close}. */
+  void wake(Thread idler);
+
+  @Override
+  void close();
+}

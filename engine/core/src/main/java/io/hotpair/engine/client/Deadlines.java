@@ -1,0 +1,43 @@
+package io.hotpair.engine.client;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tracks the earliest deadline of all requests. Most requests complete in time, so they are scanned
+ * only when that deadline has passed, which is cheaper than a timer for each.
+ */
+final class Deadlines {
+  private static final long MAX_SCAN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private long earliestNs;
+  private long scanNs;
+
+  Deadlines(long nowNs) {
+    earliestNs = nowNs;
+  }
+
+  void add(Request request) {
+    if (request.deadlineNs - earliestNs < 0) {
+      earliestNs = request.deadlineNs;
+    }
+  }
+
+  /** If this returns true, every request must be passed to {@link #isDue}. */
+  boolean beginScan(long nowNs) {
+    if (nowNs - earliestNs < 0) {
+      return false;
+    }
+    scanNs = nowNs;
+    earliestNs = nowNs + MAX_SCAN_INTERVAL_NS;
+    return true;
+  }
+
+  /** Whether the request has expired. If it has not, it counts for the next scan. */
+  boolean isDue(Request request) {
+    if (request.isExpired(scanNs)) {
+      return true;
+    }
+    add(request);
+    return false;
+  }
+}

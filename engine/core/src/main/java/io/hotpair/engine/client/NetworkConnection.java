@@ -1,0 +1,80 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.internal.host.IdleMode;
+import io.hotpair.transport.MediaDriverLauncher;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+
+/** A {@link HotpairClient}, with an idle strategy that a new request can interrupt. */
+final class NetworkConnection implements Connection {
+  private final HotpairClient client;
+  private final MediaDriverLauncher driver;
+  private final IdleStrategy idle;
+  private final boolean isParking;
+
+  NetworkConnection(ClientContext context) {
+    IdleMode mode = ClientIdle.mode(context.settings);
+    client = HotpairClient.connect(context);
+    driver = client.driver();
+    IdleStrategy onSockets = mode == IdleMode.WAIT ? driver.idleStrategy() : null;
+    isParking = onSockets == null;
+    idle = isParking ? mode.newStrategy() : onSockets;
+  }
+
+  @Override
+  public int poll() {
+    return client.poll();
+  }
+
+  @Override
+  public boolean isOpen() {
+    return client.isOpen();
+  }
+
+  @Override
+  public long offer(DirectBuffer operation) {
+    return client.offer(operation, 0, operation.capacity());
+  }
+
+  @Override
+  public long query(DirectBuffer query, boolean isLinearizable) {
+    return isLinearizable
+        ? client.queryLinearizable(query, 0, query.capacity())
+        : client.query(query, 0, query.capacity());
+  }
+
+  @Override
+  public PairTerms terms() {
+    return client.terms();
+  }
+
+  @Override
+  public long silenceNs() {
+    return client.silenceNs();
+  }
+
+  @Override
+  public String problem() {
+    return client.standstill();
+  }
+
+  @Override
+  public void idle(int workCount) {
+    idle.idle(workCount);
+  }
+
+  @Override
+  public void wake(Thread idler) {
+    if (isParking) {
+      LockSupport.unpark(idler);
+    } else {
+      driver.wake();
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,50 @@
+package io.hotpair.engine.client;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The request had no effect on any node and never will have. It is safe to repeat it. */
+@NullMarked
+public final class NotAppliedException extends RequestException {
+  private static final long serialVersionUID = 1;
+
+  /** Why a request was not applied. */
+  public enum Reason {
+    /** The timeout passed before the operation was sent, or before the query was answered. */
+    TIMEOUT,
+    /** The client has too many pending requests, or too many blocked continuations. */
+    QUEUE_FULL,
+    /** The request exceeds the cluster's {@code hotpair.operation.max.length}. */
+    TOO_LONG,
+    /** The {@link SequenceRecorder} threw the exception that is this one's cause. */
+    NOT_RECORDED,
+    /** {@link AsyncClient#outcome} found that the operation never reached the cluster. */
+    NOT_SENT,
+    /** The service refused the query, or threw an exception. */
+    REFUSED,
+    /** Another process has taken over the session name. */
+    FENCED,
+    /** The client is closed or has failed. */
+    CLOSED
+  }
+
+  private final Reason reason;
+
+  NotAppliedException(Reason reason, String detail) {
+    this(reason, detail, null);
+  }
+
+  NotAppliedException(Reason reason, String detail, @Nullable Throwable cause) {
+    super("The request was not applied (" + reason + "). " + detail, cause);
+    this.reason = reason;
+  }
+
+  /**
+   * Why the request was not applied.
+   *
+   * @return the reason.
+   */
+  public Reason reason() {
+    return reason;
+  }
+}

@@ -1,0 +1,244 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.client.NotAppliedException.Reason;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * An {@link AsyncClient}'s operations, from submission to their outcome. The queue that an
+ * operation is in decides what its caller may be told (C1): only those in {@link #sent} can have
+ * been applied. Session thread.
+ */
+final class OperationQueue {
+  /** In place of the last applied client sequence, if that is not known. */
+  static final long UNKNOWN = -1;
+
+  /**
+   * After this long without a response, new operations are held back. They then time out as "not
+   * applied", which is far more useful to a caller than "unknown".
+   */
+  private static final long HOLD_BACK_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
+
+  private final Completer completer;
+  private final Executor recorders;
+  private final Runnable wake;
+  private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
+
+  /** Operations that may still be withdrawn. */
+  private final Deque<Request> waiting = new ArrayDeque<>();
+
+  /** Operations that a lost session did not apply, but whose numbers the caller has stored. */
+  private final Deque<Request> toResend = new ArrayDeque<>();
+
+  /** Operations in flight, in order. The session window bounds them. */
+  private final Deque<Request> sent = new ArrayDeque<>();
+
+  /** The client sequence of the first waiting operation. */
+  private long next = 1;
+
+  private long generation;
+
+  /** Null unless a recorder is running, or its result has not been taken yet. */
+  private Recording recording;
+
+  /** The result is what the recorder threw, or null. */
+  private record Recording(
+      Request operation, long clientSequence, CompletableFuture<Throwable> result) {}
+
+  OperationQueue(Completer completer, Executor recorders, Runnable wake) {
+    this.completer = completer;
+    this.recorders = recorders;
+    this.wake = wake;
+  }
+
+  void add(Request operation) {
+    waiting.addLast(operation);
+  }
+
+  boolean isEmpty() {
+    return waiting.isEmpty() && toResend.isEmpty() && sent.isEmpty();
+  }
+
+  boolean hasInFlight() {
+    return !sent.isEmpty();
+  }
+
+  /** Whether an operation has this client sequence, or is about to be sent with it. */
+  boolean isAssigned(long clientSequence) {
+    Request first = waiting.peekFirst();
+    boolean isNextTaken = recording != null || (first != null && first.clientSequence == next);
+    return clientSequence < next || (clientSequence == next && isNextTaken);
+  }
+
+  /** Sends as many operations as the session accepts, and returns how many it dealt with. */
+  int send(Connection connection, long nowNs) {
+    int count = 0;
+    for (; !toResend.isEmpty(); count++) {
+      if (!offer(toResend, toResend.getFirst().clientSequence, connection)) {
+        return count;
+      }
+    }
+    takeRecording();
+    if (hasInFlight() && connection.silenceNs() >= HOLD_BACK_AFTER_NS) {
+      return count;
+    }
+    while (recording == null && !waiting.isEmpty() && advanceFirst(connection, nowNs)) {
+      count++;
+    }
+    return count;
+  }
+
+  /** Withdraws, records or sends the first waiting operation. Returns false if it has to wait. */
+  private boolean advanceFirst(Connection connection, long nowNs) {
+    Request operation = waiting.getFirst();
+    int maxLength = connection.terms().maxOperationLength();
+    if (operation.isAbandoned(nowNs)) {
+      waiting.removeFirst().fail(completer, timeout());
+    } else if (operation.payload.length > maxLength) {
+      String detail =
+          "It has %s bytes, and the cluster's hotpair.operation.max.length is %s."
+              .formatted(operation.payload.length, maxLength);
+      waiting.removeFirst().fail(completer, new NotAppliedException(Reason.TOO_LONG, detail));
+    } else if (operation.recorder != null && operation.clientSequence != next) {
+      startRecording(operation);
+    } else if (offer(waiting, next, connection)) {
+      next++;
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private boolean offer(Deque<Request> from, long clientSequence, Connection connection) {
+    payload.wrap(from.getFirst().payload);
+    long given = connection.offer(payload);
+    if (given < 0) {
+      return false;
+    }
+    sent.addLast(from.removeFirst());
+    sent.getLast().clientSequence = given;
+    if (given != clientSequence) {
+      throw new IllegalStateException(
+          "invariant: operation " + clientSequence + " was sent as " + given);
+    }
+    return true;
+  }
+
+  private void startRecording(Request operation) {
+    Recording started = new Recording(operation, next, new CompletableFuture<>());
+    long token = generation;
+    recording = started;
+    recorders.execute(
+        () -> {
+          try {
+            operation.recorder.record(token, started.clientSequence);
+            started.result.complete(null);
+          } catch (Throwable e) {
+            started.result.complete(e);
+          }
+          wake.run();
+        });
+  }
+
+  private void takeRecording() {
+    if (recording == null || !recording.result.isDone()) {
+      return;
+    }
+    Throwable failure = recording.result.join();
+    if (failure == null) {
+      recording.operation.clientSequence = recording.clientSequence;
+    } else if (waiting.remove(recording.operation)) { // else it has timed out meanwhile
+      String detail = "The SequenceRecorder threw " + failure;
+      recording.operation.fail(
+          completer, new NotAppliedException(Reason.NOT_RECORDED, detail, failure));
+    }
+    recording = null;
+  }
+
+  /** Responses arrive in order. Those of an earlier process have no operation here. */
+  void onResponse(Response response) {
+    if (isOldest(response.clientSequence())) {
+      sent.removeFirst().succeed(completer, response);
+    }
+  }
+
+  void onResponseGone(long clientSequence, String reason) {
+    if (isOldest(clientSequence)) {
+      sent.removeFirst().fail(completer, new ResponseUnavailableException(clientSequence, reason));
+    }
+  }
+
+  private boolean isOldest(long clientSequence) {
+    return !sent.isEmpty() && sent.getFirst().clientSequence == clientSequence;
+  }
+
+  /** Nothing will ever tell what became of an anonymous session's operations. */
+  void onAnonymousSessionLost(String detail) {
+    settleSent(UNKNOWN, Reason.CLOSED, detail);
+    next = 1;
+  }
+
+  /**
+   * A named session is open. Operations after {@code lastApplied} were not applied. Those before
+   * {@code firstResponse} were, but their responses will not arrive.
+   */
+  void onNameOpened(long newGeneration, long lastApplied, long firstResponse) {
+    generation = newGeneration;
+    while (!sent.isEmpty() && sent.getLast().clientSequence > lastApplied) {
+      toResend.addFirst(sent.removeLast());
+    }
+    while (!sent.isEmpty() && sent.getFirst().clientSequence < firstResponse) {
+      onResponseGone(sent.getFirst().clientSequence, "the nodes no longer cache it");
+    }
+    // An operation whose number nobody has stored can wait again, and is not sent if it is late.
+    while (!toResend.isEmpty() && toResend.getLast().recorder == null) {
+      waiting.addFirst(toResend.removeLast());
+    }
+    next = (toResend.isEmpty() ? lastApplied : toResend.getLast().clientSequence) + 1;
+  }
+
+  void expire(Deadlines deadlines) {
+    waiting.removeIf(
+        operation -> {
+          boolean isDue = deadlines.isDue(operation);
+          if (isDue) {
+            operation.fail(completer, timeout());
+          }
+          return isDue;
+        });
+    sent.stream().filter(deadlines::isDue).forEach(late -> late.timeOutInFlight(completer));
+    toResend.stream().filter(deadlines::isDue).forEach(late -> late.timeOutInFlight(completer));
+  }
+
+  /** Settles everything, because the client stops. The client sequence may be {@link #UNKNOWN}. */
+  void failAll(long lastApplied, Reason reason, String detail) {
+    settleSent(lastApplied, reason, detail);
+    toResend.addAll(waiting);
+    toResend.forEach(unsent -> unsent.fail(completer, new NotAppliedException(reason, detail)));
+    toResend.clear();
+    waiting.clear();
+  }
+
+  private void settleSent(long lastApplied, Reason reason, String detail) {
+    while (!sent.isEmpty()) {
+      Request operation = sent.removeFirst();
+      long number = operation.clientSequence;
+      if (lastApplied == UNKNOWN) {
+        operation.fail(completer, new OutcomeUnknownException(number, detail, null));
+      } else if (number <= lastApplied) {
+        operation.fail(completer, new ResponseUnavailableException(number, detail));
+      } else {
+        operation.fail(completer, new NotAppliedException(reason, detail));
+      }
+    }
+  }
+
+  private static NotAppliedException timeout() {
+    return new NotAppliedException(
+        Reason.TIMEOUT, "It timed out in the client's queue. The client's status() may tell why.");
+  }
+}

@@ -1,0 +1,99 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.client.NotAppliedException.Reason;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** An {@link AsyncClient}'s queries. They change nothing, so a new session simply repeats them. */
+final class QueryQueue {
+  private final Completer completer;
+  private final Deque<Request> waiting = new ArrayDeque<>();
+  private final Map<Long, Request> sent = new HashMap<>();
+  private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
+
+  QueryQueue(Completer completer) {
+    this.completer = completer;
+  }
+
+  void add(Request query) {
+    waiting.addLast(query);
+  }
+
+  boolean isEmpty() {
+    return waiting.isEmpty() && sent.isEmpty();
+  }
+
+  /** Sends as many queries as the session accepts, and returns their number. */
+  int send(Connection connection, long nowNs) {
+    int count = 0;
+    while (!waiting.isEmpty() && trySend(waiting.getFirst(), connection, nowNs)) {
+      waiting.removeFirst();
+      count++;
+    }
+    return count;
+  }
+
+  private boolean trySend(Request query, Connection connection, long nowNs) {
+    if (query.isAbandoned(nowNs)) {
+      query.fail(completer, timeout());
+      return true;
+    }
+    payload.wrap(query.payload);
+    try {
+      long number = connection.query(payload, query.kind == Request.Kind.LINEARIZABLE_QUERY);
+      if (number > 0) {
+        sent.put(number, query);
+      }
+      return number > 0;
+    } catch (IllegalArgumentException e) {
+      query.fail(completer, new NotAppliedException(Reason.TOO_LONG, e.getMessage()));
+      return true;
+    }
+  }
+
+  void onResponse(long number, Response response) {
+    Request query = sent.remove(number);
+    if (query != null) {
+      query.succeed(completer, response);
+    }
+  }
+
+  void onRefused(long number, String reason) {
+    Request query = sent.remove(number);
+    if (query != null) {
+      query.fail(completer, new NotAppliedException(Reason.REFUSED, reason));
+    }
+  }
+
+  void onSessionLost() {
+    sent.values().forEach(waiting::addFirst);
+    sent.clear();
+  }
+
+  void expire(Deadlines deadlines) {
+    Predicate<Request> failIfDue =
+        query -> {
+          boolean isDue = deadlines.isDue(query);
+          if (isDue) {
+            query.fail(completer, timeout());
+          }
+          return isDue;
+        };
+    waiting.removeIf(failIfDue);
+    sent.values().removeIf(failIfDue);
+  }
+
+  void failAll(Reason reason, String detail) {
+    onSessionLost();
+    waiting.forEach(query -> query.fail(completer, new NotAppliedException(reason, detail)));
+    waiting.clear();
+  }
+
+  private static NotAppliedException timeout() {
+    return new NotAppliedException(Reason.TIMEOUT, "No node answered the query in time.");
+  }
+}

@@ -1,0 +1,19 @@
+package io.hotpair.engine.client;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to an {@link AsyncClient} has no response. The subclass tells whether it was applied.
+ *
+ * <p>These exceptions have no stack trace, which would only show the client's own thread.
+ */
+@NullMarked
+public abstract sealed class RequestException extends RuntimeException
+    permits NotAppliedException, OutcomeUnknownException, ResponseUnavailableException {
+  private static final long serialVersionUID = 1;
+
+  RequestException(String message, @Nullable Throwable cause) {
+    super(message, cause, true, false);
+  }
+}

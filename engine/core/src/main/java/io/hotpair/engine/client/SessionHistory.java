@@ -1,0 +1,134 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.session.NamedSession;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+
+/**
+ * What a named session has applied, with its latest responses, and the {@link AsyncClient#outcome}
+ * calls that wait for that. Session thread.
+ */
+final class SessionHistory {
+  private static final long MAX_CACHED_BYTES = 16 << 20;
+
+  private final Completer completer;
+  private final Function<Request, CompletableFuture<Response>> lookUpAgain;
+  private final Map<Long, Response> cached = new LinkedHashMap<>();
+  private final List<Request> lookups = new ArrayList<>();
+  private long cachedBytes;
+  private long settled;
+
+  /** This process's first and latest sessions. Both are null until the name is open. */
+  private NamedSession first;
+
+  private NamedSession latest;
+
+  /** Null until the cached responses of earlier processes have arrived. */
+  private SessionInfo inherited;
+
+  /** The function repeats a lookup without a timeout. Any thread calls it. */
+  SessionHistory(Completer completer, Function<Request, CompletableFuture<Response>> lookUpAgain) {
+    this.completer = completer;
+    this.lookUpAgain = lookUpAgain;
+  }
+
+  /** Operations up to this one were applied, and no further response to them is expected. */
+  long settled() {
+    return settled;
+  }
+
+  NamedSession latest() {
+    return latest;
+  }
+
+  SessionInfo inherited() {
+    return inherited;
+  }
+
+  void onNameOpened(NamedSession session) {
+    first = first == null ? session : first;
+    latest = session;
+    onSettled(session.firstRedelivered() - 1);
+  }
+
+  void onSettled(long clientSequence) {
+    settled = Math.max(settled, clientSequence);
+    if (inherited == null && settled >= first.lastApplied()) {
+      List<Response> responses = List.copyOf(cached.values());
+      inherited = new SessionInfo(first.generation(), first.lastApplied(), responses);
+    }
+  }
+
+  void onResponse(Response response, int maxCached) {
+    cached.put(response.clientSequence(), response);
+    cachedBytes += response.length();
+    while (cached.size() > maxCached || cachedBytes > MAX_CACHED_BYTES) {
+      cachedBytes -= cached.remove(cached.keySet().iterator().next()).length();
+    }
+    onSettled(response.clientSequence());
+  }
+
+  void add(Request lookup) {
+    lookups.add(lookup);
+  }
+
+  boolean hasLookups() {
+    return !lookups.isEmpty();
+  }
+
+  /** Completes the lookups whose operation is settled, or does not exist. */
+  void resolve(LongPredicate isAssigned) {
+    if (latest != null) {
+      lookups.removeIf(lookup -> tryResolve(lookup, isAssigned));
+    }
+  }
+
+  private boolean tryResolve(Request lookup, LongPredicate isAssigned) {
+    long number = lookup.clientSequence;
+    boolean isOfEarlierProcess = lookup.generation < first.generation();
+    if (lookup.generation > latest.generation()) {
+      String detail = "It belongs to a later holder of this session name. Ask that process.";
+      lookup.fail(completer, new OutcomeUnknownException(number, detail, null));
+    } else if (isOfEarlierProcess ? number > first.lastApplied() : !isAssigned.test(number)) {
+      String detail = "Operation " + number + " did not reach the cluster.";
+      lookup.fail(completer, new NotAppliedException(Reason.NOT_SENT, detail));
+    } else if (cached.containsKey(number)) {
+      lookup.succeed(completer, cached.get(number));
+    } else if (number <= settled) {
+      lookup.fail(completer, new ResponseUnavailableException(number, "it is no longer cached"));
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  void expire(Deadlines deadlines) {
+    lookups.removeIf(
+        lookup -> {
+          boolean isDue = deadlines.isDue(lookup);
+          if (isDue) {
+            long number = lookup.clientSequence;
+            String detail = "The lookup timed out. Wait for outcome().";
+            lookup.fail(
+                completer,
+                new OutcomeUnknownException(number, detail, () -> lookUpAgain.apply(lookup)));
+          }
+          return isDue;
+        });
+  }
+
+  /** The client stops, so an operation that is not settled by now stays unknown. */
+  void failAll(String detail) {
+    resolve(number -> true);
+    for (Request lookup : lookups) {
+      lookup.fail(completer, new OutcomeUnknownException(lookup.clientSequence, detail, null));
+    }
+    lookups.clear();
+  }
+}
