@@ -2,8 +2,11 @@ package io.hotpair.kit;
 
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.client.AnswerListener;
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.client.ClientContext;
 import io.hotpair.engine.client.HotpairClient;
+import io.hotpair.engine.client.SubscriberContext;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.Host;
@@ -12,6 +15,7 @@ import io.hotpair.engine.internal.host.PortSearch;
 import io.hotpair.engine.internal.snapshot.CheckedServiceFactory;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.transport.Topology;
 import java.io.IOException;
@@ -69,6 +73,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   private final Supplier<ReplicatedService> services;
   private final TestNode[] nodes = new TestNode[2];
+  private final List<AutoCloseable> handedOut = new ArrayList<>();
   private Settings asked;
   private Settings settings;
   private Path ownDirectory;
@@ -223,6 +228,65 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
         HotpairClient.connect(new ClientContext().settings(settings()).listener(listener));
     connected.awaitOpen(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NS));
     return connected;
+  }
+
+  /**
+   * Starts a client with futures. The pair closes it at the latest.
+   *
+   * @return a new client with an anonymous session.
+   */
+  public AsyncClient client() {
+    return client(new AsyncClientContext());
+  }
+
+  /**
+   * Starts a client with futures and options, such as a session name.
+   *
+   * @param options this method replaces their settings with the pair's.
+   * @return a new client, which the pair closes at the latest.
+   */
+  public AsyncClient client(AsyncClientContext options) {
+    return closeWithPair(AsyncClient.connect(options.settings(settings())));
+  }
+
+  /**
+   * Collects a public stream's outputs, from the first one on.
+   *
+   * @param stream the name that the service declared.
+   * @return a new collector.
+   */
+  public OutputCollector outputs(String stream) {
+    return collect(new SubscriberContext().streamName(stream));
+  }
+
+  /**
+   * Collects an owner's outputs, from the first one on. An owner has one subscriber at a time.
+   *
+   * @param owner as the service names it.
+   * @return a new collector.
+   */
+  public OutputCollector ownerOutputs(long owner) {
+    return collect(new SubscriberContext().owner(owner));
+  }
+
+  private OutputCollector collect(SubscriberContext context) {
+    return closeWithPair(new OutputCollector(context.settings(settings()), this::await));
+  }
+
+  private <T extends AutoCloseable> T closeWithPair(T resource) {
+    handedOut.add(resource);
+    return resource;
+  }
+
+  /**
+   * A node's replica, for its status and its in-process clients. Stop it with {@link #kill}, not by
+   * closing it.
+   *
+   * @param nodeId of a running node.
+   * @return the current replica. A restart creates another one.
+   */
+  public Replica replica(int nodeId) {
+    return running(nodeId).launched().replica();
   }
 
   /**
@@ -427,6 +491,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   /** Ends the pair, and deletes what it has written unless {@link Setting#DIR} was set. */
   @Override
   public void close() {
+    CloseHelper.quietCloseAll(handedOut);
+    handedOut.clear();
     CloseHelper.quietClose(client);
     client = null;
     // Both at once, as each takes its time.

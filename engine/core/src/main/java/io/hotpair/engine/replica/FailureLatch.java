@@ -56,6 +56,12 @@ final class FailureLatch {
     return failure.get() != null;
   }
 
+  /** The failure that was reported, or null. */
+  Throwable cause() {
+    Throwable error = failure.get();
+    return error instanceof AgentTerminationException ? null : error;
+  }
+
   /** Whether the replica stopped because its disk failed. */
   boolean hasJournalFailed() {
     return failure.get() instanceof JournalException;

@@ -1,5 +1,7 @@
 package io.hotpair.engine.replica;
 
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterParts;
@@ -66,6 +68,7 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 public final class Replica implements AutoCloseable {
   private final ReplicaResources resources = new ReplicaResources();
+  private final EmbeddedClients clients = new EmbeddedClients();
   private final CloseOnce closer;
   private final ReplicaContext context;
   private final ReplicaSettings settings;
@@ -171,6 +174,27 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
+   * Starts a client of this replica's cluster, with an anonymous session.
+   *
+   * @return the client, as from {@link #client(AsyncClientContext)}.
+   */
+  public AsyncClient client() {
+    return client(new AsyncClientContext());
+  }
+
+  /**
+   * Starts a client of this replica's cluster. It works in every role and across role changes,
+   * because it sends to all nodes. For the lowest latency on the primary, use {@link #ingress}.
+   *
+   * @param options the client's options. This method replaces their settings with the replica's.
+   * @return a new client, which is closed with the replica at the latest.
+   * @throws IllegalStateException if the replica is closed.
+   */
+  public AsyncClient client(AsyncClientContext options) {
+    return clients.open(options, settings, driver.directory());
+  }
+
+  /**
    * Does one round of all duties, where {@link ReplicaContext#drivenByCaller} was said. One thread.
    *
    * @return how much was done; 0 if the caller may idle.
@@ -187,6 +211,17 @@ public final class Replica implements AutoCloseable {
    */
   public ReplicaRole role() {
     return isRunning() ? node.sharedRole().role().told() : ReplicaRole.RECOVERING;
+  }
+
+  /**
+   * Takes a snapshot of this replica's state. It waits for none of the replica's threads, and also
+   * works after a failure or {@link #close}.
+   *
+   * @return role, view, redundancy, positions, warmth, notices and failure.
+   */
+  public ReplicaStatus status() {
+    return new ReplicaStatus(
+        settings.nodeId, node, this::held, log.notices().current(), failure.cause());
   }
 
   /**
@@ -256,6 +291,7 @@ public final class Replica implements AutoCloseable {
   }
 
   private void release() {
+    clients.close();
     if (threads != null) {
       threads.drain();
     }
@@ -458,6 +494,8 @@ public final class Replica implements AutoCloseable {
       Path stage = settings.directory.resolve("rehearsal");
       Agent rehearsal = new RehearsalAgent(stage, epochClock, node.sharedRole(), log);
       threads.startInBackground(rehearsal, ReplicaThreads.UPKEEP_IDLE_NS);
+    } else {
+      node.sharedRole().onWarm();
     }
     threads.keepJournal(journal);
     Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());

@@ -1,0 +1,133 @@
+package io.hotpair.kit;
+
+import static io.hotpair.kit.Conditions.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.OutputBatch;
+import io.hotpair.engine.client.OutputSink;
+import io.hotpair.engine.client.StreamPosition;
+import io.hotpair.engine.client.SubscriberContext;
+import io.hotpair.engine.client.SubscriberStatus;
+import io.hotpair.engine.client.SubscriberStatus.State;
+import io.hotpair.engine.client.TransactionalSubscriber;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("slow")
+class TransactionalSubscriberTest {
+  private static final int MAX_BATCH_SIZE = 10;
+
+  @RegisterExtension final TestPair pair = TestPair.of(LedgerService::new);
+
+  private final Database database = new Database();
+  private final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
+  private enum Fault {
+    NONE,
+    ROLLED_BACK,
+    COMMITTED_BUT_THROWS,
+    INTERRUPTED
+  }
+
+  @Test
+  void shouldWriteEachOutputOnceThroughFaultsARestartAndAFailover() {
+    AsyncClient client = pair.client();
+    submit(client, 100);
+    database.faults.addAll(
+        List.of(Fault.NONE, Fault.ROLLED_BACK, Fault.COMMITTED_BUT_THROWS, Fault.INTERRUPTED));
+    database.isDown = true;
+    try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
+      SubscriberStatus down = await(subscriber::status, status -> status.failures() >= 2);
+      assertEquals(State.RETRYING, down.state());
+      assertTrue(down.problem().contains("connection refused"), down.problem());
+      database.isDown = false;
+      await(subscriber::status, status -> status.isHealthy() && status.position().number() == 100);
+      assertEquals(subscriber.status().failures(), errors.size());
+    }
+    submit(client, 50);
+    try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
+      pair.kill(pair.primary());
+      submit(client, 50);
+      await(subscriber::status, status -> status.isHealthy() && status.position().number() == 200);
+      assertEquals(0, subscriber.status().failures());
+    }
+    assertEquals(LongStream.rangeClosed(1, 200).boxed().toList(), database.rows);
+    assertTrue(database.largestBatch > 1 && database.largestBatch <= MAX_BATCH_SIZE);
+  }
+
+  @Test
+  void shouldStopOnAStreamThatDoesNotExist() {
+    try (TransactionalSubscriber subscriber = subscribe("missing")) {
+      String problem = await(subscriber::status, s -> s.state() == State.STOPPED).problem();
+      assertTrue(problem.contains("missing"), problem);
+    }
+    assertEquals(1, errors.size());
+    assertThrows(AssertionError.class, () -> pair.outputs("missing").await(1));
+    assertThrows(IllegalStateException.class, () -> subscribe(""));
+  }
+
+  private TransactionalSubscriber subscribe(String stream) {
+    return TransactionalSubscriber.start(
+        new SubscriberContext()
+            .settings(pair.settings())
+            .streamName(stream)
+            .sink(database)
+            .maxBatchSize(MAX_BATCH_SIZE)
+            .maxBackoff(Duration.ofMillis(50))
+            .errorHandler(errors::add));
+  }
+
+  private static void submit(AsyncClient client, int count) {
+    Stream.generate(() -> client.submit(new byte[1], Duration.ofMinutes(2)))
+        .limit(count)
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  private static final class Database implements OutputSink {
+    final List<Long> rows = new CopyOnWriteArrayList<>();
+    final Queue<Fault> faults = new ArrayDeque<>();
+    volatile boolean isDown;
+    volatile int largestBatch;
+    private volatile StreamPosition position = StreamPosition.START;
+
+    @Override
+    public StreamPosition position() throws SQLException {
+      if (isDown) {
+        throw new SQLException("connection refused");
+      }
+      return position;
+    }
+
+    @Override
+    public void commit(OutputBatch batch) throws SQLException {
+      assertEquals(position, batch.after());
+      Fault fault = faults.isEmpty() ? Fault.NONE : faults.remove();
+      if (fault == Fault.ROLLED_BACK) {
+        throw new SQLException("deadlock");
+      }
+      batch.outputs().forEach(output -> rows.add(output.buffer().getLong(output.offset())));
+      position = batch.end();
+      largestBatch = Math.max(largestBatch, batch.outputs().size());
+      if (fault == Fault.COMMITTED_BUT_THROWS) {
+        throw new SQLException("connection reset");
+      }
+      if (fault == Fault.INTERRUPTED) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}
