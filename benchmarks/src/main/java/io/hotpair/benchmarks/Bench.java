@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       RateCommand.Durability.class,
       RigCommand.Throughput.class,
       RateCommand.Embedded.class,
+      RateCommand.Futures.class,
       RigCommand.Failover.class,
       CompareCommand.class,
       RateCommand.Cost.class,

@@ -5,6 +5,7 @@ import io.hotpair.benchmarks.rig.LoadOptions;
 import io.hotpair.benchmarks.system.BarePart;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.CountingService;
+import io.hotpair.benchmarks.system.FuturesSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
 import io.hotpair.benchmarks.system.SpeakingService;
 import io.hotpair.engine.config.Setting;
@@ -134,6 +135,22 @@ abstract class RateCommand extends RigCommand {
       List<BenchSystem> systems =
           List.of(pair.embedded(false), pair.embedded(true), BarePart.QUEUE, BarePart.RING);
       latency(systems, false);
+    }
+  }
+
+  /** What the futures client costs, compared with the polling client. */
+  @Command(
+      name = "futures",
+      description =
+          "Compares the futures client with the polling client, in turn: latency at the given"
+              + " rates, then the highest rate (answers/s).")
+  static final class Futures extends RateCommand {
+    @Override
+    public void run() {
+      rates = new ArrayList<>(rates);
+      rates.add(LatencyRig.HIGHEST);
+      HotpairSystem cluster = load.hotpair();
+      latency(List.of(new FuturesSystem(cluster), cluster.variant("polling", Map.of())), false);
     }
   }
 }
