@@ -156,7 +156,7 @@ class SnapshotFileTest {
       node.append(2500);
       node.journal().prune(2000);
       String message = assertThrows(SnapshotException.class, node::newest).getMessage();
-      assertTrue(message.contains("begins with record 2001"), message);
+      assertTrue(message.contains("begins at record 2001"), message);
     }
   }
 

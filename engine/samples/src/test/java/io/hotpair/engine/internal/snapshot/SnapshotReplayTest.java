@@ -112,7 +112,7 @@ class SnapshotReplayTest {
       SnapshotException service =
           assertThrows(
               SnapshotException.class, () -> JournalReplay.open(context(other).snapshot(old)));
-      assertTrue(service.getMessage().contains("is of service"), service.getMessage());
+      assertTrue(service.getMessage().contains("belongs to service"), service.getMessage());
     }
   }
 
