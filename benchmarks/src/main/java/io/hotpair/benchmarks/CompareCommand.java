@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "compare",
     description =
-        "Hotpair and a peer, or itself with another setting, in one run, in turn, on this machine,"
-            + " with the same load and the same service.")
+        "Compares Hotpair with another system, or with itself under another setting. The runs"
+            + " alternate, with the same load and the same service.")
 final class CompareCommand extends RateCommand {
   /** What is measured. */
   enum Measure {
@@ -32,7 +32,7 @@ final class CompareCommand extends RateCommand {
     @Option(
         names = "--against",
         paramLabel = "KEY=VALUE",
-        description = "Hotpair with this setting of its own; may be repeated.")
+        description = "Compare with Hotpair under this setting. May be repeated.")
     private Map<String, String> settings;
   }
 
@@ -44,14 +44,15 @@ final class CompareCommand extends RateCommand {
 
   @Option(
       names = "--measure",
-      description = "What: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
+      description = "What to measure: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "latency")
   private Measure measure;
 
   @Override
   public void run() {
     if (measure == Measure.FAILOVER && failover.needsLab()) {
-      throw new CommandException("peers have no lab: use bench failover --blow cut or link");
+      throw new CommandException(
+          "network faults work only with Hotpair: use bench failover --blow cut or link");
     }
     List<BenchSystem> systems =
         other.settings == null

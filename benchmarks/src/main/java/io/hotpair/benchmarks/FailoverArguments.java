@@ -13,22 +13,21 @@ final class FailoverArguments {
 
   @Option(
       names = "--repeat",
-      description = "Kills in each run. Default: 20, quick: 4 of all systems together.")
+      description = "Faults per run. Default: 20, or with --quick 4 over all systems.")
   private Integer repeat;
 
   @Option(
       names = "--kill",
-      description = "Who is hit: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
+      description = "The node to hit: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
       defaultValue = "primary")
   private FailoverRig.Victim victim;
 
   @Option(
       names = "--blow",
       description = {
-        "How: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
-        "cut: the node's cable is pulled; link: only the other node no longer reaches it. Both put"
-            + " every process into a network namespace (root). move: nothing is hit, another node"
-            + " is made primary on purpose."
+        "The fault: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.",
+        "'cut' isolates the node, and 'link' partitions it from the other node only. Both use"
+            + " network namespaces (root). 'move' is a planned switchover."
       },
       defaultValue = "kill")
   private FailoverRig.Blow blow;

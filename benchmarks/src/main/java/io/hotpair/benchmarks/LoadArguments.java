@@ -42,37 +42,40 @@ final class LoadArguments {
       names = "--size",
       paramLabel = "BYTES",
       description =
-          "Operations: 0 for generated orders to the order book, else puts of exactly so many bytes"
-              + " (48 to 65536) to the key-value service. Default: ${DEFAULT-VALUE}.",
+          "0 sends generated orders to the order book. 48 to 65536 sends puts of that many bytes to"
+              + " the key-value service. Default: ${DEFAULT-VALUE}.",
       defaultValue = "0")
   private int size;
 
-  @Option(names = "--seed", description = "Seed of the operations.", defaultValue = "1")
+  @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")
   private long seed;
 
   @Option(
       names = "--clients",
-      description = "Clients that take turns, driven by one thread. Default: ${DEFAULT-VALUE}.",
+      description = "Number of clients, all driven by one thread. Default: ${DEFAULT-VALUE}.",
       defaultValue = "1")
   private int clients;
 
   @Option(
       names = "--runs",
-      description = "Runs of each system, in turn, each with new processes. Default: 5, quick: 1.")
+      description = "Runs per system, each with new processes. Default: 5, or 1 with --quick.")
   private Integer runs;
 
-  @Option(names = "--seconds", description = "Seconds that count. Default: 20, quick: 5.")
+  @Option(
+      names = "--seconds",
+      description = "Measured seconds per run. Default: 20, or 5 with --quick.")
   private Double seconds;
 
   @Option(
       names = "--warm-up",
-      description = "Seconds before them. Default: 40, quick: what two minutes leave.")
+      description =
+          "Warm-up seconds per run. Default: 40, or with --quick what fits in two minutes.")
   private Double warmUp;
 
   @Option(
       names = "--cores",
       description =
-          "Where the nodes' own threads run: any, or spread over the cores, node by node. Default:"
+          "Placement of the nodes' threads: any, or spread over the cores. Default:"
               + " ${DEFAULT-VALUE}.",
       defaultValue = "spread")
   private CorePlacement cores;
@@ -81,19 +84,20 @@ final class LoadArguments {
       names = "--mtu",
       paramLabel = "BYTES",
       description =
-          "Most bytes of a datagram. Default: Hotpair's own; beside Aeron Cluster 1408 for both.")
+          "Maximum datagram size in bytes. Default: Hotpair's default, or 1408 for both systems in"
+              + " a comparison with Aeron Cluster.")
   private Integer mtu;
 
   @Option(
       names = "--set",
       paramLabel = "KEY=VALUE",
-      description = "A setting of Hotpair; may be repeated.")
+      description = "Override one Hotpair setting. May be repeated.")
   private Map<String, String> overrides = new LinkedHashMap<>();
 
   @Option(
       names = "--peer-timeout-ms",
       paramLabel = "MS",
-      description = "Aeron Cluster's leader heartbeat time-out; 0: its defaults (10 s).",
+      description = "Aeron Cluster's leader heartbeat timeout. 0 keeps its default of 10 s.",
       defaultValue = "0")
   private long peerTimeoutMs;
 
@@ -105,11 +109,13 @@ final class LoadArguments {
 
   @Option(
       names = "--dir",
-      description = "Where journals go while it runs. Default: ${DEFAULT-VALUE}.",
+      description = "Directory for journals during the run. Default: ${DEFAULT-VALUE}.",
       defaultValue = "hotpair-bench")
   private Path directory;
 
-  @Option(names = "--quick", description = "An answer in two minutes, good for a first look only.")
+  @Option(
+      names = "--quick",
+      description = "Finish in two minutes. The result is only a rough estimate.")
   private boolean isQuick;
 
   int runs() {

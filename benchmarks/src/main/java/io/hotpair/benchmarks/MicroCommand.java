@@ -14,7 +14,7 @@ import picocli.CommandLine.Unmatched;
 @Command(
     name = "micro",
     description = {
-      "The JMH suite. Everything behind 'micro' goes to JMH as it is, for instance:",
+      "Runs the JMH microbenchmarks. All arguments after 'micro' go to JMH, for example:",
       "  micro -prof gc                    all, with bytes allocated per operation",
       "  micro Journal -p size=64 -f 1     those whose name contains Journal",
       "  micro -l                          a list",

@@ -19,23 +19,22 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "report",
     description =
-        "One HTML page with plots, which needs no network, and a Markdown table, out of the JSON"
-            + " files of earlier commands.",
+        "Turns JSON results into a self-contained HTML page with plots, and into Markdown tables.",
     mixinStandardHelpOptions = true)
 final class ReportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "1..*", paramLabel = "JSON", description = "What --json wrote.")
+  @Parameters(arity = "1..*", paramLabel = "JSON", description = "Files that --json wrote.")
   private List<Path> files;
 
   @Option(
       names = "--html",
       paramLabel = "FILE",
-      description = "The page. Default: ${DEFAULT-VALUE}.",
+      description = "The HTML file. Default: ${DEFAULT-VALUE}.",
       defaultValue = "hotpair-bench.html")
   private Path html;
 
-  @Option(names = "--markdown", paramLabel = "FILE", description = "The tables.")
+  @Option(names = "--markdown", paramLabel = "FILE", description = "The Markdown file.")
   private Path markdown;
 
   @Override

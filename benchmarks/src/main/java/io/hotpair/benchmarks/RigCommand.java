@@ -1,8 +1,9 @@
 package io.hotpair.benchmarks;
 
-import io.hotpair.benchmarks.report.Markdown;
+import io.hotpair.benchmarks.report.TerminalReport;
 import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Machine;
+import io.hotpair.benchmarks.result.Terminal;
 import io.hotpair.benchmarks.rig.CrowdRig;
 import io.hotpair.benchmarks.rig.Findings;
 import io.hotpair.benchmarks.rig.Rig;
@@ -29,25 +30,28 @@ abstract class RigCommand implements Runnable {
   @Spec private CommandSpec spec;
   @Mixin LoadArguments load;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Write everything for machines.")
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write all results to this file as JSON.")
   private Path json;
 
   /** The first system is compared with each other one. */
   final void measure(List<BenchSystem> systems, Rig rig) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     Machine machine = Machine.here();
-    out.println("machine: " + machine.line());
+    out.println(Terminal.wrap("machine: " + machine.line()));
     Map<String, Map<String, String>> settings = new LinkedHashMap<>();
     for (BenchSystem system : systems) {
       settings.put(system.name(), system.settings());
-      out.println(system.name() + ": " + system.settings());
+      out.println(Terminal.wrap(system.name() + ": " + system.settings()));
     }
     Findings findings = new Findings(out);
     findings.gather(rig, systems, load.runs());
     String command = String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
     BenchResult result = BenchResult.of("bench " + command, machine, settings, findings.results());
     out.println();
-    out.print(Markdown.of(result));
+    out.print(TerminalReport.of(result));
     if (json != null) {
       result.write(json);
     }
@@ -57,7 +61,8 @@ abstract class RigCommand implements Runnable {
   /** The highest rate. */
   @Command(
       name = "throughput",
-      description = "The highest rate that a pair sustains for --seconds with p99 under a bound.")
+      description =
+          "Finds the highest rate that a cluster sustains for --seconds with p99 under a bound.")
   static final class Throughput extends RigCommand {
     @Mixin private SearchArguments search;
 
@@ -71,7 +76,9 @@ abstract class RigCommand implements Runnable {
   /** The gap that a death leaves. */
   @Command(
       name = "failover",
-      description = "Hits a node at random moments: the gap between answers, step by step.")
+      description =
+          "Injects faults at random times, and measures the gap between answers and each failover"
+              + " step.")
   static final class Failover extends RigCommand {
     @Mixin private FailoverArguments failover;
 
@@ -115,9 +122,8 @@ abstract class RigCommand implements Runnable {
   @Command(
       name = "stages",
       description =
-          "Where an operation's time goes: offered, ingress, sequenced, journaled, sent, received,"
-              + " acked, applied, answered by primary and by hot node, first heard. Every 16th"
-              + " operation is stamped.")
+          "Measures the latency of each stage, from offering an operation to receiving its first"
+              + " answer. Every 16th operation is timed.")
   static final class Stages extends RigCommand {
     @Option(
         names = "--rate",

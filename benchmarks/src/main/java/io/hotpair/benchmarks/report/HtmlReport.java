@@ -7,8 +7,8 @@ import java.util.List;
 /** Results with their plots and tables, as one page. */
 public final class HtmlReport {
   private static final String INTRODUCTION =
-      "Lines are medians over the runs. Latency counts from the intended send time. Every section"
-          + " is one command, with its machine and settings below.";
+      "Lines are medians over the runs. Latency counts from the intended send time. Each section"
+          + " shows one command, with its machine and settings.";
 
   private HtmlReport() {}
 
@@ -23,7 +23,7 @@ public final class HtmlReport {
       result
           .settings()
           .forEach((system, own) -> figures.append(system).append(": ").append(own).append('\n'));
-      page.details("Figures and settings", figures.toString());
+      page.details("Results and settings", figures.toString());
     }
     return page.html();
   }

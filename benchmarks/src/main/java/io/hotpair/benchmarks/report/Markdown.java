@@ -40,7 +40,7 @@ public final class Markdown {
     return table;
   }
 
-  private static String cell(Spread spread) {
+  static String cell(Spread spread) {
 
     String median = Table.number(spread.median());
     return spread.runs() == 1
@@ -48,7 +48,7 @@ public final class Markdown {
         : median + " (" + Table.number(spread.least()) + " to " + Table.number(spread.most()) + ")";
   }
 
-  private static String pairs(Ratio ratio) {
+  static String pairs(Ratio ratio) {
     return Table.number(ratio.pairRatio()) + ", lower in " + ratio.lower() + " of " + ratio.pairs();
   }
 

@@ -104,8 +104,8 @@ final class Plots {
 
   private static Plot aroundFirstBlow(String label, List<RunResult> runs) {
     Plot plot =
-        new Plot("What operations waited, by when they were sent, first run: " + label)
-            .valueAxis("xAxis", "s since the first blow")
+        new Plot("Latency by send time, first run: " + label)
+            .valueAxis("xAxis", "s since the first fault")
             .valueAxis("yAxis", "ms");
     return withLines(
         plot,
@@ -115,7 +115,7 @@ final class Plots {
 
   private static Plot overTime(String label, List<RunResult> runs) {
     Plot plot =
-        new Plot("Greatest latency over time, first run: " + label)
+        new Plot("Maximum latency over time, first run: " + label)
             .valueAxis("xAxis", "s")
             .logAxis("yAxis", "µs")
             .zoom();
@@ -129,7 +129,7 @@ final class Plots {
             .filter(s -> s.figure().endsWith(" µs") && !NO_STEPS.contains(s.figure()))
             .sorted(Comparator.comparing(s -> s.figure().equals(LAST_STEP)))
             .toList();
-    return stacked("Where the failover's time goes, medians, in µs", steps);
+    return stacked("Median time per failover step, in µs", steps);
   }
 
   private static Plot stages(BenchResult result) {
@@ -137,7 +137,7 @@ final class Plots {
         result.spreads().stream()
             .filter(s -> s.figure().startsWith("stage ") && !s.figure().contains("p99"))
             .toList();
-    return stacked("Where an operation's time goes, medians, in µs", stages);
+    return stacked("Median time per stage, in µs", stages);
   }
 
   private static boolean isGapOf(Spread gap, Spread step) {

@@ -33,7 +33,8 @@ public record BenchResult(
     try {
       return MAPPER.readValue(file.toFile(), BenchResult.class);
     } catch (IOException e) {
-      throw new CommandException(file + " is no result of 'hotpair bench': " + e.getMessage(), e);
+      throw new CommandException(
+          file + " is not a result file of 'hotpair bench': " + e.getMessage(), e);
     }
   }
 

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** A table in Markdown, which people can read as it is. */
 public final class Table {
   private static final int DIGITS = 3;
+  private static final int CELL_MARGIN = "|  ".length();
 
   private final Set<String> columns = new LinkedHashSet<>();
   private final Map<List<String>, Map<String, String>> cells = new LinkedHashMap<>();
@@ -52,13 +54,43 @@ public final class Table {
 
   @Override
   public String toString() {
+    return format(rows());
+  }
+
+  /** Formats the table as several narrower tables if necessary. Each repeats the first column. */
+  public String toString(int width) {
     List<List<String>> rows = rows();
-    int[] widths = new int[columns.size()];
+    int[] widths = widths(rows);
+    StringJoiner tables = new StringJoiner("\n");
+    for (int from = 1, to; from < widths.length; from = to) {
+      int used = 1 + widths[0] + widths[from] + 2 * CELL_MARGIN;
+      for (to = from + 1; to < widths.length && used + widths[to] + CELL_MARGIN <= width; to++) {
+        used += widths[to] + CELL_MARGIN;
+      }
+      tables.add(format(select(rows, from, to)));
+    }
+    return tables.toString();
+  }
+
+  /** Returns the first column and a range of other columns. */
+  private static List<List<String>> select(List<List<String>> rows, int from, int to) {
+    return rows.stream()
+        .map(row -> Stream.concat(Stream.of(row.get(0)), row.subList(from, to).stream()).toList())
+        .toList();
+  }
+
+  private static int[] widths(List<List<String>> rows) {
+    int[] widths = new int[rows.get(0).size()];
     for (List<String> row : rows) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], row.get(i).length());
       }
     }
+    return widths;
+  }
+
+  private static String format(List<List<String>> rows) {
+    int[] widths = widths(rows);
     StringBuilder text = new StringBuilder();
     for (int r = 0; r < rows.size(); r++) {
       append(text, rows.get(r), widths);

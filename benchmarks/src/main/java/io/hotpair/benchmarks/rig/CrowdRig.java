@@ -20,7 +20,7 @@ public record CrowdRig(LoadOptions options, int count) implements Rig {
 
   public CrowdRig {
     if (options.size() != 0) {
-      throw new IllegalArgumentException("the crowd trades on the order book: leave out --size");
+      throw new IllegalArgumentException("this benchmark uses the order book: remove --size");
     }
   }
 

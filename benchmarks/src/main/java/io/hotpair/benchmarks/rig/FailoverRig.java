@@ -229,7 +229,7 @@ public final class FailoverRig implements Rig {
    */
   private int awaitLeader(RunningSystem running, Future<LoadResult> load) {
     do {
-      await("all nodes in their places", load, running::isWhole);
+      await("all nodes getting their roles", load, running::isWhole);
       // A move is nothing that the watchdog has to find out, so its patience does not count.
       pause((blow == Blow.MOVE ? 0 : LEAST_PAUSE_MS) + random.nextInt(PAUSE_MS));
     } while (!running.isWhole());

@@ -2,6 +2,7 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.result.RunResult;
 import io.hotpair.benchmarks.result.Table;
+import io.hotpair.benchmarks.result.Terminal;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.engine.process.CommandException;
 import java.io.PrintStream;
@@ -40,7 +41,8 @@ public final class Findings {
     results.add(result);
   }
 
-  void add(RunResult result) {
+  /** Keeps a result and prints it. */
+  public void add(RunResult result) {
     keep(result);
     StringJoiner figures = new StringJoiner(",");
     result.figures().forEach((name, value) -> figures.add(" " + name + " " + Table.number(value)));
@@ -48,7 +50,7 @@ public final class Findings {
   }
 
   void note(String text) {
-    out.println(text);
+    out.println(Terminal.wrap(text));
     out.flush();
   }
 

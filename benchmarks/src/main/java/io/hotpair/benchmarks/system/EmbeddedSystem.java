@@ -66,7 +66,11 @@ record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSyste
     void leaveAlone() {
       node(OTHER_ID).kill();
       try {
-        await("the other node's leaving the view", START_TIMEOUT_S, () -> members() == 1, () -> {});
+        await(
+            "the other node's removal from the view",
+            START_TIMEOUT_S,
+            () -> members() == 1,
+            () -> {});
       } catch (RuntimeException e) {
         close();
         throw e;

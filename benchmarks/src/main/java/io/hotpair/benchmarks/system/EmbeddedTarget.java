@@ -37,7 +37,7 @@ final class EmbeddedTarget implements LoadTarget, InProcessAnswers {
   @Override
   public int poll() {
     if (isDropped) {
-      throw new CommandException("the node in this process is primary no more");
+      throw new CommandException("the node in this process is no longer primary");
     }
     long first = polled;
     long last = answered.get();

@@ -66,7 +66,7 @@ public record HotpairSystem(
     NetworkLab.whyUnavailable()
         .ifPresent(
             why -> {
-              throw new CommandException("links can be cut in a lab only, which " + why);
+              throw new CommandException("network faults need network namespaces, which " + why);
             });
     return new HotpairSystem(name, pair, nodeClass, cores, true);
   }

@@ -84,7 +84,7 @@ public class RunningSystem implements AutoCloseable {
 
   /** Has another node lead than this one while all live. */
   public void move(int nodeId) {
-    throw new UnsupportedOperationException("it cannot be told who leads");
+    throw new UnsupportedOperationException("it does not support a switchover");
   }
 
   /**
@@ -114,7 +114,10 @@ public class RunningSystem implements AutoCloseable {
     try {
       startAll();
       await(
-          "all nodes' being in their places", START_TIMEOUT_S, this::isWhole, fleet::requireAlive);
+          "the assignment of all nodes' roles",
+          START_TIMEOUT_S,
+          this::isWhole,
+          fleet::requireAlive);
       return this;
     } catch (RuntimeException e) {
       close();

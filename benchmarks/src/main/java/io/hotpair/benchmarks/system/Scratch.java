@@ -39,7 +39,7 @@ public final class Scratch implements AutoCloseable {
       scratch.cleanAtTheEnd();
       return scratch;
     } catch (IOException e) {
-      throw new CommandException("no directory can be made in " + parent + ": " + e.getMessage());
+      throw new CommandException("cannot create a directory in " + parent + ": " + e.getMessage());
     }
   }
 

@@ -66,8 +66,8 @@ public record StageRig(LoadOptions options, long rate) implements Rig {
             (long) (options.warmUpSeconds() * rate));
     if (stages.count() == 0) {
       throw new CommandException(
-          "no operation has passed all stages: one node was out of the view meanwhile; quiet the"
-              + " machine, or lower the rate");
+          "no operation passed all stages, because a node was out of the view. Stop other work on"
+              + " this machine, or lower the rate");
     }
     Map<String, Double> figures = new LinkedHashMap<>(stages.micros());
     figures.put("operations stamped", (double) stages.count());

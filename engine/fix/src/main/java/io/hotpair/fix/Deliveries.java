@@ -89,7 +89,7 @@ final class Deliveries implements OutputListener {
     char type = (char) output.buffer().getByte(output.offset() + 3);
     if (number > sent) {
       if (type == Logon && number > connection) {
-        stopped = "it has logged on anew";
+        stopped = "it has logged on again";
       }
       if (stopped != null) {
         return;
@@ -137,7 +137,7 @@ final class Deliveries implements OutputListener {
 
   @Override
   public boolean onGone(long from, long to) {
-    gone = "messages " + from + " to " + to + " are no longer kept; go on at " + (to + 1);
+    gone = "messages " + from + " to " + to + " are no longer kept; continue at " + (to + 1);
     again = null;
     return true;
   }

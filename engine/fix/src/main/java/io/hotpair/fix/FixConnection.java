@@ -89,7 +89,8 @@ final class FixConnection implements AutoCloseable {
       isTestDue = false;
     }
     if (isLoggingOn() && nowNs - answerDeadlineNs > 0) {
-      throw new IOException("the pair did not answer its Logon within " + ANSWER_TIMEOUT_S + " s");
+      throw new IOException(
+          "the cluster did not answer its Logon within " + ANSWER_TIMEOUT_S + " s");
     }
     if (session == null) {
       offerLogon();
@@ -203,7 +204,8 @@ final class FixConnection implements AutoCloseable {
       try {
         work = deliver(follower.join());
       } catch (CompletionException e) {
-        throw new IOException("its messages cannot be followed: " + e.getCause().getMessage(), e);
+        throw new IOException(
+            "its outgoing messages cannot be read: " + e.getCause().getMessage(), e);
       }
     }
     if (deliveries.stopped() != null) {
@@ -244,7 +246,7 @@ final class FixConnection implements AutoCloseable {
       isTestDue = offer(Kind.TEST_DUE, NOTHING, 0, 0);
     }
     if (silentNs > 3 * heartbeatNs) {
-      throw new IOException("it is silent for three times its HeartBtInt");
+      throw new IOException("it was silent for three times its HeartBtInt");
     }
   }
 

@@ -35,8 +35,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   private static final long COMPLAINT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
   private static final String UNHEARD =
-      "no pair opens a session: check that the watchdog and the nodes run, and that cluster,"
-          + " channel, group, ports and interface are the same in their settings and here";
+      "no cluster opens a session. Check that the watchdog and the nodes are running, and that they"
+          + " use the same cluster, channel, group, ports and interface as the gateway";
 
   private final Settings settings;
   private final GatewayOptions options;
@@ -96,7 +96,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   public int poll() throws IOException {
     int work = client.poll();
     if (lost != null) {
-      log("lost the pair: " + lost);
+      log("lost the session with the cluster: " + lost);
       endAll();
       client.close();
       client = connect();

@@ -79,14 +79,14 @@ public record GatewayOptions(
             GatewayAccess.ofSystemProperties());
     if (options.sessions.isEmpty() && options.dropCopies.isEmpty()) {
       throw new IllegalArgumentException(
-          "nobody may log on: set -Dfix.sessions to the CompIDs of the counterparties");
+          "no counterparty is configured: set -Dfix.sessions to their CompIDs");
     }
     return options;
   }
 
   private static int port(String value) {
     if (!value.matches("\\d{1,5}")) {
-      throw new IllegalArgumentException("fix.port is " + value + ": it must be a port's number");
+      throw new IllegalArgumentException("fix.port is " + value + ": it must be a port number");
     }
     return Integer.parseInt(value);
   }

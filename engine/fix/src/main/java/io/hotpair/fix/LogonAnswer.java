@@ -36,11 +36,12 @@ record LogonAnswer(long owner, long connection, long next, String refusal) {
    */
   static LogonAnswer read(DirectBuffer buffer, int offset, int length) throws IOException {
     if (length == 0) {
-      throw new IOException("the pair cannot answer yet");
+      throw new IOException("the cluster cannot answer yet");
     }
     long owner = length < LENGTH ? 0 : buffer.getLong(offset);
     if (owner < FixSessions.FIRST_OWNER || owner >= 2 * FixSessions.FIRST_OWNER) {
-      throw new IOException("the pair's nodes know no FIX: they must be io.hotpair.fix.FixNode");
+      throw new IOException(
+          "the cluster's nodes do not run the FIX service: start them as io.hotpair.fix.FixNode");
     }
     return new LogonAnswer(
         owner,

@@ -35,7 +35,7 @@ final class Passwords {
     static Entry of(String line) {
       String[] fields = line.strip().split("\\s+");
       if (fields.length != FIELDS) {
-        throw new IllegalArgumentException("it has " + fields.length + " fields, and not 5");
+        throw new IllegalArgumentException("it has " + fields.length + " fields instead of 5");
       }
       Base64.Decoder base64 = Base64.getDecoder();
       Entry entry;
@@ -53,7 +53,7 @@ final class Passwords {
         throw new IllegalArgumentException("its iteration count, salt or hash is malformed");
       }
       if (entry.iterations < 1 || entry.salt.length == 0) {
-        throw new IllegalArgumentException("without iterations or salt it protects nothing");
+        throw new IllegalArgumentException("it has no iterations or no salt");
       }
       return entry;
     }
@@ -106,7 +106,7 @@ final class Passwords {
                   + file
                   + ": "
                   + e.getMessage()
-                  + "; have io.hotpair.fix.FixPassword make it",
+                  + ". Create the line with io.hotpair.fix.FixPassword",
               e);
         }
       }

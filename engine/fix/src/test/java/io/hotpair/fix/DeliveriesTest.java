@@ -160,6 +160,6 @@ class DeliveriesTest {
     texts.addAll(List.of("35=A|", "35=A|", "35=8|37=1|"));
     follow(deliveries);
     assertEquals(List.of("35=A|49=HOTPAIR|56=ALICE|34=1|"), sent());
-    assertEquals("it has logged on anew", deliveries.stopped());
+    assertEquals("it has logged on again", deliveries.stopped());
   }
 }

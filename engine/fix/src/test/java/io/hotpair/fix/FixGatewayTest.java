@@ -26,7 +26,7 @@ class FixGatewayTest {
         new GatewayOptions("127.0.0.1", 0, "HOTPAIR", Set.of("ALICE"), Set.of());
     try (FixGateway gateway = FixGateway.launch(settings, options)) {
       long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-      while (!said.toString(StandardCharsets.UTF_8).contains("wait: no pair opens a session")) {
+      while (!said.toString(StandardCharsets.UTF_8).contains("wait: no cluster opens a session")) {
         assertTrue(System.nanoTime() < deadlineNs, () -> "it says: " + said);
         gateway.poll();
       }

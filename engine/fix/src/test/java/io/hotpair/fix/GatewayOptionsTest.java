@@ -41,10 +41,10 @@ class GatewayOptionsTest {
   @Test
   void shouldNameWhatItCannotRead() {
     assertEquals(
-        "nobody may log on: set -Dfix.sessions to the CompIDs of the counterparties",
+        "no counterparty is configured: set -Dfix.sessions to their CompIDs",
         refusal("fix.sessions", " , "));
     System.setProperty("fix.sessions", "ALICE");
-    assertEquals("fix.port is 98 80: it must be a port's number", refusal("fix.port", "98 80"));
+    assertEquals("fix.port is 98 80: it must be a port number", refusal("fix.port", "98 80"));
     assertEquals(
         "fix.day.end is 10pm: it must be a time in UTC, such as 22:00",
         refusal("fix.day.end", "10pm"));

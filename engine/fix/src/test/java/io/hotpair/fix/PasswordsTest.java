@@ -52,7 +52,7 @@ class PasswordsTest {
   void shouldRefuseALineThatProtectsNothing() throws IOException {
     Path file = file("ALICE alice 0 c2FsdA== aGFzaA==");
     IOException refused = assertThrows(IOException.class, () -> new Passwords(file));
-    assertTrue(refused.getMessage().contains("protects nothing"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("no iterations or no salt"), refused.getMessage());
   }
 
   @Test
@@ -70,7 +70,7 @@ class PasswordsTest {
     assertEquals(
         "line 2 of fix.passwords "
             + file
-            + ": it has 3 fields, and not 5; have io.hotpair.fix.FixPassword make it",
+            + ": it has 3 fields instead of 5. Create the line with io.hotpair.fix.FixPassword",
         assertThrows(IOException.class, () -> new Passwords(file)).getMessage());
   }
 }

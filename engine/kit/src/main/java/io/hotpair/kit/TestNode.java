@@ -91,7 +91,7 @@ final class TestNode implements AutoCloseable {
       return name + " has stopped: " + failure.getMessage();
     }
     if (running == null) {
-      return name + " does not run";
+      return name + " is not running";
     }
     String notices = running.notices().stream().map(Notice::text).collect(Collectors.joining("; "));
     return name

@@ -38,7 +38,7 @@ class LongAnswerTest implements AnswerListener {
         assertEquals(
             List.of(
                 "1: 8",
-                "2: the answer has 1048577 bytes, but the maximum is 1048576",
+                "2: the answer has 1048577 bytes, a client can be given 1048576",
                 "3: 1048576",
                 "4: 9"),
             heard);

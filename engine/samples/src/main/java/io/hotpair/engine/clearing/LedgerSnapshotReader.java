@@ -37,7 +37,7 @@ final class LedgerSnapshotReader implements SnapshotOutput {
             position.position().high(),
             position.position().low());
       }
-      default -> frames.check(false, "is not of a snapshot");
+      default -> frames.check(false, "is not a snapshot frame");
     }
   }
 

@@ -159,7 +159,7 @@ final class FlowInput implements AutoCloseable {
     final String archive = isZip ? "the .zip" : "the .gz";
     final String what;
     if (cause instanceof EOFException) {
-      what = archive + " ends before its content does; copy it again, it is not whole";
+      what = archive + " is truncated; copy it again";
     } else if (cause instanceof ZipException) {
       what =
           archive

@@ -27,9 +27,8 @@ public final class FlowSources {
               file.orElseThrow(
                   () ->
                       new FlowException(
-                          "there is no generator for this service: name a file with its operations"
-                              + " (--operations), or the generator in the jar's"
-                              + " META-INF/services"))),
+                          "this service has no generator. Give a file of operations (--operations),"
+                              + " or declare a generator in the jar's META-INF/services"))),
           count);
     }
     if (kind == FlowKind.ORDERS) {

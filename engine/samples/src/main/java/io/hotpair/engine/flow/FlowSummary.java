@@ -19,8 +19,8 @@ public record FlowSummary(long operations, long skipped, long altered) {
     return Optional.of(
         String.format(
             Locale.ROOT,
-            "%,d operations; %,d come out otherwise than in their market (what was not traded by"
-                + " price and time is taken off its order without a trade); %,d events are left out"
+            "%,d operations; %,d have another outcome than in the recorded market (a trade outside"
+                + " price-time priority becomes a reduction of its order); %,d events are skipped"
                 + " (hidden trades, auctions, trades of orders from before the file)",
             operations,
             altered,

@@ -116,7 +116,7 @@ final class ItchMessage {
 
   private FlowException cut(String where) {
     return error(
-        messageOffset, "the file ends " + where, "copy it again, or cut it off at this offset");
+        messageOffset, "the file ends " + where, "copy it again, or truncate it at this offset");
   }
 
   private FlowException error(long offset, String what, String advice) {

@@ -74,7 +74,7 @@ final class LobsterLine {
       }
       if (length > MAX_LENGTH) {
         throw error(
-            "longer than " + MAX_LENGTH + " bytes, which no LOBSTER message is" + BOOK_ADVICE);
+            "longer than " + MAX_LENGTH + " bytes, so it is not a LOBSTER message" + BOOK_ADVICE);
       }
     } while (isEmpty());
     return true;
@@ -114,7 +114,7 @@ final class LobsterLine {
       throw error(
           "the column \""
               + e.getMessage()
-              + "\" is in another place than in LOBSTER's files ("
+              + "\" is not where LOBSTER's files have it ("
               + COLUMN_NAMES
               + "); put the columns in this order");
     }

@@ -105,7 +105,7 @@ final class LobsterReader implements OrderFileReader {
     } else if (price == 0) {
       skipped++;
     } else {
-      throw line.wrong(LobsterLine.PRICE, "is not -1, 0 or 1, as type 7 has it");
+      throw line.wrong(LobsterLine.PRICE, "is not -1, 0 or 1, as type 7 requires");
     }
   }
 

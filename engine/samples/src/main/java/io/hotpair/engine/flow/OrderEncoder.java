@@ -177,8 +177,7 @@ final class OrderEncoder {
           file
               + ": order id "
               + orderId
-              + " is too great to repeat the file once more; ask for fewer"
-              + " operations");
+              + " is too large to repeat the file again; ask for fewer operations");
     }
     final long id = orderId + idShift;
     greatestId = Math.max(greatestId, id);

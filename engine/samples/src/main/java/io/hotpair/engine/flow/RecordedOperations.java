@@ -43,7 +43,8 @@ final class RecordedOperations implements OperationSource {
                   + offset
                   + ": an operation of "
                   + length
-                  + " bytes; before each must stand its length, 4 bytes, the greatest first");
+                  + " bytes; each operation must follow its length, as a 4-byte big-endian"
+                  + " integer");
         }
         input.skipNBytes(length);
         longest = Math.max(longest, length);

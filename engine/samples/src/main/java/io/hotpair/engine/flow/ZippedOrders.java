@@ -60,7 +60,7 @@ final class ZippedOrders {
             + (files.isEmpty()
                 ? "no file"
                 : found.size()
-                    + " files that may be meant ("
+                    + " candidate files ("
                     + String.join(
                         ", ", found.stream().limit(MOST_NAMES).map(ZipEntry::getName).toList())
                     + (found.size() > MOST_NAMES ? ", ..." : "")

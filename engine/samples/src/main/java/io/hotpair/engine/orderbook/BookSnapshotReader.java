@@ -98,10 +98,10 @@ final class BookSnapshotReader implements SnapshotOutput {
     digest = begin.digest();
     check(
         expectedHalted >= 0 && expectedHalted <= settings.maxSymbols(),
-        "promises " + expectedHalted + " halted symbols");
+        "declares " + expectedHalted + " halted symbols");
     check(
         expectedOrders >= 0 && expectedOrders <= settings.maxOrders() && expectedOrders <= arrivals,
-        "promises " + expectedOrders + " orders");
+        "declares " + expectedOrders + " orders");
     check(begin.fillCount() >= 0, "has a negative number of fills");
     book = new Book(settings.withRoomFor(expectedOrders));
     book.counters(arrivals, begin.fillCount(), begin.filledQuantity());
@@ -128,14 +128,12 @@ final class BookSnapshotReader implements SnapshotOutput {
     checkOrder(entry.price() >= 1, orderId, "has a bad price");
     checkOrder(entry.remaining() >= 1, orderId, "has a bad quantity");
     checkOrder(book.find(orderId) == Orders.NONE, orderId, "is there already");
-    checkOrder(book.orders().size() < expectedOrders, orderId, "is one more than promised");
+    checkOrder(book.orders().size() < expectedOrders, orderId, "is one more than declared");
     SymbolBook symbol = symbol(entry.symbolId());
     int level = symbol.side(side).find(entry.price());
     long newest = level == Levels.NONE ? 0 : book.orders().arrival(book.levels().tail(level));
     checkOrder(
-        entry.arrival() > newest && entry.arrival() <= arrivals,
-        orderId,
-        "is out of place in time");
+        entry.arrival() > newest && entry.arrival() <= arrivals, orderId, "is out of time order");
     boolean fits =
         book.insert(symbol, side, orderId, entry.price(), entry.remaining(), entry.arrival());
     checkOrder(fits, orderId, "has a quantity that does not fit its price level");
@@ -145,7 +143,7 @@ final class BookSnapshotReader implements SnapshotOutput {
     for (SnapshotOwnersDecoder.OwnersDecoder entry : owners.owners()) {
       long orderId = entry.orderId();
       int order = book.find(orderId);
-      checkOrder(order != Orders.NONE, orderId, "is owned, but not there");
+      checkOrder(order != Orders.NONE, orderId, "has an owner, but is not in the book");
       checkOrder(book.orders().owner(order) == Orders.NO_OWNER, orderId, "has two owners");
       checkOrder(entry.owner() >= 0, orderId, "has a bad owner");
       book.own(orderId, entry.owner(), entry.sessionId());

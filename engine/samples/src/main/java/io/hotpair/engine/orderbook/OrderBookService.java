@@ -146,7 +146,7 @@ public final class OrderBookService implements ReplicatedService {
         queryTop.wrap(buffer, offset, QueryTopDecoder.BLOCK_LENGTH, QueryTopDecoder.SCHEMA_VERSION);
         return engine.queryTop(queryTop.symbolId());
       default:
-        throw new IllegalStateException("template " + templateId + " has a form but no meaning");
+        throw new IllegalStateException("template " + templateId + " is decoded but not handled");
     }
   }
 

@@ -40,11 +40,11 @@ public final class SnapshotFrames {
     count++;
     int templateId = form.templateId(buffer, offset, length);
     if (templateId == MessageForm.NONE) {
-      check(false, "is none of this version: " + MessageForm.describe(buffer, offset, length));
+      check(false, "is unknown in this version: " + MessageForm.describe(buffer, offset, length));
     }
     check(
         (templateId == beginId) == (count == 1),
-        "is out of place: the first one, and no other, must begin it");
+        "is out of order: the header must be the first frame, and only the first");
     return templateId;
   }
 
@@ -90,7 +90,7 @@ public final class SnapshotFrames {
   public void end(long stateDigest) {
     checkWhole(count > 0, "it has no frames");
     checkWhole(count == expected, "it should have " + expected + ", has " + count);
-    checkWhole(stateDigest == digest, "its digest is not that of its content");
+    checkWhole(stateDigest == digest, "its digest does not match its content");
   }
 
   /** Checks what all frames make. */

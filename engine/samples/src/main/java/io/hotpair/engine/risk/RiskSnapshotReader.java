@@ -31,7 +31,7 @@ final class RiskSnapshotReader implements SnapshotOutput {
           position(new SnapshotPositionDecoder().wrapAndApplyHeader(buffer, offset, header));
       case SnapshotOrderDecoder.TEMPLATE_ID ->
           order(new SnapshotOrderDecoder().wrapAndApplyHeader(buffer, offset, header));
-      default -> frames.check(false, "is not of a snapshot");
+      default -> frames.check(false, "is not a snapshot frame");
     }
   }
 
@@ -56,7 +56,7 @@ final class RiskSnapshotReader implements SnapshotOutput {
   private void limits(SnapshotLimitsDecoder limits) {
     frames.check(
         RiskService.isLimit(limits.maxPosition()) && RiskService.isLimit(limits.maxOpenValue()),
-        "has a limit that is none");
+        "has an invalid limit");
     exposures.limits(limits.account(), limits.maxPosition(), limits.maxOpenValue());
   }
 

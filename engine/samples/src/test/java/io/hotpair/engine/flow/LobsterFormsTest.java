@@ -133,7 +133,7 @@ class LobsterFormsTest {
     final byte[] message = Flows.text(ROWS);
     Flows.refuse(
         Flows.write(directory, zip("a_message_1.csv", message, "b_message_1.csv", message)),
-        "holds 2 files that may be meant (a_message_1.csv, b_message_1.csv)",
+        "holds 2 candidate files (a_message_1.csv, b_message_1.csv)",
         "unpack it");
     Flows.refuse(Flows.write(directory, zip("a/", new byte[0])), "holds no file");
     Flows.refuse(
@@ -172,7 +172,9 @@ class LobsterFormsTest {
   void shouldRefuseColumnsInAnotherOrder() {
     final String[] rows = {"Time,Type,OrderID,Price,Size,Direction", "34200.1,1,501,2500000,20,1"};
     Flows.refuse(
-        Flows.write(directory, Flows.text(rows)), "line 1: ", "\"Price\" is in another place");
+        Flows.write(directory, Flows.text(rows)),
+        "line 1: ",
+        "\"Price\" is not where LOBSTER's files have it");
   }
 
   private List<String> read(byte[] content, int skipped) {

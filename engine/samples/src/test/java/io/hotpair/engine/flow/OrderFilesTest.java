@@ -38,7 +38,7 @@ class OrderFilesTest {
     final byte[] whole = Flows.gzip(LINES);
     for (int cut = 2; cut < whole.length; cut++) {
       final Path file = Flows.write(directory, Arrays.copyOf(whole, cut));
-      Flows.refuse(file, "the .gz ends before its content does; copy it again");
+      Flows.refuse(file, "the .gz is truncated; copy it again");
     }
   }
 

@@ -76,7 +76,7 @@ class OrderBookSnapshotTest {
 
     Frames noBegin = Frames.of(twoOrders().service());
     noBegin.all.remove(0);
-    assertRefused("frame 1 is out of place", noBegin);
+    assertRefused("frame 1 is out of order", noBegin);
 
     Frames twice = Frames.of(twoOrders().service());
     twice.all.add(twice.all.get(1));
@@ -106,7 +106,7 @@ class OrderBookSnapshotTest {
     System.arraycopy(orders, FIRST_ORDER + ORDER_LENGTH, swapped, FIRST_ORDER, ORDER_LENGTH);
     frames.all.set(1, swapped);
 
-    assertRefused("has order 1, which is out of place in time", frames);
+    assertRefused("has order 1, which is out of time order", frames);
   }
 
   @Test

@@ -106,8 +106,8 @@ public final class DeterminismCheck {
     }
     out.println(
         different == 0
-            ? "nothing made a difference"
-            : different + " of " + tried + " made a difference: two nodes would diverge");
+            ? "no differences found"
+            : different + " of " + tried + " runs differed: two nodes would diverge");
     out.flush();
     return different == 0;
   }
@@ -123,7 +123,7 @@ public final class DeterminismCheck {
             && found.get().index() >= chanceFrom;
     if (isChance) {
       tried++;
-      out.printf(ROW, variation.name(), "the same, up to what differs anyway");
+      out.printf(ROW, variation.name(), "the same, apart from what differs in every run");
     } else {
       report(variation, variation.name(), found);
     }
@@ -186,7 +186,7 @@ public final class DeterminismCheck {
     out.println("  look for " + variation.advice());
     if (difference.what().equals(Difference.SNAPSHOT)) {
       out.println(
-          "  (--no-snapshots if these bytes are no state: unused room in a frame, a map's"
+          "  (use --no-snapshots if these bytes are not state, such as padding or a map's"
               + " capacity)");
     }
   }
@@ -244,7 +244,7 @@ public final class DeterminismCheck {
     return lines.stream()
         .filter(line -> line.startsWith("hotpair: "))
         .findFirst()
-        .orElse(lines.isEmpty() ? "it said nothing" : lines.get(0));
+        .orElse(lines.isEmpty() ? "it printed nothing" : lines.get(0));
   }
 
   private List<String> command(Variation variation, Path trace) {

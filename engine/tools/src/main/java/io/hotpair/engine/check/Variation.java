@@ -47,14 +47,14 @@ record Variation(
     all.add(
         of(
             "other identity hash codes",
-            "the order of a hash set or map whose keys have no hashCode of their own, enums among"
-                + " them",
+            "the iteration order of a hash set or map whose keys use the identity hash code,"
+                + " including enums",
             "-XX:hashCode=5"));
     all.add(
         of(
             "another order of Set.of and Map.of",
-            "what goes through a Set.of, Map.of, copyOf or toUnmodifiableSet, which each JVM orders"
-                + " anew: take a List, a TreeMap, or sort first",
+            "iteration over a Set.of, Map.of, copyOf or toUnmodifiableSet, whose order differs in"
+                + " each JVM: use a List or a TreeMap, or sort first",
             CollectionOrder.REVERSED));
     all.add(of("another time zone", "the default time zone", "-Duser.timezone=Pacific/Kiritimati"));
     all.add(
@@ -72,29 +72,29 @@ record Variation(
             "-Dfile.encoding=ISO-8859-1"));
     all.add(
         of(
-            "one core in place of eight",
-            "the number of cores, as parallel streams do",
+            "one core instead of eight",
+            "dependence on the number of cores, as in parallel streams",
             "-XX:ActiveProcessorCount=1"));
     otherJava.ifPresent(
         home ->
             all.add(
                 new Variation(
                     "JDK " + home,
-                    "what differs between releases of Java",
+                    "behavior that differs between Java releases",
                     List.of(),
                     home,
                     Trial.Begin.FIRST,
                     0)));
     all.add(
         of(
-            "operations elsewhere in their buffer",
-            "bytes before offset() or behind length()",
+            "operations at another buffer offset",
+            "reads before offset() or beyond length()",
             Trial.Begin.FIRST,
             ELSEWHERE));
     all.add(
         of(
             "a second instance in one process",
-            "a static that keeps state",
+            "a static field that keeps state",
             Trial.Begin.SECOND_INSTANCE,
             0));
     all.add(

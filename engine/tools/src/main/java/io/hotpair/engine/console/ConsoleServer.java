@@ -73,7 +73,7 @@ public final class ConsoleServer implements AutoCloseable {
               + address.getPort()
               + ": "
               + e.getMessage()
-              + "; give an address of this host with --listen, and a port that is free with --port",
+              + ". Give an address of this host with --listen, and a free port with --port",
           e);
     }
     ConsoleServer console = new ConsoleServer(server, pairs);
@@ -130,11 +130,11 @@ public final class ConsoleServer implements AutoCloseable {
     Headers request = exchange.getRequestHeaders();
     boolean isRead = List.of("GET", "HEAD").contains(exchange.getRequestMethod());
     if (!isCalledRight(request.getFirst("Host"))) {
-      say(exchange, FORBIDDEN, "call this console by its host's address, or as the settings do");
+      say(exchange, FORBIDDEN, "use this host's IP address, or a host name from the settings");
     } else if (!isRead) {
-      say(exchange, WRONG_METHOD, "this console only shows things");
+      say(exchange, WRONG_METHOD, "this console is read-only");
     } else if (!exchange.getRequestURI().getPath().equals(path)) {
-      say(exchange, NOT_FOUND, "there are /, /status and /metrics");
+      say(exchange, NOT_FOUND, "the available paths are /, /status and /metrics");
     } else {
       Headers response = exchange.getResponseHeaders();
       String origin = request.getFirst("Origin");

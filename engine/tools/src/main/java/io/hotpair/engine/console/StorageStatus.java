@@ -56,7 +56,7 @@ record StorageStatus(
         long writtenMs = Files.getLastModifiedTime(newest.path()).toMillis();
         ageS = TimeUnit.MILLISECONDS.toSeconds(Math.max(0, nowMs - writtenMs));
       } catch (IOException e) {
-        throw new SnapshotException("cannot look at " + newest.path() + ": " + e, e);
+        throw new SnapshotException("cannot read " + newest.path() + ": " + e, e);
       }
       sequence = newest.sequence();
     }
@@ -81,7 +81,7 @@ record StorageStatus(
             ? "none"
             : String.format(
                 Locale.ROOT,
-                "%d of %s, newest of record %,d (%s, %s old)",
+                "%d using %s, newest at record %,d (%s, %s old)",
                 snapshots,
                 Sizes.text(allSnapshotBytes),
                 snapshotSequence,
@@ -90,7 +90,7 @@ record StorageStatus(
     return List.of(
         String.format(
             Locale.ROOT,
-            "  journal from record %,d, %s; what is not needed: %s%s",
+            "  journal from record %,d, %s; retention: %s%s",
             counters.getOrDefault("first sequence in the journal", 0L),
             Sizes.text(journalBytes),
             retention,
@@ -98,10 +98,10 @@ record StorageStatus(
         "  snapshots: " + newest,
         String.format(
             Locale.ROOT,
-            "  disk: %s free, intake stops below %s%s",
+            "  disk: %s free, intake pauses below %s%s",
             Sizes.text(free),
             Sizes.text(lowBytes),
-            isLow ? ": LOW, NOTHING IS TAKEN FROM CLIENTS; free some" : ""));
+            isLow ? ": LOW, INTAKE IS PAUSED. Free disk space" : ""));
   }
 
   private String age() {

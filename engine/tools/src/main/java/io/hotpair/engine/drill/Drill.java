@@ -86,7 +86,10 @@ public final class Drill {
       clients.forEach(client -> histories.add(client.history()));
       histories.addAll(mortals.histories());
       if (!until(() -> kills.isSettled() && system.levelling().isLevel(), SETTLE_TIMEOUT_S)) {
-        trouble("not all was whole and level within " + SETTLE_TIMEOUT_S + " s of the load");
+        trouble(
+            "the cluster was not fully redundant and caught up within "
+                + SETTLE_TIMEOUT_S
+                + " s after the load");
       }
       screen.status("", "");
       awaitOutputs();
@@ -106,7 +109,7 @@ public final class Drill {
       followers.start();
       if (!until(() -> kills.isSettled() && followers.isReady(), START_TIMEOUT_S)) {
         throw new CommandException(
-            "not all nodes were in their places within " + START_TIMEOUT_S + " s of the start");
+            "not all nodes had their roles within " + START_TIMEOUT_S + " s of the start");
       }
       clients.forEach(DrillClient::start);
       if (plan.fault().filter(Fault::isOfClient).isPresent()) {
@@ -158,7 +161,8 @@ public final class Drill {
 
   private Verdict judge(List<ClientHistory> histories, RunQueueLatency runQueue)
       throws IOException {
-    screen.line("proving: all journals record by record, every answer against a reference run");
+    screen.line(
+        "verifying: the journals record by record, and every answer against a reference run");
     DrillClient client = clients.get(0);
     Proof proof = new Proof(plan, system, histories, troubles);
     Verdict verdict =

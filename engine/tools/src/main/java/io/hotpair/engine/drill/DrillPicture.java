@@ -25,15 +25,14 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
     ReportPage page =
         new ReportPage(
             "Hotpair drill",
-            "Each point is an operation: when it was to be sent, and how long its answer took from"
-                + " then on.");
+            "Each point is one operation: its intended send time, and its latency from that time.");
     for (FailoverGap failover : failovers) {
       if (failover.gap().isKnown()) {
         add(page, failover);
       }
     }
     page.heading("The whole run");
-    Plot whole = plot("How long operations took", "s since the first one");
+    Plot whole = plot("Latency", "s since the first operation");
     whole.line("latency", points(load.startNs(), 0, Double.MAX_VALUE, 1_000));
     page.plot(whole.zoom());
     page.lines(String.join("\n", summary));

@@ -82,12 +82,12 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     }
     for (String target : targets) {
       if (!ALL.contains(target)) {
-        throw refused(text, "'" + target + "' is none of " + String.join(", ", ALL));
+        throw refused(text, "'" + target + "' is not one of " + String.join(", ", ALL));
       }
     }
     boolean isDouble = targets.stream().distinct().count() != targets.size();
     if (isDouble || (isOfLinks && targets.size() > 2)) {
-      throw refused(text, "a link has two different ends, and no process is named twice");
+      throw refused(text, "a link needs two different ends, and no process may be named twice");
     }
     return new Fault(action, targets, isOneWay);
   }
@@ -99,7 +99,8 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
       }
     }
     throw refused(
-        text, "'" + name + "' is none of kill, stop, storm, cut, loss, delay, duplicate, reorder");
+        text,
+        "'" + name + "' is not one of kill, stop, storm, cut, loss, delay, duplicate, reorder");
   }
 
   private static CommandException refused(String text, String why) {

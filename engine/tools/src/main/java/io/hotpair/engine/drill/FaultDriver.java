@@ -106,7 +106,7 @@ final class FaultDriver {
               "settled",
               String.format(
                   Locale.ROOT,
-                  "whole again %.0f ms after %s was over; longest silence %.1f ms",
+                  "fully redundant %.0f ms after %s ended; longest gap between answers %.1f ms",
                   (double) (nowNs - healedAtNs) / NS_PER_MS,
                   fault,
                   gap.lengthMs()));

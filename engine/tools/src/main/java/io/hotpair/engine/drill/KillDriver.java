@@ -78,7 +78,7 @@ final class KillDriver {
     if (exitCode != SIGKILL_EXIT && exitCode != 0) {
       throw new CommandException(
           process.name()
-              + " has ended by itself with exit code "
+              + " exited unexpectedly with exit code "
               + exitCode
               + ": "
               + process.lastLine());
@@ -126,7 +126,7 @@ final class KillDriver {
       case PRIMARY, SUCCESSION, HOST -> entry.processOf(Fault.PRIMARY);
       case HOT -> entry.processOf(Fault.HOT);
       case OBSERVER -> entry.site().processOf(followers.get(followers.size() - 1));
-      case NONE -> throw new IllegalStateException("nothing is to be killed");
+      case NONE -> throw new IllegalStateException("no kill is planned");
     };
   }
 
@@ -141,7 +141,7 @@ final class KillDriver {
       each.site().nameOn(name).ifPresent(part -> what.add(each.onDeath(part, atNs, isByHand)));
     }
     what.add("pid " + process.pid());
-    what.add(isByHand ? "by hand, just noticed" : "SIGKILL");
+    what.add(isByHand ? "killed externally, just detected" : "SIGKILL");
     screen.event(atNs, "killed", titleOf(name) + " (" + String.join(", ", what) + ")");
     boolean isWatchdog = system.site().watchdogs().contains(name);
     boolean isWithRegister = isWatchdog && plan.target() == KillTarget.WATCHDOG_PRIMARY;
@@ -164,7 +164,7 @@ final class KillDriver {
           "nobody",
           String.format(
               Locale.ROOT,
-              "is left to answer: no answer for %.0f ms, %,d operations wait",
+              "is left to serve: no answer for %.0f ms, %,d operations wait",
               (System.nanoTime() - answers.lastAnswerNs()) / NS_PER_MS,
               load.offered() - load.answered()));
     }

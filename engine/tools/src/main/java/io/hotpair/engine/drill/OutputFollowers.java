@@ -59,7 +59,7 @@ final class OutputFollowers implements AnswerListener {
         poll();
       }
     } catch (RuntimeException e) {
-      trouble = "a follower has failed: " + e;
+      trouble = "a subscriber has failed: " + e;
     } finally {
       isReady = true;
       followers.forEach(CloseHelper::quietClose);
@@ -129,7 +129,7 @@ final class OutputFollowers implements AnswerListener {
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-    throw new IllegalStateException("an owner that offers nothing got an answer");
+    throw new IllegalStateException("an owner that sent no operation got an answer");
   }
 
   @Override

@@ -128,18 +128,18 @@ final class Proof {
       try {
         JournalVerification.of(directory);
       } catch (JournalException e) {
-        String what = "node " + site.letterOf(nodeId) + "'s journal is not whole: ";
+        String what = "node " + site.letterOf(nodeId) + "'s journal is damaged: ";
         troubles.add(site.prefix() + what + e.getMessage());
       }
     }
     ProvenJournal journal = ProvenJournal.longest(all);
     if (journal.begin() > 0 && !links.isEmpty()) {
       throw new CommandException(
-          "nothing can be proven: the journals of "
+          "the drill cannot be verified: the journals of "
               + site.component()
-              + " begin behind record "
+              + " begin after record "
               + journal.begin()
-              + "; run the drill with --set hotpair.retention=keep");
+              + ". Run it with --set hotpair.retention=keep");
     }
     journals.put(site.component(), journal.reader());
     List<OutputSink> said = saidBy(site.component(), component == system.entry() ? outputs : null);

@@ -26,7 +26,7 @@ record Timeline(Screen screen, PairSite site) {
           "answers",
           String.format(
               Locale.ROOT,
-              "go on, from %s %.1f ms after the kill; longest silence %.1f ms",
+              "resume from %s, %.1f ms after the kill; longest gap %.1f ms",
               site.letterOf(each.gap().nodeId()),
               each.firstAnswerMicros() / 1_000,
               each.gapMicros() / 1_000));
@@ -45,20 +45,21 @@ record Timeline(Screen screen, PairSite site) {
         switch (event.name()) {
           case "suspected" ->
               patienceMs(event) == 0
-                  ? node(event) + ", as its process has ended"
+                  ? node(event) + ": its process has exited"
                   : String.format(
                       Locale.ROOT,
-                      "%s, silent for %.1f ms (patience %.1f ms)",
+                      "%s: silent for %.1f ms (timeout %.1f ms)",
                       node(event),
                       event.number("silentNs") / NS_PER_MS,
                       patienceMs(event));
           case "cleared" ->
               String.format(
                   Locale.ROOT,
-                  "%s: it was alive, silent for %.1f ms",
+                  "%s was alive, but silent for %.1f ms",
                   node(event),
                   event.number("silentNs") / NS_PER_MS);
-          case "stuck" -> node(event) + " beats but does not move (" + event.text("why") + ")";
+          case "stuck" ->
+              node(event) + " sends heartbeats but makes no progress (" + event.text("why") + ")";
           case "granted" ->
               String.format(
                   Locale.ROOT,
@@ -70,28 +71,29 @@ record Timeline(Screen screen, PairSite site) {
                   event.number("epoch"));
           case "sequencing" ->
               self
-                  + " sequences epoch "
+                  + " is primary: epoch "
                   + event.number("epoch")
-                  + " from record "
+                  + " starts at record "
                   + event.number("firstSequence");
-          case "replayed" -> self + "'s own journal, to record " + event.number("lastSequence");
+          case "replayed" ->
+              self + " replayed its journal to record " + event.number("lastSequence");
           case "cut" ->
               self
-                  + "'s journal from "
+                  + " truncated its journal from record "
                   + event.number("formerLastSequence")
-                  + " back to "
+                  + " to "
                   + event.number("lastSequence");
-          case "recovered" -> self + "'s journal, " + event.number("held") + " records";
+          case "recovered" -> self + " opened its journal: " + event.number("held") + " records";
           case "letIn" ->
               PairObserver.nodeOf(event.source()) < 0
                   ? null
-                  : self + ", as incarnation " + event.number("incarnation");
+                  : self + " registered as incarnation " + event.number("incarnation");
           case "view" -> roleOf(event, self);
           case "waitingFor" -> letters(event.fields().get("nodes")) + ": " + event.text("why");
           case "allSilent" ->
               String.format(
                   Locale.ROOT,
-                  "the watchdog has heard no node for %.0f ms",
+                  "the watchdog has had no heartbeat from any node for %.0f ms",
                   event.number("silentNs") / NS_PER_MS);
           case "divergence", "registerFailed", "refused" -> self + ": " + event.fields();
           default -> null;
@@ -100,9 +102,9 @@ record Timeline(Screen screen, PairSite site) {
 
   private static String roleOf(LoggedEvent event, String self) {
     return switch (event.text("role")) {
-      case "CATCHING_UP" -> self + " catches up, in view " + event.number("version");
-      case "OBSERVER" -> self + " observes, in view " + event.number("version");
-      case "HOT" -> self + " is hot, in view " + event.number("version");
+      case "CATCHING_UP" -> self + " is catching up in view " + event.number("version");
+      case "OBSERVER" -> self + " is an observer in view " + event.number("version");
+      case "HOT" -> self + " is a hot standby in view " + event.number("version");
       default -> null;
     };
   }

@@ -62,8 +62,8 @@ public record Verdict(
       problems.add(
           String.format(
               Locale.ROOT,
-              "meanwhile a node or a client waited %.1f s for a core: see what else runs on this"
-                  + " machine, and whether threads spin (hotpair.idle)",
+              "a node or a client waited %.1f s for a core: check what else runs on this machine,"
+                  + " and whether threads spin (hotpair.idle)",
               longestS));
     }
   }
@@ -78,18 +78,19 @@ public record Verdict(
         problems.add("no view was granted after " + process + " was killed");
       }
       if (!failover.isOver()) {
-        problems.add(process + " did not come back to its place after it was killed");
+        problems.add(process + " did not rejoin after it was killed");
       }
     }
     if (planned != plannedKills) {
-      problems.add(planned + " of " + plannedKills + " kills could be done before the flow ended");
+      problems.add(
+          "only " + planned + " of " + plannedKills + " kills were done before the load ended");
     }
   }
 
   private void judgeFaults(List<String> problems) {
     if (faults.size() != plannedFaults) {
       String done = faults.size() + " of " + plannedFaults;
-      problems.add(done + " faults could be done, and were got over, before the flow ended");
+      problems.add(done + " faults were injected and recovered from before the load ended");
     }
     for (ClientEvidence other : clients.subList(1, clients.size())) {
       if (other.offered() == 0) {
@@ -122,14 +123,14 @@ public record Verdict(
     lines.add(
         String.format(
             Locale.ROOT,
-            "latency at %,.0f/s, from the intended sending: p50 %,.0f µs  p99 %,.0f µs  p99.9 %,.0f"
-                + " µs  max %,.0f µs",
+            "latency at %,.0f/s, from the intended send time: p50 %,.0f µs  p99 %,.0f µs  p99.9"
+                + " %,.0f µs  max %,.0f µs",
             load.measuredRate(),
             load.latencyMicros(50),
             load.latencyMicros(99),
             load.latencyMicros(99.9),
             load.latencyMicros(100)));
-    lines.add("of it waiting for a core, which is the machine's part: " + runQueue.text());
+    lines.add("of which waiting for a core, caused by the machine: " + runQueue.text());
     components.forEach(component -> lines.add(component.text()));
     if (counts().uncompared() > 0) {
       lines.add(

@@ -66,7 +66,7 @@ public final class ChildProcess implements AutoCloseable {
   public void requireAlive() {
     if (!isAlive()) {
       throw new CommandException(
-          name + " has ended by itself: " + lastLine() + " (see " + output + ")");
+          name + " exited unexpectedly: " + lastLine() + " (see " + output + ")");
     }
   }
 

@@ -97,9 +97,9 @@ public final class ProcessFleet {
       process.kill();
       throw new CommandException(
           process.name()
-              + " did not end within "
+              + " did not exit within "
               + END_TIMEOUT_MS / 1000
-              + " s of SIGTERM; it was killed (what its threads did is in its output)");
+              + " s of SIGTERM, and was killed. Its output has a thread dump");
     }
   }
 

@@ -33,6 +33,7 @@ public record DrillTimes(double failoverS, double rejoinS) {
         .filter(Number.class::isInstance)
         .mapToDouble(value -> ((Number) value).doubleValue())
         .average()
-        .orElseThrow(() -> new IllegalArgumentException("no node was killed in it, and came back"));
+        .orElseThrow(
+            () -> new IllegalArgumentException("no node was killed and restarted in that drill"));
   }
 }

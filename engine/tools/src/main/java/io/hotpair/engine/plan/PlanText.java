@@ -34,15 +34,16 @@ final class PlanText {
     add(
         """
         %s, replicated on %s; %s.
-        A host fails every %s and is back after %s, a watchdog's every %s and after %s.
-        A failover takes %s. Of the hosts' failures, %s %% take all of them at once.
+        A host fails every %s and is repaired in %s.
+        A watchdog's host fails every %s and is repaired in %s.
+        A failover takes %s. %s %% of host failures hit all hosts at once.
 
         """,
         Words.counted(formulas.components(), "component"),
         Words.counted(system.replicas(), "host"),
         system.watchdogs() == 1
-            ? "the watchdog on a host of its own"
-            : system.watchdogs() + " watchdogs on hosts of their own",
+            ? "the watchdog on a separate host"
+            : system.watchdogs() + " watchdogs on separate hosts",
         Words.duration(system.host().mtbfS()),
         Words.duration(system.host().repairS()),
         Words.duration(system.watchdog().mtbfS()),
@@ -74,7 +75,7 @@ final class PlanText {
         Words.availability(moreAvailability.unavailability()));
     addModel(
         "",
-        "without answers in a year",
+        "downtime per year",
         Words.duration(availability.secondsAYear()),
         Words.duration(moreAvailability.secondsAYear()));
   }
@@ -88,20 +89,20 @@ final class PlanText {
         """
 
         SIMPLE: the chance that no replica fails on a given day, each with p = %s. MTBF = 1/p =
-        %s days, MTTR = 1/(1 - p)^(n*r) = %s days. This cannot be right: one more replica must
-        not lower reliability. It would hold if every replica were needed. Its MTBF is that of one
-        replica, whatever n and r are, and its MTTR does not ask how long a repair takes.
+        %s days, MTTR = 1/(1 - p)^(n*r) = %s days. This model is wrong for replicas, because one
+        more replica lowers its reliability. It holds only if every replica is needed. Its MTBF is
+        that of one replica, whatever n and r are, and its MTTR ignores the repair time.
 
         STANDARD: the chance that each component keeps a replica through the day. Replicas are in
-        parallel (one is enough), components in series (all are needed). It takes replicas for
-        independent and repairs nothing.
+        parallel (one is enough), components in series (all are needed). It assumes that
+        replicas fail independently, and ignores repairs.
         """,
         Words.decimal(formulas.probability()),
         Words.decimal(formulas.simpleMtbf()),
         Words.decimal(formulas.simpleMttr()));
     if (formulas.components() > 1) {
       add(
-          "Here a host takes its replicas of all components with it: R = 1 - p^r = %s.\n",
+          "Here a host failure takes down its replica of every component: R = 1 - p^r = %s.\n",
           Words.decimal(formulas.sharedHostsReliability()));
     }
   }
@@ -110,11 +111,11 @@ final class PlanText {
     add(
         """
 
-        WITH REPAIR: a Markov chain of hosts and watchdog that fail and come back. %s:
+        WITH REPAIR: a Markov chain of hosts and watchdogs that fail and are repaired. %s:
 
         """,
         Words.counted(availability.nines(), "nine"));
-    addOutage("clients get no answers because", "how often", "for", "in a year");
+    addOutage("cause of downtime", "how often", "for", "per year");
     for (Map.Entry<Outage, Availability.Share> each : availability.outages().entrySet()) {
       Availability.Share share = each.getValue();
       if (share.timesAYear() > 0) {
@@ -126,7 +127,7 @@ final class PlanText {
       }
     }
     Outage greatest = availability.greatest();
-    add("\nMost of it: %s. What helps: %s.\n", greatest.event(), greatest.remedy());
+    add("\nLargest cause: %s. Remedy: %s.\n", greatest.event(), greatest.remedy());
   }
 
   private void addOutage(String event, String often, String each, String inAYear) {

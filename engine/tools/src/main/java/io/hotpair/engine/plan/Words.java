@@ -57,7 +57,7 @@ final class Words {
   /** Such as "7.2 times a year" or "once in 340 years". */
   static String frequency(double timesAYear) {
     if (timesAYear < 1e-6) {
-      return "next to never";
+      return "almost never";
     }
     String number = number(Math.max(timesAYear, 1 / timesAYear));
     if (number.equals("1")) {

@@ -34,7 +34,7 @@ public final class ProcessLog implements AutoCloseable {
   }
 
   private static String line(String name, Notice notice, boolean isOver) {
-    return "hotpair " + name + ": " + (isOver ? "over: " : "") + notice.text();
+    return "hotpair " + name + ": " + (isOver ? "resolved: " : "") + notice.text();
   }
 
   /**

@@ -37,13 +37,14 @@ final class ServiceClass {
     if (found.size() == 1) {
       return found.get(0).type().getName();
     }
-    String what = found.isEmpty() ? "names no service in META-INF/services" : "has " + all(found);
+    String what =
+        found.isEmpty() ? "declares no service in META-INF/services" : "has " + all(found);
     String message =
         ServiceJars.SETTING
             + classPath
             + ": "
             + what
-            + "; say with hotpair.service (--service) which class it is";
+            + ". Select the class with hotpair.service (--service)";
     throw found.isEmpty() ? jars.explain(message) : new SettingsException(message);
   }
 
@@ -57,9 +58,9 @@ final class ServiceClass {
       return lookup.get();
     } catch (ServiceConfigurationError e) {
       String cause = e.getCause() == null ? "" : ": " + e.getCause();
-      throw jars.explain("META-INF/services cannot be followed: " + e.getMessage() + cause);
+      throw jars.explain("META-INF/services cannot be loaded: " + e.getMessage() + cause);
     } catch (LinkageError e) {
-      throw jars.explain("META-INF/services cannot be followed: " + describe(e));
+      throw jars.explain("META-INF/services cannot be loaded: " + describe(e));
     }
   }
 
@@ -74,19 +75,20 @@ final class ServiceClass {
     try {
       Class<?> type = Class.forName(name, true, loader);
       if (!ReplicatedService.class.isAssignableFrom(type)) {
-        throw refuse(name, "the class is no " + ReplicatedService.class.getName());
+        throw refuse(name, "the class does not implement " + ReplicatedService.class.getName());
       }
       return new ServiceClass(
           constructor(name, type.asSubclass(ReplicatedService.class)), jars, loader);
     } catch (ClassNotFoundException e) {
       String place =
           classPath.isEmpty()
-              ? "on the class path; say with hotpair.service.jar (--jar) where it is"
+              ? "on the class path. Give its jar with hotpair.service.jar (--jar)"
               : "in " + classPath;
       throw jars.explain(
           SETTING
               + name
-              + ": neither orderbook, risk, clearing or kv, nor a class with its package that is "
+              + ": this is not orderbook, risk, clearing or kv, and not the fully qualified name of"
+              + " a class "
               + place);
     } catch (NoClassDefFoundError e) {
       throw jars.explain(SETTING + name + ": " + describe(e));
@@ -109,7 +111,7 @@ final class ServiceClass {
     } else if (!(error instanceof NoClassDefFoundError)) {
       remedy = "it was compiled against other versions of the classes that it uses";
     } else if (String.valueOf(error.getMessage()).contains("wrong name")) {
-      remedy = "give its name with its package, and the directory in which that package starts";
+      remedy = "give its fully qualified name, and the root directory of its package";
     } else {
       remedy = "hotpair.service.jar must name all jars that it needs";
     }
@@ -151,7 +153,7 @@ final class ServiceClass {
       throw new SettingsException(
           ServiceJars.SETTING
               + classPath
-              + ": name the class in it with hotpair.service (--service), which is "
+              + ": give the service class with hotpair.service (--service), which is now "
               + name);
     }
   }
@@ -159,7 +161,7 @@ final class ServiceClass {
   private static Constructor<? extends ReplicatedService> constructor(
       String name, Class<? extends ReplicatedService> type) {
     if (Modifier.isAbstract(type.getModifiers())) {
-      throw refuse(name, "is abstract: name a class of which there can be instances");
+      throw refuse(name, "is abstract: give a concrete class");
     }
     try {
       Constructor<? extends ReplicatedService> found = type.getDeclaredConstructor();
@@ -189,9 +191,9 @@ final class ServiceClass {
     List<Provider<OperationGenerator>> found = named(OperationGenerator.class, jars, loader);
     if (found.size() > 1) {
       throw new SettingsException(
-          "META-INF/services has the generators "
+          "META-INF/services declares several generators, "
               + all(found)
-              + ": leave one of them, or name a file with --operations");
+              + ". Keep only one, or give a file with --operations");
     }
     return found.stream().findFirst().map(only -> follow(jars, only));
   }

@@ -73,7 +73,7 @@ public final class ServiceRun {
       }
     } else {
       call(
-          "the beginning of " + link,
+          "the start of " + link,
           () -> state.onSessionOpen(LinkSession.idOf(link), 0, link, nowNs));
     }
   }
@@ -83,9 +83,7 @@ public final class ServiceRun {
   }
 
   private void open(long sessionId) {
-    call(
-        "the beginning of session " + sessionId,
-        () -> state.onSessionOpen(sessionId, 0, "", nowNs));
+    call("the start of session " + sessionId, () -> state.onSessionOpen(sessionId, 0, "", nowNs));
   }
 
   private void close(long sessionId) {

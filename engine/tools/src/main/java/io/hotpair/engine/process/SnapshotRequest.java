@@ -24,7 +24,7 @@ public record SnapshotRequest(Path file) {
     } catch (FileAlreadyExistsException e) {
       // somebody asks for the same
     } catch (IOException e) {
-      throw new CommandException(file + " cannot be made: " + e);
+      throw new CommandException(file + " cannot be created: " + e);
     }
   }
 

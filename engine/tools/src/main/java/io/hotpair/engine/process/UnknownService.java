@@ -8,7 +8,8 @@ import org.agrona.MutableDirectBuffer;
 
 /** Stands for a service of which only the records are there: it has no streams that have names. */
 final class UnknownService implements ReplicatedService {
-  private static final String WHOSE = "say with --service or --jar whose operations these are";
+  private static final String WHOSE =
+      "give the service of these operations with --service or --jar";
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {

@@ -42,9 +42,9 @@ public final class CommittedPosition implements LongSupplier, AutoCloseable {
     }
     if (known < 0) {
       throw new CommandException(
-          "no node runs with the directory "
+          "no node is running with the directory "
               + directory
-              + " (hotpair.dir): give the --config of one, or --from for what one has recorded");
+              + " (hotpair.dir). Give a running node's --config, or replay a journal with --from");
     }
     return known;
   }

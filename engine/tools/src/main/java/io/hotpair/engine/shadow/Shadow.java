@@ -81,7 +81,7 @@ public final class Shadow implements AutoCloseable {
           plan.directory()
               + " begins with record "
               + scan.firstSequence()
-              + " and has no snapshot before it: nothing can be tried from there");
+              + " and has no snapshot of the earlier records, so it cannot be replayed");
     }
     if (snapshot != null) {
       present.restore(snapshot, scan.clusterName());
@@ -94,7 +94,7 @@ public final class Shadow implements AutoCloseable {
 
   private String passedOver(long before) {
     return before > 0 && sequence > before
-        ? String.format(Locale.ROOT, "; %,d records were passed over", sequence - before)
+        ? String.format(Locale.ROOT, "; %,d records were skipped", sequence - before)
         : "";
   }
 
@@ -116,7 +116,7 @@ public final class Shadow implements AutoCloseable {
       next.restore(snapshot, scan.clusterName());
     } catch (RuntimeException e) {
       throw new CommandException(
-          "the new build cannot read the state that the pair has, in "
+          "the new build cannot read the cluster's snapshot "
               + snapshot.path()
               + ": "
               + e.getMessage(),
@@ -204,8 +204,8 @@ public final class Shadow implements AutoCloseable {
       differences++;
       out.printf(
           Locale.ROOT,
-          "the states differ at record %,d, and no answer or output did before: by one of the last"
-              + " %,d records%n",
+          "the states differ at record %,d, although no answer or output did. The cause is in the"
+              + " last %,d records%n",
           sequence,
           DIGEST_INTERVAL);
       out.flush();

@@ -44,9 +44,9 @@ final class TriedBuild {
       state.onRules(new RuleVersions(recorded.hotpair(), rules));
     } else if (recorded.service() > newestRules) {
       throw new IllegalStateException(
-          "the pair goes by version "
+          "the cluster uses service version "
               + recorded.service()
-              + " of the service's rules, and this build knows none above "
+              + ", but this build supports only up to "
               + newestRules);
     }
   }

@@ -10,31 +10,34 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description = {
-      "Finds the first record in which two journals differ, byte by byte; or, with --replays, the"
-          + " first operation whose answer or state differs between two replays: of one journal,"
-          + " because the service is not deterministic, or of two.",
-      "Exit code 0 if they are equal, 1 if they differ or cannot be read."
+      "Finds the first record in which two journals differ. With --replays, it finds the first"
+          + " operation whose answer or state differs between two replays, of two journals or of"
+          + " the same one.",
+      "The exit code is 0 if they are equal, and 1 if they differ or cannot be read."
     })
 final class DiffCommand extends Tool {
 
-  @Parameters(index = "0", paramLabel = "A", description = "directory of a node")
+  @Parameters(index = "0", paramLabel = "A", description = "A node's directory.")
   private Path left;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "B",
-      description = "directory of another node; with --replays A again by default")
+      description = "Another node's directory. With --replays, the default is A.")
   private Path right;
 
   @Mixin private ServiceOption service;
 
-  @Option(names = "--replays", description = "compare what the service answers and its state")
+  @Option(
+      names = "--replays",
+      description = "Compare the service's answers and state instead of the records.")
   private boolean isReplays;
 
   @Option(
       names = "--prefix",
-      description = "one may go on behind the end of the other, as a running node's does")
+      description =
+          "Allow one journal to be longer than the other, as that of a running node may be.")
   private boolean isPrefixFine;
 
   @Override

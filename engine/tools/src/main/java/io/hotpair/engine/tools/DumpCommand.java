@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints records. */
-@Command(name = "dump", description = "Prints the records of a journal, their payloads decoded.")
+@Command(name = "dump", description = "Prints a journal's records with decoded payloads.")
 final class DumpCommand extends RecordTool {
 
   @Option(
@@ -16,10 +16,10 @@ final class DumpCommand extends RecordTool {
       paramLabel = "FORMAT",
       defaultValue = "TEXT",
       description =
-          "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}); JSON is one object a line")
+          "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). JSON is one object per line.")
   private Format format;
 
-  @Option(names = "--hex", description = "print the payloads' bytes as well")
+  @Option(names = "--hex", description = "Also print the payloads in hex.")
   private boolean isHexShown;
 
   /** How records are printed. */

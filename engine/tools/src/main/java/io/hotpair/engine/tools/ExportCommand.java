@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "export",
     description = {
-      "Writes the records of a journal to a file, as CSV (RFC 4180) or JSON lines; or its"
-          + " operations alone, each behind its length, for 'drill --operations'."
+      "Writes a journal's records to a file. The format is CSV (RFC 4180), JSON lines, or"
+          + " length-prefixed operations for 'hotpair drill --operations'."
     })
 final class ExportCommand extends RecordTool {
   private static final String HEADER =
@@ -33,10 +33,10 @@ final class ExportCommand extends RecordTool {
       description = "${COMPLETION-CANDIDATES}")
   private Format format;
 
-  @Option(names = "--out", paramLabel = "FILE", required = true, description = "file to write")
+  @Option(names = "--out", paramLabel = "FILE", required = true, description = "The file to write.")
   private Path file;
 
-  @Option(names = "--overwrite", description = "replace the file if it exists")
+  @Option(names = "--overwrite", description = "Replace the file if it exists.")
   private boolean isOverwriting;
 
   /** How records are written. */

@@ -8,7 +8,8 @@ import picocli.CommandLine.Spec;
 /** The command {@code journal}: parent of the tools that read a node's journal. */
 @Command(
     name = "journal",
-    description = "Reads a node's journal, whether the node runs or not, without disturbing it.",
+    description =
+        "Inspects, verifies and replays a journal. It only reads, so the node may be running.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
@@ -26,6 +27,6 @@ public final class JournalCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "say what to do: ls, dump, verify, replay, diff, export or stat");
+        spec.commandLine(), "give a subcommand: ls, dump, verify, replay, diff, export or stat");
   }
 }

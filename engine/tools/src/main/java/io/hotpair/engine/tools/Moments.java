@@ -28,7 +28,7 @@ public final class Moments implements ITypeConverter<Long> {
       throw new TypeConversionException(
           "'"
               + value
-              + "' is no moment: give 2026-01-31T12:00:00.5Z or nanoseconds since 1970 in UTC");
+              + "' is not a time. Give 2026-01-31T12:00:00.5Z, or nanoseconds since 1970 in UTC");
     }
   }
 }

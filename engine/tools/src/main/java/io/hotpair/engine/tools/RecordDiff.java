@@ -43,7 +43,8 @@ public final class RecordDiff {
         return atEnd(hasLeft, hasRight, from, last);
       }
       if (a.sequence() != b.sequence()) {
-        throw new JournalException("the journals were cut while they were read: run this again");
+        throw new JournalException(
+            "the journals were truncated while they were read. Run this again");
       }
       if (!isSame(a.record(), b.record())) {
         return different(a.record(), b.record(), from, last);
@@ -61,14 +62,14 @@ public final class RecordDiff {
           last,
           "nothing was compared: "
               + (hasLeft ? right : left)
-              + " has no record from "
+              + " ends before record "
               + from
-              + " on, with which the other begins");
+              + ", where the other journal begins");
     }
     if (!hasLeft && !hasRight) {
       return Comparison.equal(last, "equal: " + same);
     }
-    return Comparison.prefix(last, same + "; then " + (hasLeft ? left : right) + " goes on");
+    return Comparison.prefix(last, same + "; then " + (hasLeft ? left : right) + " continues");
   }
 
   private static String same(long from, long last) {

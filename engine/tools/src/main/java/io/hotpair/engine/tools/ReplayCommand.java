@@ -29,7 +29,8 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
     name = "replay",
     description = {
-      "Replays a journal through a service, up to a record or a moment, then answers questions.",
+      "Replays a journal through a service, up to a record or a time, and prints the resulting"
+          + " state.",
       "The same records give the same digest as on the live node. The last records of a running or"
           + " killed node may not be committed yet."
     })
@@ -49,20 +50,20 @@ final class ReplayCommand extends Tool.OfNode {
   @Option(
       names = "--book",
       paramLabel = "SYMBOL",
-      description = "print the book of a symbol as it stood (order book)")
+      description = "Print the order book of this symbol.")
   private Integer symbol;
 
   @Option(
       names = "--depth",
       paramLabel = "N",
       defaultValue = "10",
-      description = "price levels to print (default: ${DEFAULT-VALUE})")
+      description = "Number of price levels to print (default: ${DEFAULT-VALUE}).")
   private int depth;
 
   @Option(
       names = "--of-session",
       paramLabel = "S",
-      description = "print a session's operations and their answers")
+      description = "Print this session's operations and their answers.")
   private Long session;
 
   @Option(
@@ -70,7 +71,7 @@ final class ReplayCommand extends Tool.OfNode {
       paramLabel = "SPEED",
       defaultValue = "full",
       converter = SpeedConverter.class,
-      description = "full (default), recorded, or a factor such as x2 or x0.5")
+      description = "Replay speed: full (default), recorded, or a factor such as x2 or x0.5.")
   private ReplaySpeed speed;
 
   @Option(
@@ -80,33 +81,35 @@ final class ReplayCommand extends Tool.OfNode {
       fallbackValue = NEWEST,
       parameterConsumer = SnapshotConsumer.class,
       description =
-          "begin with a snapshot in place of record 1; without a file, with the node's newest one"
-              + " that is not behind the end that is asked for")
+          "Start from a snapshot instead of record 1. Without a file, use the node's newest"
+              + " snapshot that is not after the requested end.")
   private String snapshot;
 
-  @Option(names = "--digest", description = "print the digest of the state after the last record")
+  @Option(names = "--digest", description = "Print the state's digest after the last record.")
   private boolean isDigestAsked;
 
   @Option(
       names = "--digest-every",
       paramLabel = "N",
       defaultValue = "0",
-      description = "print the digest at each multiple of N, as nodes compare it")
+      description = "Print the digest at each multiple of N, as the nodes compare it.")
   private long digestInterval;
 
-  @Option(names = "--json", description = "one JSON object a line; the last is the summary")
+  @Option(
+      names = "--json",
+      description = "Print one JSON object per line. The last line is the summary.")
   private boolean isJson;
 
   /** Where it ends: one of these, or the end of the journal. */
   static final class End {
-    @Option(names = "--to-sequence", paramLabel = "N", description = "stop after a record")
+    @Option(names = "--to-sequence", paramLabel = "N", description = "Stop after this record.")
     private Long sequence;
 
     @Option(
         names = "--to-time",
         paramLabel = "T",
         converter = Moments.class,
-        description = "stop after the last record at or before a moment")
+        description = "Stop after the last record at or before this time.")
     private Long momentNs;
   }
 
@@ -175,10 +178,10 @@ final class ReplayCommand extends Tool.OfNode {
     refuseIf(
         symbol != null && kind != ServiceKind.ORDERBOOK,
         "--book needs --service orderbook, not " + kind.name());
-    refuseIf(depth < 1, "--depth " + depth + ": 1 or more");
+    refuseIf(depth < 1, "--depth " + depth + ": must be 1 or more");
     refuseIf(
         end.sequence != null && end.sequence < 1,
-        "--to-sequence " + end.sequence + ": a sequence is 1 or more");
+        "--to-sequence " + end.sequence + ": must be 1 or more");
   }
 
   private long toSequence() {
@@ -204,8 +207,8 @@ final class ReplayCommand extends Tool.OfNode {
             () ->
                 new SnapshotException(
                     directory
-                        + " has no whole snapshot before the end that is asked for, from which its"
-                        + " journal goes on: name one with --from-snapshot FILE"));
+                        + " has no intact snapshot before the requested end that its journal"
+                        + " continues. Give one with --from-snapshot FILE"));
   }
 
   private Optional<ReplayStart> newestSnapshot() {

@@ -127,7 +127,7 @@ record ReplayDiff(Path left, Path right, ServiceKind service) {
       return Comparison.equal(
           last, String.format(Locale.ROOT, "equal: %s, digest %016x", same, a.digest()));
     }
-    return Comparison.prefix(last, same + "; then " + (hasLeft ? left : right) + " goes on");
+    return Comparison.prefix(last, same + "; then " + (hasLeft ? left : right) + " continues");
   }
 
   private Comparison different(Side a, Side b) {

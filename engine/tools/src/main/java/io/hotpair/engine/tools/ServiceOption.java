@@ -23,14 +23,14 @@ final class ServiceOption {
       names = "--service",
       paramLabel = "SERVICE",
       description =
-          "whose operations the journal holds: orderbook, risk, clearing, kv, or the class of"
-              + " your own service; without it what is not of the order book is shown in hex")
+          "The journal's service: orderbook, risk, clearing, kv, or your service's class name."
+              + " Without it, payloads of services other than the order book are shown in hex.")
   private String name;
 
   @Option(
       names = "--jar",
       paramLabel = "FILE",
-      description = "jar of that class, or several as in a class path",
+      description = "Jars that contain the service class, as a class path.",
       defaultValue = "")
   private String classPath;
 
@@ -64,8 +64,7 @@ final class ServiceOption {
           directory
               + ": its first operation, record "
               + firstOfOthers(directory)
-              + ", is not one of the order book: say with --service whose journal it is, kv or"
-              + " your class");
+              + ", is not an order book operation. Give the journal's service with --service");
     }
     return choice();
   }

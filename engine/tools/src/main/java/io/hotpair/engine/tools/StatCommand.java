@@ -10,10 +10,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "stat",
     description =
-        "Counts a journal's records: rates, sizes, gaps in time; by kind, epoch and session.")
+        "Prints statistics of a journal. Shows rates, sizes and time gaps, by kind, epoch and"
+            + " session.")
 final class StatCommand extends Tool.OfNode {
 
-  @Option(names = "--json", description = "one JSON object")
+  @Option(names = "--json", description = "Print one JSON object.")
   private boolean isJson;
 
   @Override
@@ -36,7 +37,7 @@ final class StatCommand extends Tool.OfNode {
     statistics.print(lines, dataBytes, diskBytes);
     Path outputs = Records.outputsIn(directory);
     if (Files.isDirectory(outputs)) {
-      lines.print("outputs   are a journal of their own, in " + outputs);
+      lines.print("outputs   are in a separate journal, in " + outputs);
     }
     return FINE;
   }

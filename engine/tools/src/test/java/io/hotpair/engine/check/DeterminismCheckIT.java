@@ -95,7 +95,7 @@ class DeterminismCheckIT {
             "another time zone", "answer TIME_ZONE",
             "another locale", "answer LOCALE",
             "another charset", "answer CHARSET",
-            "one core in place of eight", "answer PARALLEL_SUM",
+            "one core instead of eight", "answer PARALLEL_SUM",
             "another order of Set.of and Map.of", "answer SET_ORDER",
             "a second instance in one process", "output STATIC",
             "from a snapshot half way", "answer FORGOTTEN_FIELD"),

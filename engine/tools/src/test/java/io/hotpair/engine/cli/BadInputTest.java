@@ -53,7 +53,7 @@ class BadInputTest {
     }
     Path file = directory.resolve("cut.csv.gz");
     Files.write(file, Arrays.copyOf(bytes.toByteArray(), bytes.size() / 2));
-    assertRefused(1, drill("--orders", file.toString()), "cut.csv.gz", ".gz ends before");
+    assertRefused(1, drill("--orders", file.toString()), "cut.csv.gz", ".gz is truncated");
   }
 
   @Test

@@ -75,7 +75,7 @@ class MoveCommandTest {
     assertTrue(err.toString().contains("has no register"), err.toString());
     Files.createFile(directory.resolve("register"));
     assertEquals(1, run("--to", "1", "--wait", "0"));
-    assertTrue(err.toString().contains("nobody has answered"), err.toString());
+    assertTrue(err.toString().contains("no response within"), err.toString());
     assertFalse(Files.exists(directory.resolve("MOVE")));
   }
 }

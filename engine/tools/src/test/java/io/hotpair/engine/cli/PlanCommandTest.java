@@ -59,7 +59,7 @@ class PlanCommandTest {
     assertTrue(text.contains("R = (1 - p)^(n*r)           0.9606           0.9415\n"), text);
     assertTrue(text.contains("R = (1 - p^r)^n             0.9998           0.999998\n"), text);
     assertTrue(text.contains("MTBF = 1/p =\n100 days"), text);
-    assertTrue(text.contains("one more replica must\nnot lower reliability"), text);
+    assertTrue(text.contains("one\nmore replica lowers its reliability"), text);
   }
 
   @Test

@@ -91,7 +91,7 @@ class StatusNoticesTest {
     assertTrue(!status().out().contains("NOTICE"), status().toString());
     log.close(); // all is said
     assertEquals(
-        List.of("hotpair node-0: " + TEXT, "hotpair node-0: over: " + TEXT),
+        List.of("hotpair node-0: " + TEXT, "hotpair node-0: resolved: " + TEXT),
         standardError.toString(StandardCharsets.UTF_8).lines().toList());
   }
 

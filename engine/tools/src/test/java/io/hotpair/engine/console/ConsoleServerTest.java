@@ -87,7 +87,7 @@ class ConsoleServerTest {
   void shouldNotAnswerANameThatSomebodyHasPointedHere() throws IOException {
     String answer = ask("GET /status", "evil.example:" + port);
     assertTrue(answer.startsWith("HTTP/1.1 403"), answer);
-    assertTrue(answer.contains("call this console by its host's address"), answer);
+    assertTrue(answer.contains("use this host's IP address"), answer);
   }
 
   @Test

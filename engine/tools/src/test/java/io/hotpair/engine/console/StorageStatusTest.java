@@ -42,7 +42,7 @@ class StorageStatusTest {
     assertEquals(3_000, status.snapshotBytes());
     assertEquals(400, status.snapshotAgeS());
     String text = status.text(Map.of()).get(1);
-    assertTrue(text.contains("newest of record 2,000 (2.9 KiB, 6 min old)"), text);
+    assertTrue(text.contains("newest at record 2,000 (2.9 KiB, 6 min old)"), text);
   }
 
   @Test
@@ -70,15 +70,15 @@ class StorageStatusTest {
     long bytes = status().journalBytes();
     assertTrue(bytes >= 1 << 20 && bytes < 2 << 20, Long.toString(bytes));
     String text = status().text(Map.of("first sequence in the journal", 4_321L)).get(0);
-    assertTrue(text.contains("journal from record 4,321, 1.0 MiB; what is not needed: delete"));
+    assertTrue(text.contains("journal from record 4,321, 1.0 MiB; retention: delete"));
   }
 
   @Test
   void shouldSayThatTheDiskIsLow() {
     List<String> fine = status().text(Map.of("disk free bytes", 5L << 30, "disk low", 0L));
-    assertEquals("  disk: 5.0 GiB free, intake stops below 1.0 GiB", fine.get(2));
+    assertEquals("  disk: 5.0 GiB free, intake pauses below 1.0 GiB", fine.get(2));
     List<String> low = status().text(Map.of("disk free bytes", 1L << 29, "disk low", 1L));
     assertTrue(low.get(2).startsWith("  disk: 512.0 MiB free"), low.get(2));
-    assertTrue(low.get(2).contains("NOTHING IS TAKEN FROM CLIENTS"), low.get(2));
+    assertTrue(low.get(2).contains("INTAKE IS PAUSED"), low.get(2));
   }
 }

@@ -30,7 +30,7 @@ class FaultTest {
     refused("kill:primary-hot", "'primary-hot'");
     refused("cut:primary-primary", "two different ends");
     refused("cut:primary-hot-client", "two different ends");
-    refused("kill:hot+hot", "no process is named twice");
+    refused("kill:hot+hot", "no process may be named twice");
   }
 
   private static void refused(String text, String word) {

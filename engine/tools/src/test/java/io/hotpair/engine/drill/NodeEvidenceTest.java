@@ -53,6 +53,6 @@ class NodeEvidenceTest {
 
   @Test
   void shouldMissWhatAllMustHaveWhicheverHasItNot() {
-    assertTrue(difference(3, "a", "ab", "ab").orElseThrow().endsWith("node-1 goes on"));
+    assertTrue(difference(3, "a", "ab", "ab").orElseThrow().endsWith("node-1 continues"));
   }
 }

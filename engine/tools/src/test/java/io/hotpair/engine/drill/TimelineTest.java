@@ -29,13 +29,13 @@ class TimelineTest {
   @Test
   void shouldSayThatAProcessHasEnded() {
     String said = suspected(100_000, 0);
-    assertTrue(said.contains("A, as its process has ended"), said);
+    assertTrue(said.contains("A: its process has exited"), said);
   }
 
   @Test
   void shouldSayForHowLongANodeWasSilent() {
     String said = suspected(21_500_000, 20_000_000);
-    assertTrue(said.contains("A, silent for 21.5 ms (patience 20.0 ms)"), said);
+    assertTrue(said.contains("A: silent for 21.5 ms (timeout 20.0 ms)"), said);
   }
 
   private String gapAfter(String process, String role) {
@@ -49,7 +49,7 @@ class TimelineTest {
   void shouldSayWhenAnswersGoOnAfterANodesDeath() {
     String said = gapAfter("node-0", "primary");
 
-    assertTrue(said.contains("go on, from B 3.0 ms after the kill; longest silence 3.5 ms"), said);
+    assertTrue(said.contains("resume from B, 3.0 ms after the kill; longest gap 3.5 ms"), said);
   }
 
   @Test

@@ -114,7 +114,7 @@ class VerdictTest {
   @Test
   void shouldFailWhenTheKilledNodeDidNotComeBack() {
     failovers = List.of(failover(false, 20, Failover.NEVER));
-    assertProblem("did not come back");
+    assertProblem("did not rejoin");
   }
 
   @Test

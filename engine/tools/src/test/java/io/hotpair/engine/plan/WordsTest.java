@@ -42,7 +42,7 @@ class WordsTest {
     "1.01, once a year",
     "0.98, once a year",
     "0.003, once in 333 years",
-    "0.00000001, next to never"
+    "0.00000001, almost never"
   })
   void shouldWriteFrequencies(double timesAYear, String text) {
     assertEquals(text, Words.frequency(timesAYear));

@@ -123,7 +123,8 @@ class ServiceJarsTest {
     byte[] future = bytesOf(Idle.class);
     future[6] = 1; // high byte of the class file version
     assertRefused(INSTALLED, jar(Map.of(fileOf(Idle.class), future)), "use a newer Java");
-    assertRefused("Idle", jar(Map.of("Idle.class", bytesOf(Idle.class))), "with its package");
+    assertRefused(
+        "Idle", jar(Map.of("Idle.class", bytesOf(Idle.class))), "its fully qualified name");
     assertRefused(
         Unconfigured.class.getName(),
         "",

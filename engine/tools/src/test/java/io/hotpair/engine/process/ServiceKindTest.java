@@ -91,7 +91,7 @@ class ServiceKindTest {
     jar = ServiceJar.naming(directory, ReplicatedService.class, first, second).toString();
     assertRefused(null, jar, first + " and " + second, "--service");
     assertEquals(second, ServiceKind.of(second, jar).name());
-    assertRefused(null, ServiceJar.tally(directory).toString(), "names no service", "--service");
+    assertRefused(null, ServiceJar.tally(directory).toString(), "declares no service", "--service");
     jar = ServiceJar.naming(directory, ReplicatedService.class, "no.Such").toString();
     assertRefused(null, jar, "no.Such");
   }
@@ -117,11 +117,15 @@ class ServiceKindTest {
   @Test
   void shouldSayWhatIsWrongWithAClass() throws IOException {
     String jar = ServiceJar.tally(directory).toString();
-    assertRefused("chess", "", "chess: neither orderbook, risk, clearing or kv, nor a class");
+    assertRefused(
+        "chess",
+        "",
+        "chess: this is not orderbook, risk, clearing or kv, and not the fully qualified name of a"
+            + " class");
     assertRefused("tally.Tally", jar, "tally.Tally: neither", "in " + jar);
     assertRefused(ServiceJar.TALLY, "none.jar", "none.jar: there is no such file");
     assertRefused(ServiceJar.TALLY, "none/*", "none/*: there is no such directory");
-    assertRefused("orderbook", jar, jar + ": name the class in it with hotpair.service");
+    assertRefused("orderbook", jar, jar + ": give the service class with hotpair.service");
     assertRefused("java.lang.String", "", "is no io.hotpair.engine.service.ReplicatedService");
     assertRefused(Demanding.class.getName(), "", "has no constructor without parameters");
     CommandException error =

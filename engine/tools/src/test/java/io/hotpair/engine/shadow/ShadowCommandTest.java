@@ -223,6 +223,6 @@ class ShadowCommandTest {
   void shouldSayThatNoNodeRuns() {
     CommandRun run = CommandRun.of("shadow", "--set=hotpair.dir=" + directory);
     assertEquals(1, run.exitCode(), run.toString());
-    assertTrue(run.err().contains("no node runs with the directory " + directory), run.err());
+    assertTrue(run.err().contains("no node is running with the directory " + directory), run.err());
   }
 }

@@ -71,7 +71,7 @@ class DiffCommandTest {
       ToolRun run = ToolRun.of("diff", a, b, option);
       assertEquals(1, run.exitCode(), run.err());
       assertTrue(run.out().contains("40"), run.out());
-      assertTrue(run.out().endsWith("; then " + a + " goes on\n"), run.out());
+      assertTrue(run.out().endsWith("; then " + a + " continues\n"), run.out());
       ToolRun.fine("diff", a, b, option, "--prefix");
       ToolRun.fine("diff", b, a, option, "--prefix");
     }

@@ -153,8 +153,9 @@ class DumpCommandTest {
     ToolRun.failing(2, List.of("--to 3", "--from 4"), "dump", directory, "--from", 4, "--to", 3);
     ToolRun.failing(2, List.of("--from 0"), "dump", directory, "--from", 0);
     ToolRun.failing(2, List.of("orderbook"), "dump", directory, "--service", "kv", "--order", 1);
-    ToolRun.failing(2, List.of("is no "), "dump", directory, "--service", "java.lang.String");
-    ToolRun.failing(2, List.of("no moment"), "dump", directory, "--since", "yesterday");
+    ToolRun.failing(
+        2, List.of("does not implement "), "dump", directory, "--service", "java.lang.String");
+    ToolRun.failing(2, List.of("not a time"), "dump", directory, "--since", "yesterday");
     ToolRun.failing(2, List.of("--format"), "dump", directory, "--format", "xml");
     ToolRun.failing(2, List.of("DIR"), "dump");
   }

@@ -118,7 +118,7 @@ class ReplayCommandTest {
     try (JournalMaker maker = JournalMaker.open(directory, 0)) {
       maker.epoch().session(1).operation(1, 1, bytes, length);
     }
-    List<String> said = List.of("record 3, is not one of the order book", "--service");
+    List<String> said = List.of("record 3, is not an order book operation", "--service");
     ToolRun.failing(1, said, "replay", directory, "--digest");
     ToolRun.failing(1, said, "diff", directory, "--replays");
     ToolRun.fine("replay", directory, "--service", "kv");
@@ -157,7 +157,7 @@ class ReplayCommandTest {
   void shouldSayWhatIsMissingWhenThereIsNoSnapshotToBeginWith() {
     ToolRun.failing(
         1,
-        List.of("no whole snapshot", "--from-snapshot FILE"),
+        List.of("no intact snapshot", "--from-snapshot FILE"),
         "replay",
         Journals.small(temp),
         "--from-snapshot");
@@ -173,7 +173,7 @@ class ReplayCommandTest {
           {"replay", "--from-snapshot", "--digest", directory},
           {"replay", "--from-snapshot=newest", directory},
         }) {
-      ToolRun.failing(1, List.of(directory + " has no whole snapshot"), arguments);
+      ToolRun.failing(1, List.of(directory + " has no intact snapshot"), arguments);
     }
     Path file = Files.writeString(temp.resolve("snapshot"), "no snapshot");
     for (Object[] arguments :

@@ -29,7 +29,7 @@ class VenueCheckIT {
   void shouldFindNothingWrongWithAHealthyEngine() throws IOException {
     CommandRun run = check(Venue.class);
     assertEquals(0, run.exitCode(), run.out() + run.err());
-    assertTrue(run.out().contains("nothing made a difference"), run.out());
+    assertTrue(run.out().contains("no differences found"), run.out());
   }
 
   /** Each mistake is blamed on what it is, and nothing else is blamed. */

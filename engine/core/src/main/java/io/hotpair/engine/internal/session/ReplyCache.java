@@ -83,10 +83,11 @@ public final class ReplyCache {
     if (length <= ReplicatedService.MAX_ANSWER_LENGTH) {
       keep(clientSequence, sequence, buffer, length, false);
     } else {
+      // This text is replicated state, so it must be the same in every release.
       String why =
           "the answer has "
               + length
-              + " bytes, but the maximum is "
+              + " bytes, a client can be given "
               + ReplicatedService.MAX_ANSWER_LENGTH;
       byte[] text = why.getBytes(StandardCharsets.UTF_8);
       keep(clientSequence, sequence, new UnsafeBuffer(text), text.length, true);

@@ -79,7 +79,7 @@ public record Matrix(
     }
     if (isSkipping) {
       out.println();
-      out.println("Skipped: links cannot be disturbed here (" + noLab.get() + ").");
+      out.println("Skipped: network faults cannot be injected here (" + noLab.get() + ").");
     }
     String[] kept = directory.toFile().list();
     if (kept != null && kept.length == 0) {
@@ -106,7 +106,7 @@ public record Matrix(
       throw new CommandException(
           "--cells "
               + cells
-              + ": there is no such cell; there are "
+              + ": there is no such cell. The cells are "
               + String.join(" ", all.stream().map(MatrixCell::name).toList()));
     }
     return chosen;

@@ -134,6 +134,6 @@ public final class AccountsProof implements OutputSink {
         "%,d trades of %d accounts, %s",
         trades,
         accounts.size(),
-        problems.isEmpty() ? "all cleared to the last unit" : "NOT cleared as they were traded");
+        problems.isEmpty() ? "all cleared exactly" : "NOT cleared as they were traded");
   }
 }

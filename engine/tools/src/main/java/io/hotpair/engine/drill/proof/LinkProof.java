@@ -68,9 +68,9 @@ public final class LinkProof implements OutputSink {
     String where = "record " + record.sequence();
     long number = record.clientSequence();
     if (number != expected) {
-      problems.add(where + " is output " + number + ", but " + expected + " is due");
+      problems.add(where + " is output " + number + ", but " + expected + " was expected");
     } else if (number > said.size()) {
-      problems.add(where + " is output " + number + ", which was never said");
+      problems.add(where + " is output " + number + ", which was never published");
     } else if (checksum(record) != said.getLong((int) number - 1)) {
       problems.add(where + " differs from output " + number);
     }

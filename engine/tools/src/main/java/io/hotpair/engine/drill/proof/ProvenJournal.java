@@ -37,11 +37,11 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
       }
     }
     throw new CommandException(
-        "nothing can be proven: the journal in "
+        "the drill cannot be verified: the journal in "
             + directory
             + " begins with record "
             + reader.firstSequence()
-            + ", and no whole snapshot there stands for what was pruned");
+            + ", and no intact snapshot covers the pruned records");
   }
 
   /** The one that proves most: it begins first, and ends last. */

@@ -59,7 +59,7 @@ public final class RealTimeOrder {
     while (!next.isEmpty()) {
       Client client = next.remove();
       if (client.isAnsweredBefore(latestNs)) {
-        return Optional.of(latest + " was offered after the answer to " + client + " was heard");
+        return Optional.of(latest + " was offered after the answer to " + client + " was received");
       }
       if (client.offeredAtNs() > latestNs) {
         latestNs = client.offeredAtNs();

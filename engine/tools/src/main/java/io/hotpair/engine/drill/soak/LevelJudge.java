@@ -17,8 +17,9 @@ record LevelJudge(List<SoakSample> samples, long segmentBytes) {
   private static final int WHOLE = 100;
 
   static String rule() {
-    return "level: in the last third a node's disk use is at most 110 % of that in the third before"
-        + " plus one journal segment, its memory (without mapped files) at most 110 % plus 16 MiB";
+    return "criterion: from the second third of the run to the last, a node's disk use grows by at"
+        + " most 10 % plus one journal segment, and its memory (without mapped files) by at most 10"
+        + " % plus 16 MiB";
   }
 
   /** Everything that does not level off, in words. */

@@ -83,7 +83,7 @@ public final class Soak implements LoadObserver {
     pair.start();
     if (!until(observer::isWhole, PATIENCE_S)) {
       throw new CommandException(
-          "the pair did not become whole within " + PATIENCE_S + " s of its start");
+          "the cluster was not fully redundant within " + PATIENCE_S + " s of its start");
     }
     fill();
     if (plan.isOfWindows()) {
@@ -92,7 +92,7 @@ public final class Soak implements LoadObserver {
       soak();
     }
     if (!until(() -> observer.isWhole() && pair.levelling().isLevel(), PATIENCE_S)) {
-      problems.add("the pair was not whole and level at the end");
+      problems.add("the cluster was not fully redundant and caught up at the end");
     }
     for (LoggedEvent event : observer.events()) {
       if (event.is("snapshotFailed") || event.is("divergence") || event.is("snapshotSkipped")) {
@@ -204,7 +204,7 @@ public final class Soak implements LoadObserver {
                     + usage.snapshots()
                     + " snapshots and pruned its journal "
                     + usage.prunings()
-                    + " times: soak longer, or have it take snapshots sooner");
+                    + " times: soak longer, or lower the snapshot intervals");
           }
         });
   }
@@ -272,7 +272,7 @@ public final class Soak implements LoadObserver {
   private void awaitDone(SnapshotRequest request) throws InterruptedException {
     if (!until(request::isDone, SNAPSHOT_TIMEOUT_S)) {
       throw new CommandException(
-          "the hot node took no snapshot within " + SNAPSHOT_TIMEOUT_S + " s");
+          "the hot standby took no snapshot within " + SNAPSHOT_TIMEOUT_S + " s");
     }
   }
 

@@ -11,7 +11,7 @@ record WindowComparison(List<SnapshotWindow> windows) {
   private static final double[] PERCENTILES = {50, 99, 99.9};
 
   static String rule() {
-    return "not worse: the median window's p99 with snapshots is not above the worst window's p99"
+    return "criterion: the median window's p99 with snapshots is not above the worst window's p99"
         + " without";
   }
 
@@ -32,7 +32,7 @@ record WindowComparison(List<SnapshotWindow> windows) {
       lines.add(
           String.format(
               Locale.ROOT,
-              "p%-5s median (least to most) without %,.0f (%,.0f to %,.0f) µs, with %,.0f (%,.0f to"
+              "p%-5s median (min to max) without %,.0f (%,.0f to %,.0f) µs, with %,.0f (%,.0f to"
                   + " %,.0f) µs: %.2f times",
               percentile == Math.rint(percentile)
                   ? Long.toString((long) percentile)
@@ -64,7 +64,8 @@ record WindowComparison(List<SnapshotWindow> windows) {
     }
     if (windows.stream().anyMatch(window -> window.isWithSnapshots() && window.snapshots() == 0)) {
       problems.add(
-          "in a window with snapshots none was taken: make --window longer, or the rate higher");
+          "no snapshot was taken in a window that should have one: make --window longer, or the"
+              + " rate higher");
     }
     return problems;
   }

@@ -26,7 +26,7 @@ public record LoadPlan(
   public LoadPlan {
     if (ratePerSecond < 1 || ratePerSecond > MOST_RATE || count < 1 || mostCount < count) {
       throw new IllegalArgumentException(
-          "rate must be 1 to 10,000,000, and the time that counts above 0");
+          "the rate must be 1 to 10,000,000, and the measured time must be above 0");
     }
   }
 

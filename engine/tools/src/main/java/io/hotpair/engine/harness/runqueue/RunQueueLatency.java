@@ -16,8 +16,8 @@ public record RunQueueLatency(double p99Micros, double maxMicros) {
 
   /** What to make of it, in one sentence. */
   public static final String MEANING =
-      "Run queue: how long a thread of the nodes or the client was ready to run and had no core."
-          + " That much of the tail is the machine's.";
+      "Run queue: how long a node or client thread was runnable but had no core. The machine causes"
+          + " that part of the tail latency.";
 
   /** Whether the system told, which it does by Linux's /proc. */
   public boolean isKnown() {

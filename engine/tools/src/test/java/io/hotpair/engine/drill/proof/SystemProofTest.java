@@ -107,7 +107,7 @@ class SystemProofTest {
     assertEquals(List.of(), accounts.problems());
     assertEquals(linked.size(), link.count());
     assertTrue(accounts.trades() > 50, accounts.text());
-    assertTrue(accounts.text().endsWith("5 accounts, all cleared to the last unit"));
+    assertTrue(accounts.text().endsWith("5 accounts, all cleared exactly"));
   }
 
   @Test
@@ -132,14 +132,14 @@ class SystemProofTest {
   void shouldFindWhatCameInAnotherOrder() {
     Collections.swap(linked, 4, 5);
     clear();
-    assertTrue(link.problems().get(0).contains("is output 6, but 5 is due"));
+    assertTrue(link.problems().get(0).contains("is output 6, but 5 was expected"));
   }
 
   @Test
   void shouldFindWhatCameTwice() {
     linked.add(7, linked.get(6));
     clear();
-    assertTrue(link.problems().get(0).contains("is output 7, but 8 is due"));
+    assertTrue(link.problems().get(0).contains("is output 7, but 8 was expected"));
   }
 
   @Test

@@ -1,0 +1,55 @@
+package io.hotpair.benchmarks.report;
+
+import io.hotpair.benchmarks.result.BenchResult;
+import io.hotpair.benchmarks.result.Ratio;
+import io.hotpair.benchmarks.result.Spread;
+import io.hotpair.benchmarks.result.Table;
+import io.hotpair.benchmarks.result.Terminal;
+import io.hotpair.engine.harness.runqueue.RunQueueLatency;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A result for a terminal: one table per load, with a row per measurement and a column per system.
+ */
+public final class TerminalReport {
+  private TerminalReport() {}
+
+  /** Returns the report. No line is wider than {@link Terminal#WIDTH}. */
+  public static String of(BenchResult result) {
+    StringBuilder text = new StringBuilder("./hotpair " + result.command() + "\n");
+    text.append("Values are medians over the runs, with the range in parentheses.\n");
+    tablesByLoad(result)
+        .forEach(
+            (load, table) ->
+                text.append("\nLoad: ")
+                    .append(load)
+                    .append('\n')
+                    .append(table.toString(Terminal.WIDTH)));
+    if (result.spreads().stream().anyMatch(s -> s.figure().startsWith(RunQueueLatency.NAME))) {
+      text.append('\n').append(RunQueueLatency.MEANING);
+    }
+    return text.toString().lines().map(Terminal::wrap).collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  private static Map<String, Table> tablesByLoad(BenchResult result) {
+    Map<String, Table> tables = new LinkedHashMap<>();
+    for (Spread spread : result.spreads()) {
+      Table table = tables.computeIfAbsent(spread.label(), load -> new Table("measurement"));
+      table.put(List.of("runs"), spread.system(), Integer.toString(spread.runs()));
+      table.put(List.of(spread.figure()), spread.system(), Markdown.cell(spread));
+    }
+    for (Ratio ratio : result.ratios()) {
+      Table table = tables.get(ratio.label());
+      List<String> row = List.of(ratio.figure());
+      String systems = ratio.system() + " / " + ratio.other();
+      table.put(row, systems, Table.number(ratio.ratio()));
+      if (ratio.pairs() > 1) {
+        table.put(row, systems + ", run by run", Markdown.pairs(ratio));
+      }
+    }
+    return tables;
+  }
+}
