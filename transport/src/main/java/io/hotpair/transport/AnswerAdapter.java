@@ -7,8 +7,8 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
 
 /**
- * Turns frames of the answer stream into calls. A frame that is not exactly as it must be is
- * counted and dropped. Polling thread only; allocates nothing.
+ * Decodes the answer stream and calls an {@link AnswerHandler}. Invalid frames are counted and
+ * dropped. Use it only on the polling thread. It does not allocate.
  */
 public final class AnswerAdapter implements ControlledFragmentHandler {
   private final AnswerHandler handler;
@@ -20,11 +20,10 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
   private Header current;
 
   /**
-   * Creates it.
+   * Creates an adapter.
    *
-   * @param handler that hears the answers.
-   * @param rejections that counts what is refused.
-   * @param cluster of the process.
+   * @param rejections counts the invalid frames.
+   * @param cluster the id of this process's cluster.
    */
   public AnswerAdapter(AnswerHandler handler, FrameRejections rejections, ClusterId cluster) {
     this.handler = handler;
@@ -51,8 +50,9 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
   }
 
   /**
-   * A client learns from the answers which cluster it has found; and later, too, that another one
-   * has opened its session.
+   * Returns whether to accept an answer that does not carry this client's cluster id. A client
+   * learns its cluster id from the first answers. Afterwards it accepts only SESSION_OPENED from
+   * other clusters, to detect that a second cluster has opened its session.
    */
   private boolean isForAnyCluster(DirectBuffer buffer, int offset, int length, Header header) {
     int statusOffset = FrameCheck.HEADER_LENGTH + AnswerDecoder.statusEncodingOffset();
@@ -63,23 +63,17 @@ public final class AnswerAdapter implements ControlledFragmentHandler {
                 && buffer.getByte(offset + statusOffset) == AnswerStatus.SESSION_OPENED.value()));
   }
 
-  /** Of the answer that the handler has in hand. */
+  /** Returns the cluster id of the answer that the handler is processing. */
   long clusterId() {
     return current.reservedValue();
   }
 
-  /** Where the answer comes from that the handler has in hand. */
+  /** Returns the source address of the answer that the handler is processing. */
   String source() {
     return ClusterId.sourceOf(current);
   }
 
-  /**
-   * Takes one whole frame.
-   *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   */
+  /** Validates and decodes one complete frame. */
   public void onFrame(DirectBuffer buffer, int offset, int length) {
     int templateId = check.templateOf(buffer, offset, length);
     if (templateId != AnswerDecoder.TEMPLATE_ID) {

@@ -3,20 +3,18 @@ package io.hotpair.transport;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
 
-/** Hears what nodes say to a client. */
+/** Receives the answers that nodes send to a client. */
 @FunctionalInterface
 public interface AnswerHandler {
   /**
-   * A node answers. Called on the polling thread.
+   * Handles an answer from a node. Called on the polling thread.
    *
-   * @param nodeId of the node.
-   * @param status what kind of answer it is.
-   * @param sessionId of the session.
-   * @param clientSequence of the operation that is answered, 0 if the answer is about the session.
-   * @param sequence of the record that carries the operation.
-   * @param payload buffer that holds the service's answer; valid during the call.
-   * @param offset where it begins.
-   * @param length in bytes, may be 0.
+   * @param clientSequence the client sequence of the answered operation, or 0 if the answer is
+   *     about the session itself.
+   * @param sequence the sequence number of the record that contains the operation.
+   * @param payload the buffer that contains the service's response. It is valid only during the
+   *     call.
+   * @param length the length of the response in bytes, which may be 0.
    */
   void onAnswer(
       int nodeId,

@@ -8,25 +8,25 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends answers to one client. It is opened in the background, so it never blocks. One thread;
- * publishing allocates nothing.
+ * Sends answers to one client. The stream is opened asynchronously, so the publisher never blocks.
+ * Not thread-safe. Publishing does not allocate.
  */
 public final class AnswerPublisher implements AnswerSender {
-  /** How far it is. */
+  /** The connection state of the publisher. */
   public enum State {
-    /** The driver is still opening it, or the client does not listen yet or any more. */
+    /** The driver is still opening the stream, or the client is not currently subscribed. */
     CONNECTING,
-    /** The client listens. */
+    /** The client is subscribed. */
     OPEN,
-    /** It could not be opened: see {@link AnswerPublisher#failure}. */
+    /** The stream could not be opened. {@link AnswerPublisher#failure} gives the reason. */
     FAILED,
-    /** It was closed. */
+    /** The publisher has been closed. */
     CLOSED
   }
 
   /**
-   * 1 s after the driver had no counter, file or memory for the stream it is asked again: others
-   * may have left.
+   * The delay before a retry when the driver has no counter, file descriptor or memory for the
+   * stream. Other clients may have released theirs by then.
    */
   private static final long RETRY_NS = 1_000_000_000;
 
@@ -60,16 +60,12 @@ public final class AnswerPublisher implements AnswerSender {
     this.failure = failure;
   }
 
-  /** One for a client that gave a channel which cannot be used. */
+  /** Returns a failed publisher, for a client whose response channel is invalid. */
   static AnswerPublisher failed(int nodeId, String failure) {
     return new AnswerPublisher(nodeId, failure);
   }
 
-  /**
-   * How far it is.
-   *
-   * @return the state now.
-   */
+  /** Returns the current connection state. */
   public State state() {
     if (closed) {
       return State.CLOSED;
@@ -83,11 +79,7 @@ public final class AnswerPublisher implements AnswerSender {
     return publication != null && publication.isConnected() ? State.OPEN : State.CONNECTING;
   }
 
-  /**
-   * Why it failed.
-   *
-   * @return a message that names the channel, or null if it did not fail.
-   */
+  /** Returns an error message that names the channel, or null if the publisher has not failed. */
   public String failure() {
     return failure;
   }
@@ -95,14 +87,13 @@ public final class AnswerPublisher implements AnswerSender {
   /**
    * Sends one answer.
    *
-   * @param status what kind of answer it is.
-   * @param sessionId of the session.
-   * @param clientSequence of the operation that is answered, 0 if the answer is about the session.
-   * @param sequence of the record that carries the operation.
-   * @param payload buffer that holds the service's answer.
-   * @param offset where it begins.
-   * @param length in bytes, 0 to {@link Topology#MAX_PAYLOAD_LENGTH}.
-   * @return {@link SendResult#CLOSED} if it failed or was closed.
+   * @param clientSequence the client sequence of the answered operation, or 0 if the answer is
+   *     about the session itself.
+   * @param sequence the sequence number of the record that contains the operation.
+   * @param length the length of the response in bytes, from 0 to {@link
+   *     Topology#MAX_PAYLOAD_LENGTH}.
+   * @return the result, which is {@link SendResult#CLOSED} if the publisher has failed or is
+   *     closed.
    * @throws IllegalArgumentException if the payload is too long.
    */
   @Override
@@ -143,8 +134,9 @@ public final class AnswerPublisher implements AnswerSender {
   }
 
   /**
-   * Goes on with a stream that carries longer answers. What the one before still has to send, the
-   * driver sends, perhaps later than what follows: a client takes answers in any order.
+   * Switches to a stream with longer terms, which can carry longer answers. The driver still sends
+   * the rest of the old stream, possibly after answers on the new stream. This is safe because
+   * clients accept answers in any order.
    */
   private void openForLong(int length) {
     publication.close();
@@ -154,7 +146,10 @@ public final class AnswerPublisher implements AnswerSender {
     registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
   }
 
-  /** A client that listened before will listen soon. */
+  /**
+   * Reports back pressure while the stream is being reopened, because the client was connected and
+   * will reconnect soon.
+   */
   private SendResult notYet() {
     return isReopened ? SendResult.BACK_PRESSURED : SendResult.NOT_CONNECTED;
   }
@@ -182,7 +177,10 @@ public final class AnswerPublisher implements AnswerSender {
     }
   }
 
-  /** Whether the driver lacks something, and the channel may be as good as any. */
+  /**
+   * Returns whether the error means that the driver lacks a resource, rather than that the channel
+   * is invalid.
+   */
   private static boolean isOfDriver(ErrorCode code) {
     return code == ErrorCode.GENERIC_ERROR
         || code == ErrorCode.STORAGE_SPACE

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.NullMarked;
 
-/** Encodes one node's answers and writes them to a stream that is open. Allocates nothing. */
+/** Encodes one node's answers and writes them to an open stream. It does not allocate. */
 @NullMarked
 public final class AnswerWriter implements AnswerSender {
   static final int PREFIX_LENGTH =
@@ -24,8 +24,8 @@ public final class AnswerWriter implements AnswerSender {
   /**
    * Creates a writer.
    *
-   * @param nodeId of the node that answers.
-   * @param sink of the client's answer stream; closed with this writer.
+   * @param nodeId the node that sends the answers.
+   * @param sink the client's answer stream. Closing the writer closes the sink.
    */
   public AnswerWriter(int nodeId, FrameSink sink) {
     this.nodeId = nodeId;

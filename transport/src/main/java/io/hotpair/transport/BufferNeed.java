@@ -7,19 +7,24 @@ import java.nio.file.Path;
 import org.agrona.ErrorHandler;
 
 /**
- * How much memory the buffers of a process's media driver take once its streams have been written
- * through. They are sparse files in shared memory: a process starts well with far less, and what it
- * writes to a page for which there is none ends it later, or no client gets in.
+ * Calculates the shared memory that a process's media driver needs once all of its term buffers
+ * have been written.
+ *
+ * <p>The buffers are sparse files, so a process can start with much less memory. It would then
+ * crash later, on a write to a page that cannot be allocated, or be unable to accept clients.
  */
 public final class BufferNeed {
-  /** What to do about too little. */
+  /** The remedy for a lack of shared memory, for use in messages. */
   public static final String WAY_OUT =
       "enlarge /dev/shm (docker run --shm-size=256m; Kubernetes: an emptyDir of medium Memory at"
           + " /dev/shm), or set hotpair.aeron.dir to a directory with more room";
 
   private static final long TERMS = 3;
 
-  /** Counters with their labels, commands, errors, losses: most of it is touched at the start. */
+  /**
+   * The driver's own buffers: counters and their labels, commands, errors and loss reports. The
+   * driver touches most of this memory at startup.
+   */
   private static final long DRIVER = 13L << 20;
 
   private final String process;
@@ -35,15 +40,13 @@ public final class BufferNeed {
   }
 
   /**
-   * Of a node with one client; each further client takes two streams more. It does not begin
-   * without what records, operations and answers take; catching up takes the rest.
-   *
-   * @param topology of the pair.
-   * @return the need.
+   * Returns the memory that a node with one client needs. Each further client adds two streams. The
+   * node can start without the memory for its catch-up streams, but needs the rest.
    */
   public static BufferNeed ofNode(Topology topology) {
     int nodes = topology.nodeIds().size();
-    // It sends two control streams and hears two of each other node, and the watchdog's.
+    // A node sends two control streams. It receives two from each other node and one from the
+    // watchdog.
     long always =
         DRIVER
             + (2L * topology.followerIds().size() + 1) * of(StreamKind.CONTROL, topology)
@@ -54,12 +57,7 @@ public final class BufferNeed {
     return new BufferNeed("a node with one client", topology, always, bytes);
   }
 
-  /**
-   * Of the watchdog.
-   *
-   * @param topology of the pair.
-   * @return the need.
-   */
+  /** Returns the memory that a watchdog needs. */
   public static BufferNeed ofWatchdog(Topology topology) {
     long streams = 2L * topology.followerIds().size() + 1;
     long always = DRIVER + streams * of(StreamKind.CONTROL, topology);
@@ -67,10 +65,8 @@ public final class BufferNeed {
   }
 
   /**
-   * Of a client. It begins with room for one stream, as one that offers little needs no more.
-   *
-   * @param topology of the pair, each node of which answers.
-   * @return the need.
+   * Returns the memory that a client needs, including an answer stream from each node. The client
+   * can start with the memory for one stream, which is enough if it sends few operations.
    */
   public static BufferNeed ofClient(Topology topology) {
     long least = DRIVER + of(StreamKind.INGRESS, topology);
@@ -79,10 +75,10 @@ public final class BufferNeed {
   }
 
   /**
-   * Of a process that does the same for several groups on one media driver.
+   * Returns the total memory that a process needs to serve several clusters through one media
+   * driver.
    *
-   * @param groups how many.
-   * @return the need of all together.
+   * @param groups the number of clusters.
    */
   public BufferNeed forGroups(int groups) {
     return new BufferNeed(
@@ -96,7 +92,7 @@ public final class BufferNeed {
     return TERMS * DriverSettings.termLength(kind, topology.longestOperation());
   }
 
-  /** The term length of a client that is configured like this process. */
+  /** Returns the ingress term length of a client that is configured like this process. */
   int ingressTermLength() {
     return DriverSettings.termLength(StreamKind.INGRESS, topology.longestOperation());
   }
@@ -106,19 +102,19 @@ public final class BufferNeed {
   }
 
   /**
-   * Looks whether it is there.
+   * Checks that enough memory is free.
    *
-   * @param directory where the driver's files are, or will be.
-   * @param scarcity is told with a {@link StorageSpaceException} if the process can begin and may
-   *     have too little later.
-   * @throws TransportException if it cannot begin.
+   * @param directory the location of the driver's files.
+   * @param scarcity receives a {@link StorageSpaceException} if the process can start but may run
+   *     out of memory later.
+   * @throws TransportException if there is too little memory to start.
    */
   void check(Path directory, ErrorHandler scarcity) {
     long free;
     try {
       free = Files.getFileStore(directory).getUsableSpace();
     } catch (IOException e) {
-      return; // whoever makes a file there meets the same trouble, and names it
+      return; // creating a file there will fail too, and report the cause
     }
     if (free < leastBytes) {
       throw new TransportException(message(directory, free, leastBytes));

@@ -11,8 +11,8 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes the catch-up stream: records, pieces of snapshots, and the client relay. An invalid frame
- * is counted and dropped. Polling thread only.
+ * Decodes the catch-up stream, which carries records, snapshot chunks and relayed client messages.
+ * Invalid frames are counted and dropped. Use it only on the polling thread.
  */
 public final class CatchUpAdapter implements ControlledFragmentHandler {
   private final CatchUpHandler handler;
@@ -26,11 +26,10 @@ public final class CatchUpAdapter implements ControlledFragmentHandler {
   private final RelayRequestDecoder request = new RelayRequestDecoder();
 
   /**
-   * Creates it.
+   * Creates an adapter.
    *
-   * @param handler that hears the records.
-   * @param rejections that counts what is refused.
-   * @param cluster of the process.
+   * @param rejections counts the invalid frames.
+   * @param cluster the id of this process's cluster.
    */
   public CatchUpAdapter(CatchUpHandler handler, FrameRejections rejections, ClusterId cluster) {
     this.handler = handler;
@@ -52,12 +51,9 @@ public final class CatchUpAdapter implements ControlledFragmentHandler {
   }
 
   /**
-   * Takes one whole frame.
+   * Validates and decodes one complete frame.
    *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return ABORT if the handler has no room, else CONTINUE.
+   * @return ABORT if the handler is back-pressured, otherwise CONTINUE.
    */
   public Action onFrame(DirectBuffer buffer, int offset, int length) {
     int templateId = check.templateOf(buffer, offset, length);

@@ -2,21 +2,19 @@ package io.hotpair.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Hears the catch-up stream. */
+/** Receives the messages of the catch-up stream. */
 @FunctionalInterface
 public interface CatchUpHandler {
   /**
-   * A record out of the primary's journal, for one follower; all nodes hear it. Called on the
-   * polling thread.
+   * Handles a record from the primary's journal. The record is addressed to one replica, but all
+   * nodes receive it. Called on the polling thread.
    *
-   * @param nodeId of the primary.
-   * @param targetId of the follower it is for.
-   * @param targetIncarnation of that follower.
-   * @param epoch of the view that both must have.
-   * @param buffer that holds the record; valid during the call.
-   * @param offset where the record begins.
-   * @param length of the record in bytes.
-   * @return true if taken or not wanted; false if there is no room: it comes again at the next
+   * @param nodeId the primary's node id.
+   * @param targetId the replica to which the record is addressed.
+   * @param targetIncarnation the incarnation of that replica.
+   * @param epoch the epoch that both nodes must be in.
+   * @param buffer the buffer that contains the record. It is valid only during the call.
+   * @return true if the record was consumed or ignored, or false to receive it again at the next
    *     poll.
    */
   boolean onCatchUp(
@@ -29,20 +27,18 @@ public interface CatchUpHandler {
       int length);
 
   /**
-   * A piece of the primary's snapshot, for one follower; all nodes hear it. Called on the polling
-   * thread.
+   * Handles a chunk of the primary's snapshot. The chunk is addressed to one replica, but all nodes
+   * receive it. Called on the polling thread.
    *
-   * @param nodeId of the primary.
-   * @param targetId of the follower it is for.
-   * @param targetIncarnation of that follower.
-   * @param epoch of the view that both must have.
-   * @param snapshotSequence of the last record that is in the snapshot.
-   * @param snapshotEpoch of that record.
-   * @param totalLength of the snapshot file in bytes.
-   * @param pieceOffset where the piece goes in the file.
-   * @param buffer that holds the piece; valid during the call.
-   * @param offset where the piece begins.
-   * @param length of the piece in bytes.
+   * @param nodeId the primary's node id.
+   * @param targetId the replica to which the chunk is addressed.
+   * @param targetIncarnation the incarnation of that replica.
+   * @param epoch the epoch that both nodes must be in.
+   * @param snapshotSequence the sequence number of the last record that the snapshot covers.
+   * @param snapshotEpoch the epoch of that record.
+   * @param totalLength the length of the snapshot file in bytes.
+   * @param pieceOffset the offset of the chunk in the snapshot file.
+   * @param buffer the buffer that contains the chunk. It is valid only during the call.
    */
   default void onSnapshotChunk(
       int nodeId,
@@ -58,15 +54,14 @@ public interface CatchUpHandler {
       int length) {}
 
   /**
-   * A hot standby relays a client's message. Ignored by default.
+   * Handles a client message that a hot standby has relayed. The default implementation ignores the
+   * message.
    *
-   * @param nodeId of the standby.
-   * @param targetId of the node that the standby knows as the primary.
-   * @param sessionId that the message names.
-   * @param buffer that contains the ingress frame, not yet validated; valid during the call.
-   * @param offset where the frame begins.
-   * @param length of the frame in bytes.
-   * @return false if there is no room now, so the message must be delivered again.
+   * @param nodeId the standby's node id.
+   * @param targetId the node that the standby believes to be the primary.
+   * @param buffer the buffer that contains the ingress frame, which has not been validated. It is
+   *     valid only during the call.
+   * @return true if the message was consumed, or false to receive it again at the next poll.
    */
   default boolean onRelayed(
       int nodeId, int targetId, long sessionId, DirectBuffer buffer, int offset, int length) {
@@ -74,10 +69,10 @@ public interface CatchUpHandler {
   }
 
   /**
-   * The primary asks the standbys to start or to stop relaying a session. Ignored by default.
+   * Handles the primary's request to start or stop relaying a session. The default implementation
+   * ignores the request.
    *
-   * @param nodeId of the primary.
-   * @param sessionId of the session.
+   * @param nodeId the primary's node id.
    * @param isWanted true to start, false to stop.
    */
   default void onRelayRequest(int nodeId, long sessionId, boolean isWanted) {}

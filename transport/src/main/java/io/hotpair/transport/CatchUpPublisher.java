@@ -9,9 +9,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes a node's catch-up stream. A primary sends journal records and pieces of a snapshot to a
- * joining replica. A hot standby has no such traffic, and uses the stream to relay client messages.
- * One thread; allocates nothing.
+ * Writes a node's catch-up stream. A primary uses the stream to send journal records and snapshot
+ * chunks to a joining replica. A hot standby uses it to relay client messages. Not thread-safe. It
+ * does not allocate.
  */
 public final class CatchUpPublisher implements AutoCloseable {
   private static final int PREFIX_LENGTH =
@@ -39,20 +39,14 @@ public final class CatchUpPublisher implements AutoCloseable {
   private final IngressPublisher relay;
 
   /**
-   * Creates it.
-   *
-   * @param publication of the catch-up stream; closed with this.
-   * @param cluster of the sender.
+   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
+   * closed.
    */
   public CatchUpPublisher(ExclusivePublication publication, ClusterId cluster) {
     this(new PublicationSink(publication, cluster));
   }
 
-  /**
-   * Creates a publisher that writes to any sink.
-   *
-   * @param sink of the stream; closed with this publisher.
-   */
+  /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public CatchUpPublisher(FrameSink sink) {
     this.sink = sink;
     relaySink = new RelaySink(sink);
@@ -60,16 +54,11 @@ public final class CatchUpPublisher implements AutoCloseable {
   }
 
   /**
-   * Offers one record.
+   * Sends one record to a replica that is catching up.
    *
-   * @param nodeId of the sender.
-   * @param targetId of the follower.
-   * @param targetIncarnation of the follower.
-   * @param epoch of the view that both must have.
-   * @param record buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return whether it was sent.
+   * @param nodeId the sender's node id.
+   * @param targetId the receiving replica's node id.
+   * @param epoch the epoch that both nodes must be in.
    * @throws IllegalArgumentException if the record is too long.
    */
   public SendResult offer(
@@ -91,19 +80,16 @@ public final class CatchUpPublisher implements AutoCloseable {
   }
 
   /**
-   * Offers a piece of a snapshot file.
+   * Sends a chunk of a snapshot file to a replica that is catching up.
    *
-   * @param nodeId of the sender.
-   * @param targetId of the follower.
-   * @param targetIncarnation of the follower.
-   * @param epoch of the view that both must have.
-   * @param snapshotSequence of the last record that is in the snapshot.
-   * @param snapshotEpoch of that record.
-   * @param totalLength of the snapshot file in bytes.
-   * @param pieceOffset where the piece goes in the file.
-   * @param piece buffer that holds it at index 0.
-   * @param length in bytes.
-   * @return whether it was sent.
+   * @param nodeId the sender's node id.
+   * @param targetId the receiving replica's node id.
+   * @param epoch the epoch that both nodes must be in.
+   * @param snapshotSequence the sequence number of the last record that the snapshot covers.
+   * @param snapshotEpoch the epoch of that record.
+   * @param totalLength the length of the snapshot file in bytes.
+   * @param pieceOffset the offset of the chunk in the snapshot file.
+   * @param piece the buffer that contains the chunk, starting at index 0.
    */
   public SendResult offerChunk(
       int nodeId,
@@ -131,11 +117,11 @@ public final class CatchUpPublisher implements AutoCloseable {
   }
 
   /**
-   * Returns a publisher whose client messages are relayed to the primary.
+   * Returns a publisher that relays client messages to the primary. Every call returns the same
+   * instance and replaces its addressing.
    *
-   * @param nodeId of the sender.
-   * @param targetId of the primary.
-   * @return the same publisher each time, addressed until the next call.
+   * @param nodeId the sender's node id.
+   * @param targetId the primary's node id.
    */
   public IngressPublisher relay(int nodeId, int targetId) {
     relaySink.address(nodeId, targetId);
@@ -143,12 +129,10 @@ public final class CatchUpPublisher implements AutoCloseable {
   }
 
   /**
-   * Asks all standbys to start or to stop relaying a session.
+   * Asks all standbys to start or stop relaying a session.
    *
-   * @param nodeId of the sender.
-   * @param sessionId of the session.
+   * @param nodeId the sender's node id.
    * @param isWanted true to start, false to stop.
-   * @return whether it was sent.
    */
   public SendResult requestRelay(int nodeId, long sessionId, boolean isWanted) {
     request

@@ -5,26 +5,26 @@ import io.aeron.CommonContext;
 import java.util.List;
 
 /**
- * All that is needed to open one publication or subscription.
+ * The parameters for opening one publication or subscription.
  *
- * @param purpose in a person's words, for errors: "control feed of node 1".
- * @param channel Aeron channel URI.
- * @param streamId Aeron stream id.
- * @param destinations channels to add after opening; empty unless the channel is a manual
- *     multi-destination-cast.
+ * @param purpose a description for error messages, such as "control feed of node 1".
+ * @param channel the Aeron channel URI.
+ * @param streamId the Aeron stream id.
+ * @param destinations the channels to add after opening. The list is empty unless the channel uses
+ *     manual multi-destination-cast.
  */
 public record ChannelSpec(String purpose, String channel, int streamId, List<String> destinations) {
-  /** Keeps its own copy of the destinations. */
+  /** Copies the list of destinations. */
   public ChannelSpec {
     destinations = List.copyOf(destinations);
   }
 
-  /** The same for longer payloads. */
+  /** Returns a copy whose terms are long enough for the given payload length. */
   ChannelSpec carrying(int longestPayload) {
     return withTerms(DriverSettings.termLength(longestPayload));
   }
 
-  /** The same with terms of so many bytes. */
+  /** Returns a copy with the given term length in bytes. */
   ChannelSpec withTerms(int length) {
     ChannelUri uri = ChannelUri.parse(channel);
     uri.put(CommonContext.TERM_LENGTH_PARAM_NAME, Integer.toString(length));

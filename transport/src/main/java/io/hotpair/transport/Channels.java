@@ -7,36 +7,34 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The Aeron channels and streams of a topology. Hosts to send to are given by name, where they have
- * one, so that Aeron looks for them again when they are silent. Not for hot paths.
+ * Builds the Aeron channels and stream ids for a topology. Destinations keep their host names, so
+ * that Aeron can resolve them again when they become silent. Do not use this class on a hot path.
  */
 public final class Channels {
-  /** Stream ids on shared memory: one range for each kind, one id for each process. */
+  /**
+   * IPC stream ids have one range for each stream kind, and one id in that range for each process.
+   */
   private static final int IPC_STREAM_FACTOR = 1000;
 
   /**
-   * Addresses that are an organization's own (RFC 2365): its routers pass them on, and know where
-   * it ends. All others stay in their subnet, as a system has it.
+   * Matches organization-local multicast groups (RFC 2365), which routers forward within the
+   * organization only. Other groups keep the system's default TTL and stay in their subnet.
    */
   private static final Pattern ROUTED_GROUP = Pattern.compile("239\\.19[2-5]\\..*");
 
-  /** More routers than are between two hosts of an organization. */
+  /** The TTL exceeds the number of routers between any two hosts of an organization. */
   private static final String ROUTED = "|ttl=32";
 
   private final Topology topology;
   private final UriParams params;
 
   /**
-   * Whether unicast goes out through sockets for IPv6, which carry IPv4 as well: their destinations
-   * come too late to tell Aeron. Not always, as not every system has them.
+   * True if unicast publications use IPv6 sockets, which can also send IPv4. Aeron cannot choose by
+   * itself, because the destinations are added after the socket is opened. IPv6 is not the default
+   * because some systems lack it.
    */
   private final boolean isV6;
 
-  /**
-   * Creates it.
-   *
-   * @param topology whose channels to give.
-   */
   public Channels(Topology topology) {
     this.topology = topology;
     params = new UriParams(topology.mtuLength(), topology.longestOperation());
@@ -44,11 +42,9 @@ public final class Channels {
   }
 
   /**
-   * Where a process sends a stream of its feed.
+   * Returns the publication on which a process sends one kind of stream.
    *
-   * @param kind of stream.
-   * @param from the sending process: a node's id or {@link Topology#WATCHDOG_ID}.
-   * @return the publication.
+   * @param from the sender: a node id or {@link Topology#WATCHDOG_ID}.
    */
   public ChannelSpec publication(StreamKind kind, int from) {
     String purpose = kind + " feed of " + name(from);
@@ -63,11 +59,11 @@ public final class Channels {
   }
 
   /**
-   * Where a process hears a stream of all the others. It never hears itself.
+   * Returns the subscriptions on which a process receives one kind of stream from all other
+   * processes. A process never receives its own stream.
    *
-   * @param kind of stream.
-   * @param self the hearing process: a node's id or {@link Topology#WATCHDOG_ID}.
-   * @return the subscriptions: one for each other feed, or a single one for all of them.
+   * @param self the receiver: a node id or {@link Topology#WATCHDOG_ID}.
+   * @return one subscription for each sender, or a single subscription in unicast mode.
    */
   public List<ChannelSpec> subscriptions(StreamKind kind, int self) {
     List<ChannelSpec> specs = new ArrayList<>();
@@ -90,11 +86,7 @@ public final class Channels {
     return specs;
   }
 
-  /**
-   * Where clients send.
-   *
-   * @return the publication.
-   */
+  /** Returns the publication on which a client sends to all nodes. */
   public ChannelSpec ingressPublication() {
     StreamKind kind = StreamKind.INGRESS;
     String purpose = "ingress of a client";
@@ -112,12 +104,7 @@ public final class Channels {
     };
   }
 
-  /**
-   * Where a client asks an observer.
-   *
-   * @param observerId of the observer.
-   * @return the publication, to that one only.
-   */
+  /** Returns the publication on which a client sends queries to a single observer. */
   public ChannelSpec observerPublication(int observerId) {
     if (!topology.observerIds().contains(observerId)) {
       throw new TransportException(
@@ -129,7 +116,8 @@ public final class Channels {
     return switch (topology.mode()) {
       case MULTICAST -> spec(purpose, params.sender(kind, true) + multicast(port), kind);
       case UNICAST -> {
-        // As to many: a host that is not known now must not keep the client from its work.
+        // Use multi-destination-cast, so that a host that cannot be resolved yet does not block the
+        // client.
         List<String> destinations = List.of(destination(topology.host(observerId), port));
         yield new ChannelSpec(purpose, toMany(kind), kind.streamId(), destinations);
       }
@@ -138,12 +126,7 @@ public final class Channels {
     };
   }
 
-  /**
-   * Where a node hears clients.
-   *
-   * @param nodeId of the node.
-   * @return the subscription.
-   */
+  /** Returns the subscription on which a node receives client messages. */
   public ChannelSpec ingressSubscription(int nodeId) {
     StreamKind kind = StreamKind.INGRESS;
     String purpose = "ingress at " + name(nodeId);
@@ -158,11 +141,11 @@ public final class Channels {
   }
 
   /**
-   * Where a client hears answers.
+   * Returns the subscription on which a client receives answers.
    *
-   * @param host local address that the nodes can reach; the system chooses the port.
-   * @param uniqueId of the client on its media driver; tells clients apart on shared memory.
-   * @return the subscription.
+   * @param host a local address that the nodes can reach. The operating system chooses the port.
+   * @param uniqueId an id that is unique on the client's media driver. It distinguishes clients in
+   *     IPC mode.
    */
   public ChannelSpec answerSubscription(String host, long uniqueId) {
     String purpose = "answers to a client";
@@ -175,13 +158,10 @@ public final class Channels {
   }
 
   /**
-   * Where a node answers a client. Only the endpoint is taken from what the client says; settings
-   * that cost memory or time are the node's own.
+   * Returns the publication on which a node answers a client. Only the endpoint comes from the
+   * client's channel. The node chooses all parameters that cost memory or time.
    *
-   * @param responseChannel that the client gave.
-   * @param responseStreamId that the client gave.
-   * @return the publication.
-   * @throws TransportException if the channel is not one that a client of this topology may give.
+   * @throws TransportException if the client's channel is not valid for this topology.
    */
   public ChannelSpec answerPublication(String responseChannel, int responseStreamId) {
     StreamKind kind = StreamKind.ANSWERS;
@@ -205,16 +185,18 @@ public final class Channels {
   }
 
   /**
-   * The parameters for a client with its own key, whose name {@link IngressAdapter} has added. A
-   * socket signs with one key, and Aeron shares a socket among all publications to an endpoint
-   * unless the channel binds an ephemeral local port.
+   * Returns the channel parameters for a client that has its own key. {@link IngressAdapter} has
+   * added the client's name to the URI.
+   *
+   * <p>Each such client needs its own socket, because a socket signs with one key. Aeron shares a
+   * socket among all publications to an endpoint, unless the channel binds an ephemeral local port.
    */
   private static String keyOf(ChannelUri uri, String endpoint) {
     String client = uri.get(CommonContext.ALIAS_PARAM_NAME);
     if (client == null) {
       return "";
     }
-    // Not "::", by which HostNames recognizes the sockets that send to the cluster's hosts.
+    // Avoid "::", which HostNames uses to recognize the sockets that send to the cluster's hosts.
     String anyAddress = endpoint.startsWith("[") ? "[::0]" : "0.0.0.0";
     return "|control=" + anyAddress + ":0|" + CommonContext.ALIAS_PARAM_NAME + "=" + client;
   }
@@ -225,7 +207,7 @@ public final class Channels {
         : topology.recordPort(processId);
   }
 
-  /** The processes that send a stream of this kind: an observer never has records for others. */
+  /** Returns the processes that send this kind of stream. Observers never send records. */
   private List<Integer> speakers(StreamKind kind) {
     return kind == StreamKind.CONTROL ? listeners(kind) : new ArrayList<>(topology.nodeIds());
   }
@@ -238,7 +220,7 @@ public final class Channels {
     return processes;
   }
 
-  /** The processes that hear what one sends. */
+  /** Returns the processes that receive a stream from the given sender. */
   private List<Integer> others(StreamKind kind, int from) {
     List<Integer> processes = listeners(kind);
     processes.remove(Integer.valueOf(from));

@@ -15,38 +15,48 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * What a node has left for clients that come: counters of its media driver, open files, shared
- * memory. A node that runs out of one of them ends or is cut off, and with it all whom it serves;
- * so newcomers are refused while there is still enough for what is there, and to tell them.
+ * Tracks the resources that a node has left for new clients: driver counters, file descriptors and
+ * shared memory. A node that exhausts any of them crashes or loses its connections, which affects
+ * all of its clients. New clients are therefore refused early, while the node can still serve
+ * existing clients and send the refusals.
  *
- * <p>One thread looks, now and then, as that takes up to a millisecond with thousands of clients;
- * any thread may ask.
+ * <p>One thread samples the resources periodically, because sampling takes up to a millisecond with
+ * thousands of clients. Any thread may read the result.
  */
 final class ClientRoom {
-  /** What a client's two streams take. */
+  /** The number of driver counters that a client's two streams use. */
   static final int COUNTERS_OF_CLIENT = 12;
 
-  /** What those two may take in the end; at first they are sparse. */
+  /** The memory that a client's two streams use once their sparse files have been fully written. */
   private static final long BYTES_OF_CLIENT =
       3L * (DriverSettings.DATA_TERM_LENGTH + DriverSettings.ANSWER_TERM_LENGTH);
 
-  /** As many as may come between two looks, or be told at a time that they are refused. */
+  /**
+   * The number of new clients that may arrive between two samples, or be awaiting a refusal at the
+   * same time.
+   */
   private static final int NEWCOMERS = 128;
 
-  /** What the other nodes and the watchdog need when they come back; it is not for clients. */
+  /** Counters that are reserved for other nodes and watchdogs that reconnect. */
   private static final int COUNTERS_OF_PEERS = 16;
 
-  /** What is for clients that were heard before and come back, as after a pause; not for others. */
+  /** Counters that are reserved for known clients that reconnect, for example after a pause. */
   private static final int COUNTERS_OF_KNOWN = 512;
 
   private static final int MOST_KNOWN = 1 << 14;
 
-  /** Two a newcomer; and the node opens some itself: journal segments, snapshots. */
+  /**
+   * The reserve of file descriptors: two for each new client, plus some for the node's journal
+   * segments and snapshots.
+   */
   private static final long FILES = 2 * NEWCOMERS + 64;
 
   static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** Longer than the buffers of a node that was restarted are there twice. */
+  /**
+   * A memory shortage is tolerated for this long, because the buffers of a restarted node briefly
+   * exist twice.
+   */
   private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final ErrorHandler told;
@@ -63,11 +73,12 @@ final class ClientRoom {
   private volatile String lack;
 
   /**
-   * Creates it; there is room until it has looked.
+   * Creates a tracker, which reports free capacity until its first sample.
    *
-   * @param clock of the driver.
-   * @param expectedTermLength of a client that is configured like this process.
-   * @param told when something is lacking, and when it no longer is.
+   * @param clock the driver's clock.
+   * @param expectedTermLength the ingress term length of a client that is configured like this
+   *     process.
+   * @param told receives an event when a shortage begins or ends.
    */
   ClientRoom(EpochClock clock, int expectedTermLength, ErrorHandler told) {
     this.expectedTermLength = expectedTermLength;
@@ -75,13 +86,16 @@ final class ClientRoom {
     this.told = told;
   }
 
-  /** The driver runs. */
+  /** Starts tracking. Call this once the driver is running. */
   void open(Aeron aeron) {
     counters = aeron.countersReader();
     directory = Path.of(aeron.context().aeronDirectoryName());
   }
 
-  /** Looks, if it is time. The thread that drives Aeron's client. */
+  /**
+   * Samples the resources if the interval has elapsed. Call this on the thread that runs the Aeron
+   * client.
+   */
   void look() {
     long nowNs = System.nanoTime();
     if (nowNs - nextLookNs < 0) {
@@ -98,24 +112,22 @@ final class ClientRoom {
     }
   }
 
-  /** About how many there are, followers included. */
+  /** Returns the approximate number of clients, including subscribers. */
   int clients() {
     return clients;
   }
 
   /**
-   * Why no further client can be served.
-   *
-   * @return one sentence with the way out; null if one can.
+   * Returns why no further client can be served and how to fix that, or null if there is capacity.
    */
   String lack() {
     return lack;
   }
 
   /**
-   * Whether shared memory has room for a stream's terms. A sender states their length, and a write
-   * to a page without memory ends the process, so longer terms than expected must fit in full.
-   * Receiver thread.
+   * Returns whether shared memory has room for a stream's terms. The sender chooses the term
+   * length, and a write to a page without memory crashes the process. Terms that are longer than
+   * expected must therefore fit in full. Call this on the receiver thread.
    */
   boolean takesTerms(int termLength) {
     if (termLength <= expectedTermLength) {
@@ -125,23 +137,23 @@ final class ClientRoom {
     if (left < 0) {
       return false;
     }
-    unmappedBytes = left; // until the next look
+    unmappedBytes = left; // an estimate until the next sample
     return true;
   }
 
   /**
-   * Whether the driver may take up a stream of a client. Its receiving thread.
+   * Returns whether the driver may accept a client's stream. Call this on the receiver thread.
    *
-   * @param id of the stream, which its sender chose.
+   * @param id the stream's Aeron session id, which the sender chose.
    */
   boolean takesStream(int id) {
     int left = countersLeft;
     if (left < (known.contains(id) ? COUNTERS_OF_PEERS : COUNTERS_OF_KNOWN)) {
       return false;
     }
-    countersLeft = left - COUNTERS_OF_CLIENT; // until the next look
+    countersLeft = left - COUNTERS_OF_CLIENT; // an estimate until the next sample
     if (known.size() == MOST_KNOWN) {
-      known.clear(); // most of them are long gone
+      known.clear(); // most of these clients left long ago
     }
     known.add(id);
     return true;
@@ -162,8 +174,8 @@ final class ClientRoom {
   }
 
   /**
-   * Whether the clients that there are could fill the memory: a process that writes to a page for
-   * which there is none ends.
+   * Returns whether the existing clients could exhaust shared memory. A process crashes if it
+   * writes to a page that cannot be allocated.
    */
   private boolean isMemoryTaken(long nowNs) {
     File memory = directory.getParent().toFile();
@@ -183,7 +195,7 @@ final class ClientRoom {
     for (int id = 0; id < most; id++) {
       int state = counters.getCounterState(id);
       if (state == CountersReader.RECORD_UNUSED) {
-        break; // nor was any behind it ever used
+        break; // no later counter has ever been used either
       }
       if (state == CountersReader.RECORD_ALLOCATED
           || counters.getFreeForReuseDeadline(id) > nowMs) {
@@ -198,7 +210,8 @@ final class ClientRoom {
         instanceof UnixOperatingSystemMXBean system)) {
       return Long.MAX_VALUE;
     }
-    // Linux 6.2 and later give their number as this size; Java lists them, 10 ms for a crowd's.
+    // Since Linux 6.2, the size of this directory is the number of open descriptors. Java lists the
+    // directory instead, which takes 10 ms with very many clients.
     long open = new File("/proc/self/fd").length();
     return system.getMaxFileDescriptorCount()
         - (open > 0 ? open : system.getOpenFileDescriptorCount());

@@ -2,7 +2,7 @@ package io.hotpair.transport;
 
 import io.aeron.exceptions.AeronEvent;
 
-/** A node takes no further clients, or takes them again. */
+/** Reports that a node has stopped or resumed accepting new clients. */
 public final class ClientRoomEvent extends AeronEvent {
   private static final long serialVersionUID = 1L;
 
@@ -18,13 +18,13 @@ public final class ClientRoomEvent extends AeronEvent {
             : "This node accepts new clients again";
   }
 
-  /** Without the category that Aeron puts before it. */
+  /** Returns the message without Aeron's category prefix. */
   @Override
   public String getMessage() {
     return text;
   }
 
-  /** Whether something is lacking. */
+  /** Returns true if the node lacks a resource and refuses new clients. */
   public boolean isLacking() {
     return isLacking;
   }

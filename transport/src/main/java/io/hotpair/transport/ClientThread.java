@@ -7,16 +7,20 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 /**
- * Drives an Aeron client that nobody else invokes. Aeron's own thread for that is refused where the
- * driver is invoked; the client's lock makes it safe beside calls of other threads.
+ * Runs an Aeron client on a background thread. Aeron refuses to start its own client thread when
+ * the driver is in invoker mode. The client's lock allows other threads to call the client
+ * concurrently.
  */
 final class ClientThread implements Agent, AutoCloseable {
-  /** 10 ms between its looks (Aeron: 16 ms): what a node needs at once is open before. */
+  /**
+   * The sleep between duty cycles (Aeron: 16 ms). It delays nothing urgent, because a node opens
+   * its urgent streams in advance.
+   */
   private static final long IDLE_MS = 10;
 
   private final DrivenClient client;
 
-  /** Null if no clients come to this process. */
+  /** Null if this process serves no clients. */
   private final ClientRoom room;
 
   private final AgentRunner runner;
@@ -27,7 +31,6 @@ final class ClientThread implements Agent, AutoCloseable {
     runner = new AgentRunner(new SleepingMillisIdleStrategy(IDLE_MS), errorHandler, null, this);
   }
 
-  /** Starts it. */
   static ClientThread start(DrivenClient client, ClientRoom room, ErrorHandler errorHandler) {
     ClientThread thread = new ClientThread(client, room, errorHandler);
     AgentRunner.startOnThread(
@@ -54,7 +57,7 @@ final class ClientThread implements Agent, AutoCloseable {
     return "hotpair-aeron";
   }
 
-  /** Waits until it has ended. */
+  /** Stops the thread and waits for it to end. */
   @Override
   public void close() {
     CloseHelper.quietClose(runner);

@@ -6,7 +6,7 @@ import io.aeron.exceptions.TimeoutException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.AgentInvoker;
 
-/** All that a client sends and hears. One thread. */
+/** Owns the publications and subscriptions of a client. Not thread-safe. */
 public final class ClientTransport implements AutoCloseable {
   private static final long RESOLVE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -49,10 +49,10 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /**
-   * Makes room for operations of a length, if the topology said less. {@link #ingress} is another
-   * one then, and not connected yet.
+   * Reopens the ingress stream if its terms are too short for operations of the given length. In
+   * that case {@link #ingress} returns a new publisher, which is not connected yet.
    *
-   * @param length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
+   * @param length the operation length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
    */
   public void carryOperations(int length) {
     if (length > ingress.maxLength()) {
@@ -62,15 +62,13 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /**
-   * Opens all of it, for a cluster whose nodes were launched without an id; blocks for a moment.
+   * Opens a client's streams to a cluster whose nodes were launched without a cluster id. Blocks
+   * briefly.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param responseHost local address that the nodes can reach, for answers.
-   * @param handler that hears answers.
-   * @param rejections that counts refused frames.
-   * @return it, open.
-   * @throws TransportException that names the channel and what to do.
+   * @param responseHost a local address to which the nodes can send answers.
+   * @param rejections counts the invalid frames.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static ClientTransport launch(
       Aeron aeron,
@@ -82,17 +80,14 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /**
-   * Opens all of it; blocks for a moment.
+   * Opens a client's streams. Blocks briefly.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param responseHost local address that the nodes can reach, for answers.
-   * @param handler that hears answers.
-   * @param rejections that counts refused frames.
-   * @param cluster of the client; while it is not known, all clusters' answers are heard, and later
-   *     still which others open its session.
-   * @return it, open.
-   * @throws TransportException that names the channel and what to do.
+   * @param responseHost a local address to which the nodes can send answers.
+   * @param rejections counts the invalid frames.
+   * @param cluster the client's cluster id. Until the id is known, the handler receives the answers
+   *     of all clusters. Afterwards it receives only SESSION_OPENED from other clusters.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static ClientTransport launch(
       Aeron aeron,
@@ -105,16 +100,15 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /**
-   * The same for who only follows: it offers nothing, and takes less memory.
+   * Opens a subscriber's streams. A subscriber sends no operations, so it needs less memory than a
+   * client.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param responseHost local address that the nodes can reach, for outputs.
-   * @param handler that hears them.
-   * @param rejections that counts refused frames.
-   * @param cluster as for a client.
-   * @return it, open.
-   * @throws TransportException that names the channel and what to do.
+   * @param responseHost a local address to which the nodes can send outputs.
+   * @param handler receives the outputs.
+   * @param rejections counts the invalid frames.
+   * @param cluster the subscriber's cluster id, which may still be unknown.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static ClientTransport launchFollower(
       Aeron aeron,
@@ -144,21 +138,16 @@ public final class ClientTransport implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends to all nodes.
-   *
-   * @return the publisher.
-   */
+  /** Returns the publisher that sends to all nodes. */
   public IngressPublisher ingress() {
     return ingress;
   }
 
   /**
-   * Opens a way to one observer, who does not hear what goes to all nodes.
+   * Opens a stream to one observer. Observers do not receive the stream that goes to all nodes.
    *
-   * @param observerId of the observer.
-   * @param length of the longest question, in bytes.
-   * @return the publisher, connecting; closed with this.
+   * @param length the length of the longest query in bytes.
+   * @return a publisher that may still be connecting. Closing this transport closes the publisher.
    * @throws TransportException if there is no such observer.
    */
   public IngressPublisher toObserver(int observerId, int length) {
@@ -167,46 +156,36 @@ public final class ClientTransport implements AutoCloseable {
   }
 
   /**
-   * Where answers are heard; to be given in SessionOpen.
-   *
-   * @return channel with the port that the system chose.
+   * Returns the response channel to send in SessionOpen. It includes the port that the operating
+   * system chose.
    */
   public String responseChannel() {
     return responseChannel;
   }
 
-  /**
-   * Stream on which answers are heard; to be given in SessionOpen.
-   *
-   * @return the Aeron stream id.
-   */
+  /** Returns the response stream id to send in SessionOpen. */
   public int responseStreamId() {
     return responseStreamId;
   }
 
   /**
-   * Which cluster the answer comes from that {@link AnswerHandler#onAnswer} is just told.
-   *
-   * @return its id.
+   * Returns the cluster id of the current answer. Call this from {@link AnswerHandler#onAnswer}.
    */
   public long answeringCluster() {
     return adapter.clusterId();
   }
 
   /**
-   * Where the answer comes from that {@link AnswerHandler#onAnswer} is just told.
-   *
-   * @return the node's address and port.
+   * Returns the address and port of the node that sent the current answer. Call this from {@link
+   * AnswerHandler#onAnswer}.
    */
   public String answeringSource() {
     return adapter.source();
   }
 
   /**
-   * Hands answers to the handler.
-   *
-   * @param limit most fragments to take.
-   * @return how many were taken.
+   * Passes up to {@code limit} fragments to the answer handler, and returns the number of fragments
+   * read.
    */
   public int poll(int limit) {
     adapter.reassembly().tidy();

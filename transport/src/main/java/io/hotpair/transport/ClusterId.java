@@ -7,20 +7,24 @@ import io.hotpair.transport.FrameRejections.Reason;
 import org.agrona.collections.LongHashSet;
 
 /**
- * The cluster that this process belongs to. Every frame carries its id, in the reserved value of
- * Aeron's header, and frames of another cluster are dropped before anything else is looked at: two
- * clusters on the same groups and ports never hear each other. A process that does not know its
- * cluster yet sends {@link #UNKNOWN}. Any thread reads it; only the first frame of another cluster
- * allocates.
+ * The id of the cluster that this process belongs to. Every frame carries the id in the reserved
+ * value of its Aeron header. Frames from another cluster are dropped before decoding, so two
+ * clusters can share multicast groups and ports. A process that does not know its cluster yet sends
+ * {@link #UNKNOWN}.
+ *
+ * <p>Thread-safe. Only the first frame from another cluster causes an allocation.
  */
 public final class ClusterId {
-  /** Of a process that was not told yet. */
+  /** The value that a process uses until it learns its cluster id. */
   public static final long UNKNOWN = 0;
 
-  /** For processes that are launched without one. */
+  /** The id shared by all processes that are launched without a cluster id. */
   private static final long COMMON = 1;
 
-  /** More clusters than anybody has on one network; what comes behind them is only counted. */
+  /**
+   * The maximum number of other clusters to report. Frames from any further clusters are only
+   * counted.
+   */
   private static final int MAX_OTHERS = 64;
 
   private final ClusterListener listener;
@@ -30,15 +34,16 @@ public final class ClusterId {
   private volatile long lastOther;
 
   /**
-   * Creates one that is not known yet.
+   * Creates an id that is still unknown.
    *
-   * @param listener is told once of each other cluster that is heard, once this one is known.
+   * @param listener is notified once of each other cluster that sends frames after this id has been
+   *     set.
    */
   public ClusterId(ClusterListener listener) {
     this.listener = listener;
   }
 
-  /** One for all processes that are not told their cluster by a watchdog. */
+  /** Returns the shared id for processes that do not get a cluster id from a watchdog. */
   static ClusterId common() {
     ClusterId common = new ClusterId((clusterId, source) -> {});
     common.set(COMMON);
@@ -46,10 +51,10 @@ public final class ClusterId {
   }
 
   /**
-   * Sets it, once.
+   * Sets the id, which cannot be changed afterwards.
    *
-   * @param value not {@link #UNKNOWN}.
-   * @throws IllegalStateException if it is known already, and another.
+   * @param value any value except {@link #UNKNOWN}.
+   * @throws IllegalStateException if a different id has already been set.
    */
   public synchronized void set(long value) {
     if (value == UNKNOWN) {
@@ -62,27 +67,18 @@ public final class ClusterId {
     id = value;
   }
 
-  /**
-   * The id.
-   *
-   * @return {@link #UNKNOWN} until it is set.
-   */
+  /** Returns the id, or {@link #UNKNOWN} if it has not been set. */
   public long get() {
     return id;
   }
 
-  /**
-   * An id as people read it.
-   *
-   * @param clusterId of any cluster.
-   * @return 16 hexadecimal digits.
-   */
+  /** Formats a cluster id as 16 hexadecimal digits. */
   public static String text(long clusterId) {
     String digits = Long.toHexString(clusterId);
     return "0".repeat(2 * Long.BYTES - digits.length()) + digits;
   }
 
-  /** Puts the id into the header of each fragment that is sent. */
+  /** Returns the supplier that writes the id into the header of each outgoing fragment. */
   ReservedValueSupplier stamp() {
     return stamp;
   }
@@ -91,20 +87,20 @@ public final class ClusterId {
     return id != UNKNOWN;
   }
 
-  /** Whether a fragment comes from this cluster. */
+  /** Returns whether a fragment comes from this cluster. */
   boolean isOwn(Header header) {
     long from = header.reservedValue();
     return from == id && from != UNKNOWN;
   }
 
-  /** Whether the sender of a fragment did not know its cluster yet. */
+  /** Returns whether the sender of a fragment did not know its cluster id yet. */
   static boolean isFromNone(Header header) {
     return header.reservedValue() == UNKNOWN;
   }
 
   /**
-   * Drops a fragment that is not for this process. Who does not know its own cluster cannot tell
-   * whether it is of another one: then it is not counted.
+   * Counts a fragment that is not for this process, and reports its cluster. Does nothing while
+   * this id is unknown, because the fragment may then be from this cluster.
    */
   void drop(Header header, FrameRejections rejections) {
     if (isKnown()) {

@@ -1,14 +1,14 @@
 package io.hotpair.transport;
 
-/** Is told that another cluster is heard on this network. */
+/** Is notified when frames from another cluster arrive. */
 @FunctionalInterface
 public interface ClusterListener {
   /**
-   * Frames came that carry an id which is not this process's own. Called once for each id, on a
-   * polling thread.
+   * Handles the first frame from another cluster. Called once for each cluster id, on a polling
+   * thread.
    *
-   * @param clusterId that they carry.
-   * @param source address from which the first came.
+   * @param clusterId the other cluster's id.
+   * @param source the address that sent the frame.
    */
   void onOtherCluster(long clusterId, String source);
 }

@@ -24,14 +24,17 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Turns frames of the control stream into calls. A frame that is not exactly as it must be is
- * counted and dropped. One thread; allocates nothing.
+ * Decodes the control stream and calls a {@link ControlHandler}. Invalid frames are counted and
+ * dropped. Not thread-safe. It does not allocate.
  */
 public final class ControlAdapter implements FragmentHandler {
   private static final int JOIN_TEXTS = 5;
   private static final int MAX_SPEAKER_ID = 63;
 
-  /** The low bits of an entry's {@code place} tell members from the other entries of a view. */
+  /**
+   * The low bits of an entry's {@code place} field distinguish members from the other entries of a
+   * view.
+   */
   private static final int ENTRY_KIND_MASK = 3;
 
   private static final int MEMBER = 0;
@@ -50,11 +53,10 @@ public final class ControlAdapter implements FragmentHandler {
   private final SpeaksDecoder speaks = new SpeaksDecoder();
 
   /**
-   * Creates it.
+   * Creates an adapter.
    *
-   * @param handler that hears the messages.
-   * @param rejections that counts what is refused.
-   * @param cluster of the process.
+   * @param rejections counts the invalid frames.
+   * @param cluster the id of this process's cluster.
    */
   public ControlAdapter(ControlHandler handler, FrameRejections rejections, ClusterId cluster) {
     this.handler = handler;
@@ -70,7 +72,9 @@ public final class ControlAdapter implements FragmentHandler {
     }
   }
 
-  /** By these a process gets to know its cluster. */
+  /**
+   * Returns whether the frame is one of the messages through which a process learns its cluster id.
+   */
   private boolean isJoining(DirectBuffer buffer, int offset, int length, Header header) {
     boolean isFromNone = ClusterId.isFromNone(header);
     if (isFromNone || !cluster.isKnown()) {
@@ -91,13 +95,7 @@ public final class ControlAdapter implements FragmentHandler {
     return false;
   }
 
-  /**
-   * Takes one frame.
-   *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   */
+  /** Validates and decodes one frame. */
   public void onFrame(DirectBuffer buffer, int offset, int length) {
     int templateId = check.templateOf(buffer, offset, length);
     switch (templateId) {
@@ -190,7 +188,10 @@ public final class ControlAdapter implements FragmentHandler {
     return true;
   }
 
-  /** The engine cannot represent a view that has a member twice, or whose primary is no member. */
+  /**
+   * Checks that the view lists no member twice and that its primary is a member. The engine cannot
+   * represent any other view.
+   */
   private boolean hasValidMembers() {
     long seen = 0;
     boolean hasPrimary = false;
@@ -266,7 +267,10 @@ public final class ControlAdapter implements FragmentHandler {
     return check.field(speakerId >= 0 && speakerId <= MAX_SPEAKER_ID);
   }
 
-  /** What one node says to another, or of another: it begins with the ids of both. */
+  /**
+   * Handles a message whose first two fields are node ids: the sender, and the node that the
+   * message is for or about.
+   */
   private void onPeerMessage(
       int templateId, DirectBuffer buffer, int offset, int length, int blockLength) {
     if (!check.block(length, blockLength)) {

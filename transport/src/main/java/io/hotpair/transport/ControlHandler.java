@@ -10,81 +10,83 @@ import io.hotpair.transport.sbe.WelcomeDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Hears the control stream. Each method is called on the polling thread, with a frame whose header
- * and lengths were checked and whose node ids are within 0 to {@link Topology#MAX_NODE_ID}; nothing
- * else about it is known to be true. Methods not implemented ignore the message.
+ * Receives the messages of the control stream. Each method is called on the polling thread, and
+ * ignores the message by default.
+ *
+ * <p>The frame's header and lengths have been validated, and its node ids are between 0 and {@link
+ * Topology#MAX_NODE_ID}. The handler must not trust any other field.
  */
 public interface ControlHandler {
   /**
-   * A node says how it stands.
+   * Handles a node's heartbeat.
    *
-   * @param heartbeat positioned on the message; valid during the call. Its group is to be read
+   * @param heartbeat a decoder that is valid only during the call. Its repeating group can be read
    *     once.
    */
   default void onHeartbeat(HeartbeatDecoder heartbeat) {}
 
   /**
-   * A node holds records, behind a prefix that equals the primary's.
+   * Handles a node's acknowledgement that it has appended records, and that its journal matches the
+   * primary's up to that position.
    *
-   * @param nodeId that holds.
-   * @param incarnation of it.
-   * @param epoch of the view in which it is aligned.
-   * @param held sequence of the last record it holds.
-   * @param committed highest sequence that it knows to be committed.
+   * @param epoch the epoch in which the node aligned its journal with the primary's.
+   * @param held the node's append position.
+   * @param committed the highest sequence number that the node knows to be committed.
    */
   default void onAck(int nodeId, long incarnation, long epoch, long held, long committed) {}
 
   /**
-   * The watchdog tells one incarnation of one node a view.
+   * Handles a view that the watchdog has addressed to one incarnation of one node.
    *
-   * @param view positioned on the message; valid during the call. Its group is to be read once.
+   * @param view a decoder that is valid only during the call. Its repeating group can be read once.
    */
   default void onView(ViewDecoder view) {}
 
   /**
-   * A process asks the watchdog to be let in as a node.
+   * Handles a process's request to register with the watchdog as a node.
    *
-   * @param join positioned on the message; valid during the call. Its texts are to be read once, in
-   *     their order.
+   * @param join a decoder that is valid only during the call. Its text fields can be read once, in
+   *     order.
    */
   default void onJoin(JoinDecoder join) {}
 
   /**
-   * The watchdog tells one process of one node whether it is let in.
+   * Handles the watchdog's response to one process's registration request.
    *
-   * @param welcome positioned on the message; valid during the call. Its reason is to be read once.
+   * @param welcome a decoder that is valid only during the call. Its reason can be read once.
    */
   default void onWelcome(WelcomeDecoder welcome) {}
 
   /**
-   * A watchdog asks all nodes what they keep of the register, or that they follow it alone.
+   * Handles a watchdog's request to all nodes. The watchdog asks either for their copy of the
+   * register, or for a promise to follow only that watchdog.
    *
-   * @param prepare positioned on the message; valid during the call. Its text is to be read once.
+   * @param prepare a decoder that is valid only during the call. Its text can be read once.
    */
   default void onPrepare(PrepareDecoder prepare) {}
 
   /**
-   * A node answers that.
+   * Handles a node's response to a Prepare message.
    *
-   * @param promise positioned on the message; valid during the call. Its data is to be read once.
+   * @param promise a decoder that is valid only during the call. Its data can be read once.
    */
   default void onPromise(PromiseDecoder promise) {}
 
   /**
-   * A node says which versions of the wire it speaks, or a watchdog that has asked it.
+   * Handles a message that lists the wire versions that a node or watchdog supports.
    *
-   * @param speaks positioned on the message; valid during the call. Its speaker is 0 to 63.
+   * @param speaks a decoder that is valid only during the call. Its speaker id is between 0 and 63.
    */
   default void onSpeaks(SpeaksDecoder speaks) {}
 
   /**
-   * A node asks another one, or the watchdog, for something, or answers: AdmitRequest,
-   * AlignRequest, AlignReply, CatchUpRequest or SnapshotRequest. All are rare, have a fixed length,
-   * and begin with the ids of two nodes.
+   * Handles an infrequent request or response from a node, such as AdmitRequest, AlignRequest,
+   * AlignReply, CatchUpRequest or SnapshotRequest. Each of these messages has a fixed length and
+   * begins with two node ids.
    *
-   * @param templateId which of them it is.
-   * @param buffer that holds it; valid during the call.
-   * @param offset where its fields begin, behind the header.
+   * @param templateId the SBE template id of the message.
+   * @param buffer the buffer that contains the message. It is valid only during the call.
+   * @param offset the offset of the first field, after the header.
    */
   default void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {}
 }

@@ -2,7 +2,7 @@ package io.hotpair.transport;
 
 import io.aeron.Aeron;
 
-/** Receives the control messages that a node would receive, and sends nothing. One thread. */
+/** Receives the control messages that a node would receive, and sends nothing. Not thread-safe. */
 public final class ControlListener implements AutoCloseable {
   private static final int POLL_LIMIT = 64;
 
@@ -11,13 +11,10 @@ public final class ControlListener implements AutoCloseable {
   private final SubscriptionGroup feeds;
 
   /**
-   * Subscribes to the control feeds of the watchdogs and of the other nodes.
+   * Subscribes to the control streams of the watchdogs and of the other nodes.
    *
-   * @param aeron the client to subscribe with.
-   * @param topology the cluster's addresses.
-   * @param nodeId the node in whose place this listens.
-   * @param handler receives the messages.
-   * @param cluster messages of other clusters are dropped.
+   * @param nodeId the node whose subscriptions to open.
+   * @param cluster the cluster id. Messages from other clusters are dropped.
    * @throws TransportException if a subscription cannot be opened.
    */
   public ControlListener(

@@ -14,12 +14,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends control messages. Every method returns true if the message is on its way; false means no
- * room or nobody there, and the caller repeats later what still matters. One thread; allocates
- * nothing.
+ * Sends control messages. Each sending method returns false if the stream is back-pressured or not
+ * connected. The caller then resends the message later, if it is still relevant. Not thread-safe.
+ * It does not allocate.
  *
- * <p>Heartbeat, View, Join, Welcome, Prepare, Promise and Speaks are filled by the caller, who then
- * calls {@link #send}:
+ * <p>To send a Heartbeat, View, Join, Welcome, Prepare, Promise or Speaks message, fill in its
+ * encoder and then call {@link #send}:
  *
  * <pre>{@code
  * HeartbeatEncoder heartbeat = control.beginHeartbeat();
@@ -29,7 +29,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * }</pre>
  */
 public final class ControlPublisher implements AutoCloseable {
-  /** As much as a datagram of the usual length has room for: a Promise names places of nodes. */
+  /**
+   * The payload of a datagram at the default MTU. A Promise can need this much, because it contains
+   * the storage identities of nodes.
+   */
   private static final int BUFFER_LENGTH = 1376;
 
   private final FrameSink sink;
@@ -46,28 +49,21 @@ public final class ControlPublisher implements AutoCloseable {
   private int begunTemplateId;
 
   /**
-   * Creates it.
-   *
-   * @param publication of the control stream; closed with this.
-   * @param cluster of the sender.
+   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
+   * closed.
    */
   public ControlPublisher(ExclusivePublication publication, ClusterId cluster) {
     this(new PublicationSink(publication, cluster));
   }
 
-  /**
-   * Creates a publisher that writes to any sink.
-   *
-   * @param sink of the stream; closed with this publisher.
-   */
+  /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public ControlPublisher(FrameSink sink) {
     this.sink = sink;
   }
 
   /**
-   * Begins a heartbeat. All fields, then {@code peersCount}, must be set before {@link #send}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a Heartbeat message and returns its encoder. Set all fields and then {@code peersCount}
+   * before calling {@link #send}.
    */
   public HeartbeatEncoder beginHeartbeat() {
     begunTemplateId = HeartbeatEncoder.TEMPLATE_ID;
@@ -75,9 +71,8 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Begins a view. All fields, then {@code membersCount}, must be set before {@link #send}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a View message and returns its encoder. Set all fields and then {@code membersCount}
+   * before calling {@link #send}.
    */
   public ViewEncoder beginView() {
     begunTemplateId = ViewEncoder.TEMPLATE_ID;
@@ -85,10 +80,8 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Begins a Join. All fields, then all texts, must be set before {@link #send}; its body must not
-   * be longer than {@link #maxBodyLength}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a Join message and returns its encoder. Set the fixed fields and then all text fields
+   * before calling {@link #send}. The body must not exceed {@link #maxBodyLength}.
    */
   public JoinEncoder beginJoin() {
     begunTemplateId = JoinEncoder.TEMPLATE_ID;
@@ -96,10 +89,8 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Begins a Welcome. All fields, then the reason, must be set before {@link #send}; its body must
-   * not be longer than {@link #maxBodyLength}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a Welcome message and returns its encoder. Set the fixed fields and then the reason
+   * before calling {@link #send}. The body must not exceed {@link #maxBodyLength}.
    */
   public WelcomeEncoder beginWelcome() {
     begunTemplateId = WelcomeEncoder.TEMPLATE_ID;
@@ -107,9 +98,8 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Begins a Prepare. All fields, then the text, must be set before {@link #send}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a Prepare message and returns its encoder. Set the fixed fields and then the text before
+   * calling {@link #send}.
    */
   public PrepareEncoder beginPrepare() {
     begunTemplateId = PrepareEncoder.TEMPLATE_ID;
@@ -117,10 +107,8 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Begins a Promise. All fields, then the data, must be set before {@link #send}; its body must
-   * not be longer than {@link #maxBodyLength}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a Promise message and returns its encoder. Set the fixed fields and then the data before
+   * calling {@link #send}. The body must not exceed {@link #maxBodyLength}.
    */
   public PromiseEncoder beginPromise() {
     begunTemplateId = PromiseEncoder.TEMPLATE_ID;
@@ -128,9 +116,7 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Begins a Speaks. All fields must be set before {@link #send}.
-   *
-   * @return the encoder, with the header written.
+   * Begins a Speaks message and returns its encoder. Set all fields before calling {@link #send}.
    */
   public SpeaksEncoder beginSpeaks() {
     begunTemplateId = SpeaksEncoder.TEMPLATE_ID;
@@ -138,10 +124,10 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Sends the message that was begun last. It may be sent again if nothing else was sent or begun
-   * in between.
+   * Sends the most recently begun message. Calling this again resends the message, provided that no
+   * other message was begun or sent in between.
    *
-   * @return true if it is on its way.
+   * @return true if the message was sent.
    */
   public boolean send() {
     return offer(
@@ -158,14 +144,12 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Sends an Ack, to all.
+   * Sends an Ack message to all processes.
    *
-   * @param nodeId of the sender.
-   * @param incarnation of the sender.
-   * @param epoch of the view in which it is aligned.
-   * @param held sequence of the last record it holds.
-   * @param committed highest sequence that it knows to be committed.
-   * @return true if it is on its way.
+   * @param epoch the epoch in which the sender aligned its journal with the primary's.
+   * @param held the sender's append position.
+   * @param committed the highest sequence number that the sender knows to be committed.
+   * @return true if the message was sent.
    */
   public boolean ack(int nodeId, long incarnation, long epoch, long held, long committed) {
     ack.wrapAndApplyHeader(buffer, 0, header)
@@ -178,20 +162,18 @@ public final class ControlPublisher implements AutoCloseable {
   }
 
   /**
-   * Sends a frame that the caller has written, with its header.
+   * Sends a frame that the caller has encoded.
    *
-   * @param frame from its beginning on.
-   * @param length of the frame.
-   * @return true if it is on its way.
+   * @param frame the buffer that contains the frame, with its header at index 0.
+   * @return true if the frame was sent.
    */
   public boolean send(DirectBuffer frame, int length) {
     return sink.offer(frame, 0, length) == SendResult.SENT;
   }
 
   /**
-   * How long a message may be, behind its header: control messages fit one datagram.
-   *
-   * @return bytes.
+   * Returns the maximum length of a message in bytes, excluding its header. A control message must
+   * fit in one datagram.
    */
   public int maxBodyLength() {
     return Math.min(BUFFER_LENGTH, sink.maxPayloadLength()) - FrameCheck.HEADER_LENGTH;

@@ -17,7 +17,7 @@ import org.agrona.BitUtil;
 /**
  * Validates the Aeron frames of a datagram. Aeron checks only the version of the first frame, and
  * then trusts every length and offset. The checks that need a stream's history are in {@link
- * InboundStream}. Stateless; never throws and allocates nothing.
+ * InboundStream}. This class is stateless, never throws and does not allocate.
  */
 final class DatagramCheck {
   private static final int SETUP_INITIAL_TERM_ID_OFFSET = 20;
@@ -25,18 +25,18 @@ final class DatagramCheck {
   private static final int SETUP_TERM_LENGTH_OFFSET = 28;
   private static final int SETUP_MTU_OFFSET = 32;
 
-  /** The same in a status message and in a NAK. */
+  /** The index of the term offset field, which is the same in a status message and in a NAK. */
   private static final int REPORT_TERM_OFFSET_OFFSET = 20;
 
-  /** The receiver window of a status message, or the length of the gap in a NAK. */
+  /** The index of the receiver window in a status message, and of the gap length in a NAK. */
   private static final int REPORT_LENGTH_OFFSET = 24;
 
   private DatagramCheck() {}
 
   /**
-   * Whether a datagram is one that a Hotpair process could have sent.
+   * Returns whether a Hotpair process could have sent the datagram.
    *
-   * @param datagram as a socket has read it: from index 0 to its position, without a signature.
+   * @param datagram the received bytes, from index 0 to the buffer's position, without a signature.
    */
   static boolean isWellFormed(ByteBuffer datagram) {
     if (datagram.position() < HeaderFlyweight.MIN_HEADER_LENGTH || !hasAeronVersion(datagram, 0)) {
@@ -53,7 +53,7 @@ final class DatagramCheck {
     };
   }
 
-  /** The bytes that the frame at an index takes in its term. */
+  /** Returns the number of bytes that the frame at an index occupies in its term. */
   static int alignedLength(ByteBuffer datagram, int index) {
     return BitUtil.align(intAt(datagram, index), FRAME_ALIGNMENT);
   }
@@ -73,7 +73,7 @@ final class DatagramCheck {
     int index = 0;
     while (index + HEADER_LENGTH <= length && isDataHeader(datagram, index)) {
       if (isPadding(datagram, index)) {
-        return index + HEADER_LENGTH == length; // only its header is sent, as the last frame
+        return index + HEADER_LENGTH == length; // padding is sent as a bare header, and comes last
       }
       index += alignedLength(datagram, index);
     }

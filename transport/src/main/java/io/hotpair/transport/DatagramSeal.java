@@ -12,26 +12,30 @@ import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Signs datagrams, and checks those that come. Behind what Aeron sends stand the id of a key and an
- * HMAC-SHA-256 of all before it, cut to 128 bits as in RFC 4868. A datagram that is sealed has
- * another version than Aeron's, so that no driver without keys takes it for one of its own.
+ * Signs outgoing datagrams and verifies incoming datagrams. The signature follows Aeron's bytes. It
+ * consists of a key id and an HMAC-SHA-256 of all preceding bytes, truncated to 128 bits as in RFC
+ * 4868. A signed datagram has its own version byte, so that a driver without keys does not mistake
+ * it for an Aeron datagram.
  *
- * <p>The HMAC is made of two plain digests, as {@link javax.crypto.Mac} allocates each time. One
- * thread; allocates nothing.
+ * <p>The HMAC is computed from two plain digests, because {@link javax.crypto.Mac} allocates on
+ * every call. Not thread-safe. It does not allocate.
  */
 final class DatagramSeal {
   static final byte VERSION = 'H';
 
   private static final int TAG_LENGTH = 16;
 
-  /** What a seal takes of a datagram. */
+  /** The number of bytes that a signature adds to a datagram. */
   static final int LENGTH = Long.BYTES + TAG_LENGTH;
 
   private static final int WARM_UP_LENGTH = 128;
   private static final int WARM_UP_ROUND = 100;
   private static final long WARM_UP_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** For two signatures: less than what any but the last compiler makes of it takes. */
+  /**
+   * The target time for two signatures during warm-up. Only code from the top JIT tier is this
+   * fast.
+   */
   private static final long COMPILED_NS = 5_000;
 
   private static final VarHandle LONG =
@@ -52,8 +56,9 @@ final class DatagramSeal {
   }
 
   /**
-   * Has the JVM compile this before others wait for it: interpreted, a signature takes up to a
-   * millisecond, compiled less than half a microsecond.
+   * Runs the signing code until the JIT has compiled it, before any traffic depends on it. A
+   * signature takes up to a millisecond when interpreted, and less than half a microsecond when
+   * compiled.
    */
   void warmUp(WireKey key) {
     ByteBuffer frame = ByteBuffer.allocate(WARM_UP_LENGTH);
@@ -71,7 +76,7 @@ final class DatagramSeal {
     }
   }
 
-  /** What to send in place of a frame that Aeron sends; its own buffer stays as it is. */
+  /** Returns a signed copy of a frame. The frame's own buffer is not modified. */
   ByteBuffer seal(ByteBuffer frame, WireKey key) {
     int length = frame.remaining();
     sealed.clear();
@@ -88,16 +93,19 @@ final class DatagramSeal {
         && datagram.get(HeaderFlyweight.VERSION_FIELD_OFFSET) == VERSION;
   }
 
-  /** Which key a sealed datagram is said to be signed with. */
+  /** Returns the id of the key that a signed datagram claims to be signed with. */
   static long keyId(ByteBuffer datagram, int length) {
     return (long) LONG.get(datagram, length - LENGTH);
   }
 
-  /** Makes a datagram what it was before it was sealed; false if that was not with this key. */
+  /**
+   * Verifies a datagram and strips its signature. Returns false if the datagram was not signed with
+   * this key.
+   */
   boolean open(ByteBuffer datagram, int length, WireKey key) {
     int signed = length - TAG_LENGTH;
     sign(datagram, signed, key);
-    // All of it: how long it takes must not tell how much of a guess was right.
+    // Compare in constant time, so that timing does not reveal how much of a guess was right.
     int difference = 0;
     for (int i = 0; i < TAG_LENGTH; i++) {
       difference |= tag[i] ^ datagram.get(signed + i);

@@ -5,20 +5,25 @@ import io.aeron.Counter;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * An Aeron client that is given its turns as long as it has a driver. One that has lost it closes
- * itself with the next turn, and unmaps what other threads write to just then, counters above all:
- * that ends the process with SIGSEGV. So it gets no turn any more, and stays mapped until it is
- * closed, when those threads have ended.
+ * Runs an Aeron client's duty cycle for as long as its driver is alive.
+ *
+ * <p>A client that has lost its driver closes itself in its next duty cycle. That would unmap
+ * counters and buffers that other threads are still writing, and crash the process with SIGSEGV.
+ * This class therefore stops invoking the client. The memory stays mapped until the client is
+ * closed, after those threads have ended.
  */
 final class DrivenClient {
   private static final int TYPE_ID = 1_999;
 
   private final AgentInvoker invoker;
 
-  /** Aeron closes it as soon as it finds the driver gone; nothing else says so in time. */
+  /**
+   * Aeron closes this counter as soon as it detects the loss of the driver. No other indication
+   * comes early enough.
+   */
   private final Counter sign;
 
-  /** Null if the driver is of this process, and has the same clock. */
+  /** Null for an embedded driver, which shares the client's clock. */
   private final ExternalDriverLink link;
 
   DrivenClient(Aeron aeron, String name, ExternalDriverLink link) {
@@ -30,12 +35,12 @@ final class DrivenClient {
     }
   }
 
-  /** Whether the driver is gone. Any thread. */
+  /** Returns whether the driver is gone. Thread-safe. */
   boolean isLost() {
     return sign.isClosed();
   }
 
-  /** Gives it a turn. */
+  /** Runs one duty cycle of the client, unless the driver is gone. */
   int invoke() {
     int work = isLost() ? 0 : invoker.invoke();
     if (link != null && !isLost()) {

@@ -18,16 +18,21 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * The directory of an embedded driver, one for each launch, so that no two drivers ever share one.
- * The next launch under the same name removes what a killed process left behind, as it holds
- * memory. That a process lives is told by the lock that it holds, never by its pid: containers may
- * share the memory and number their processes each for itself.
+ * The directory of an embedded driver. Each launch gets a new directory, so two drivers never share
+ * one. A killed process leaves its directory behind, still occupying memory, and the next launch
+ * with the same name removes it.
+ *
+ * <p>A file lock shows that a directory is in use. The pid cannot show this, because containers
+ * with separate pid namespaces may share the same memory.
  */
 final class DriverDirectory implements AutoCloseable {
   private static final Pattern NAME =
       Pattern.compile("((hotpair-.+-)(\\d+)-[0-9a-f]{8})(\\.lock)?");
 
-  /** Without a lock: more than a driver takes between two beats, however busy the host is. */
+  /**
+   * How long to wait for a driver's heartbeat when its directory has no lock. This exceeds the
+   * heartbeat interval even on a very busy host.
+   */
   private static final long BEAT_TIMEOUT_MS = 2_000;
 
   private static final long BEAT_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -41,11 +46,11 @@ final class DriverDirectory implements AutoCloseable {
   }
 
   /**
-   * Names a directory, which the driver makes and deletes.
+   * Reserves a directory name. The driver itself creates and deletes the directory.
    *
-   * @param base in which it will be; created if missing.
-   * @param name of the process.
-   * @throws TransportException if nothing can be made there.
+   * @param base the parent directory, which is created if it is missing.
+   * @param name the name of the process.
+   * @throws TransportException if the parent directory is not writable.
    */
   static DriverDirectory claim(Path base, String name) {
     String prefix = "hotpair-" + System.getProperty("user.name", "unknown") + "-" + name + "-";
@@ -92,7 +97,10 @@ final class DriverDirectory implements AutoCloseable {
     }
   }
 
-  /** Where there is no lock: an earlier build made the directory, or the file system has none. */
+  /**
+   * Returns whether a driver without a lock file is alive. The lock file is missing if an older
+   * build created the directory, or if the file system does not support locks.
+   */
   private static boolean isBeating(File directory, long pid) {
     if (ProcessHandle.of(pid).isPresent()) {
       return true;
@@ -105,13 +113,14 @@ final class DriverDirectory implements AutoCloseable {
           new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(mapped, meta));
       long beatMs = driver.consumerHeartbeatTime();
       long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(BEAT_TIMEOUT_MS);
-      // How old the beat is says nothing: hosts' clocks are set, and drivers do not follow them.
+      // The age of the heartbeat proves nothing, because drivers do not follow changes to the
+      // system clock. Wait for the heartbeat to change instead.
       while (driver.consumerHeartbeatTime() == beatMs && System.nanoTime() - deadlineNs < 0) {
         LockSupport.parkNanos(BEAT_LOOK_NS);
       }
       return driver.consumerHeartbeatTime() != beatMs;
     } catch (RuntimeException e) {
-      return false; // it never came so far as to beat
+      return false; // the driver died before its first heartbeat
     } finally {
       BufferUtil.free(mapped);
     }
@@ -121,7 +130,9 @@ final class DriverDirectory implements AutoCloseable {
     return path;
   }
 
-  /** Once the driver has deleted it, or is given up. */
+  /**
+   * Releases the lock. Call this after the driver has deleted the directory or has been abandoned.
+   */
   @Override
   public void close() {
     lock.close();

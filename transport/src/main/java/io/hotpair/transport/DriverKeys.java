@@ -8,8 +8,9 @@ import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 
 /**
- * A driver's keys, and who is not heard for want of them. Where there are keys a thread of its own
- * reads them again each second, so that they change without a restart: a disk may hang.
+ * Holds a driver's keys, and tracks the senders that are rejected for a missing or wrong key. The
+ * keys are reloaded every second, so they can be rotated without a restart. A dedicated thread
+ * reloads them, because a disk can hang.
  */
 final class DriverKeys implements AutoCloseable {
   private static final long READ_INTERVAL_MS = 1000;
@@ -19,7 +20,7 @@ final class DriverKeys implements AutoCloseable {
   private final Supplier<List<KnownClient>> clientSource;
   private final KeyRing ring;
 
-  /** Null where no clients have keys of their own. */
+  /** Null unless clients have their own keys. */
   private final Speakers speakers;
 
   private final ErrorHandler told;

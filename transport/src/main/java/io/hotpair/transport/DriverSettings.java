@@ -10,210 +10,230 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * Aeron's settings, each chosen on purpose; Aeron's own defaults assume that tens of milliseconds
- * do not matter and that every receiver must be waited for. Most travel in the channel URIs as well
- * and so hold on an external driver.
+ * The Aeron settings that Hotpair uses. Aeron's defaults assume that tens of milliseconds do not
+ * matter, and that a sender must wait for every receiver. Most of these settings also appear in the
+ * channel URIs, so they apply to an external driver too.
  */
 public final class DriverSettings {
   /**
-   * 1408 bytes: fits an Ethernet frame of 1500 with every header, so IP never fragments. A topology
-   * may say otherwise: {@link TopologyBuilder#mtuLength}.
+   * The default MTU. With all headers added, 1408 bytes fit in a 1500-byte Ethernet frame, so IP
+   * never fragments a datagram. {@link TopologyBuilder#mtuLength} overrides this value.
    */
   public static final int MTU_LENGTH = 1408;
 
   /**
-   * 256 KiB for each of the three terms of a control stream: its frames are small, and old ones
-   * worthless.
+   * The term length of a control stream, 256 KiB. Control frames are small, and old frames have no
+   * value.
    */
   public static final int CONTROL_TERM_LENGTH = 256 << 10;
 
   /**
-   * 4 MiB for each term of live records, of which all three are written through in turn. What is
-   * lost can be sent again while the sender is less than half a term further: 0.2 s at 10 MB/s, in
-   * which a thread that stood still comes back.
+   * The term length of the live record stream, 4 MiB. All three terms are written in rotation. Lost
+   * data can be retransmitted until the sender is half a term ahead. At 10 MB/s that gives a
+   * stalled thread 0.2 s to resume.
    */
   public static final int RECORD_TERM_LENGTH = 4 << 20;
 
   /**
-   * 1 MiB for each term of other streams with records, operations or answers, as long as that
-   * carries them: a message may fill an eighth of a term. Whoever misses something asks again.
+   * The minimum term length of the other streams that carry records, operations or answers, 1 MiB.
+   * A message can fill at most an eighth of a term, so longer messages need longer terms. A
+   * receiver that misses data on these streams requests it again.
    */
   public static final int DATA_TERM_LENGTH = 1 << 20;
 
   /**
-   * 256 KiB for each term of answers to one client: there are many of them, and what finds no room
-   * is sent from what the node keeps. Longer answers get longer terms.
+   * The initial term length of a client's answer stream, 256 KiB. The terms are short because a
+   * node has many such streams. An answer that does not fit now is sent later from the node's
+   * cache. Longer answers get longer terms.
    */
   public static final int ANSWER_TERM_LENGTH = 256 << 10;
 
   /**
-   * 128 KiB for who offers nothing and only says where it is: a receiver takes half of that at
-   * once, and must take the longest datagram.
+   * The ingress term length of a subscriber, 128 KiB. A subscriber sends only its position. The
+   * terms cannot be shorter, because the receiver window is half a term and must hold the longest
+   * datagram.
    */
   public static final int FOLLOWER_TERM_LENGTH = 128 << 10;
 
   private static final int MESSAGES_IN_TERM = 8;
 
-  /** More than what goes before a payload: the headers of frame and record. */
+  /** An upper bound on the frame and record headers that precede a payload. */
   private static final int MOST_HEADERS_LENGTH = 512;
 
-  /** 16 MiB, the term length for the longest payload. A sender that states more is rejected. */
+  /**
+   * The term length for the longest payload, 16 MiB. A sender that announces longer terms is
+   * rejected.
+   */
   static final int MAX_TERM_LENGTH = termLength(Topology.MAX_PAYLOAD_LENGTH);
 
   /**
-   * 20 µs between seeing a gap and asking for the missing bytes. On one switch, or on loopback,
-   * datagrams hardly ever overtake each other, so a gap is a loss. Two or three receivers may ask
-   * at once: the sender ignores repeats, so the random back-off that protects large groups (Aeron:
-   * 10 ms) is not needed. An external driver has to be told: in a channel Aeron takes it for
-   * answers only.
+   * The delay between detecting a gap and sending a NAK, 20 µs (Aeron: 10 ms). Datagrams are rarely
+   * reordered on a single switch or on loopback, so a gap means a loss. Aeron's random back-off
+   * protects large groups. It is not needed for two or three receivers, because the sender ignores
+   * duplicate NAKs.
+   *
+   * <p>Set this delay on an external driver yourself. Aeron honors the channel parameter only for
+   * answer streams.
    */
   public static final long NAK_DELAY_NS = 20_000;
 
   /**
-   * 10 ms between asking and asking again, if the request or the repair was lost too. Longer than
-   * the repair of a large gap takes: asked for again every 1 ms while it was still being sent, a
-   * gap of a returning node kept a client at nothing but repairs for 20 s (830 MB).
+   * The delay before a NAK is repeated, 10 ms. It must exceed the time needed to retransmit a large
+   * gap. With a delay of 1 ms, a returning node kept repeating its NAK during the retransmission,
+   * and a client sent nothing but retransmissions for 20 s (830 MB).
    */
   public static final long NAK_RETRY_DELAY_NS = 10_000_000;
 
-  /** 0: what was asked for is sent again at once. */
+  /** The delay before a retransmission. Lost data is retransmitted immediately. */
   public static final long RETRANSMIT_DELAY_NS = 0;
 
   /**
-   * 8 ms in which the sender ignores further requests for what it has just sent again. Less than
-   * {@link #NAK_RETRY_DELAY_NS}, or the second request would be ignored (Aeron: 10 ms).
+   * How long a sender ignores further NAKs for data that it has just retransmitted, 8 ms (Aeron: 10
+   * ms). This must be less than {@link #NAK_RETRY_DELAY_NS}, or the repeated NAK would be ignored.
    */
   public static final long RETRANSMIT_LINGER_NS = 8_000_000;
 
   /**
-   * 512 KiB that a receiver lets the sender be ahead: 25 ms at 20 MB/s, so that a descheduled
-   * thread does not stop a sender. It must not exceed the socket's receive buffer, where the system
-   * allows less, it shrinks.
+   * How far a sender may run ahead of a receiver, 512 KiB. That is 25 ms at 20 MB/s, so a
+   * descheduled receiver thread does not stall the sender. The window is reduced if the system
+   * limits the socket's receive buffer to less.
    */
   public static final int RECEIVER_WINDOW_LENGTH = 512 << 10;
 
   /**
-   * 4 MiB of socket buffers, so that a burst survives while the receiving thread is descheduled;
-   * less where net.core.rmem_max or wmem_max allow less.
+   * The length of the socket buffers, 4 MiB. The buffers absorb a burst while the receiver thread
+   * is descheduled. They are smaller if net.core.rmem_max or wmem_max is lower.
    */
   public static final int SOCKET_BUFFER_LENGTH = 4 << 20;
 
   /**
-   * 500 ms without a packet until a receiver gives a sender's image up. A dead sender holds nothing
-   * up in the meantime, so it need not be shorter; shorter, a stalled thread would take a living
-   * sender for dead. Longer, a receiver that fell behind too far to be repaired would be deaf
-   * longer: it rejoins after twice this time (Aeron: 10 s). Answers have longer: {@code
-   * IdleSignals}.
+   * How long a receiver keeps the image of a silent sender, 500 ms (Aeron: 10 s).
+   *
+   * <p>A dead sender blocks nothing in the meantime. With a shorter timeout, a stalled thread would
+   * drop the image of a live sender. With a longer timeout, a receiver that has fallen beyond the
+   * retransmission window would recover more slowly, because it rejoins after twice this time.
+   * {@code IdleSignals} sets a longer timeout for answer streams.
    */
   public static final long IMAGE_LIVENESS_TIMEOUT_NS = 500_000_000;
 
   /**
-   * 100 ms between the driver's looks at its timeouts, so that they mean what they say (Aeron: 1
-   * s).
+   * The interval at which the driver checks its timeouts, 100 ms (Aeron: 1 s). A longer interval
+   * would make the short timeouts inaccurate.
    */
   public static final long TIMER_INTERVAL_NS = 100_000_000;
 
   /**
-   * 150 ms between reports of an idle receiver. They are what tells a sender that it is heard, so
-   * two of them may be lost; and each client hears those to all others.
+   * The interval between the status messages of an idle receiver, 150 ms. Status messages keep a
+   * sender connected, and this interval tolerates the loss of two in a row. A shorter interval
+   * would be costly, because each client also receives the status messages for all other clients.
    */
   public static final long STATUS_MESSAGE_TIMEOUT_NS = 150_000_000;
 
   /**
-   * 500 ms without a report until a sender says that it is not connected (Aeron: 5 s). A sender
-   * whose only receiver died is back-pressured until then once it is a window ahead. The streams of
-   * clients have longer: {@code IdleSignals}.
+   * How long a publication stays connected without a status message, 500 ms (Aeron: 5 s). If its
+   * only receiver has died, a sender that is a full window ahead is back-pressured until this
+   * timeout expires. {@code IdleSignals} sets a longer timeout for client streams.
    */
   public static final long PUBLICATION_CONNECTION_TIMEOUT_NS = 500_000_000;
 
-  /** 100 ms in which a closed publication can still repair losses (Aeron: 5 s). */
+  /** How long a closed publication can still retransmit lost data, 100 ms (Aeron: 5 s). */
   public static final long PUBLICATION_LINGER_NS = 100_000_000;
 
   /**
-   * 1 hour until a driver gives a silent client up. An embedded driver and its client are one
-   * process: after a SIGSTOP or a long pause of the collector they must simply go on (Aeron: 10 s,
-   * then the client is dead for good).
+   * How long a driver keeps a silent client, 1 hour (Aeron: 10 s, after which the client is
+   * permanently closed). An embedded driver and its client are in the same process, and must both
+   * resume after a SIGSTOP or a long GC pause.
    */
   public static final long CLIENT_LIVENESS_TIMEOUT_NS = TimeUnit.HOURS.toNanos(1);
 
   /**
-   * Must be longer than {@link #CLIENT_LIVENESS_TIMEOUT_NS}; exclusive publications have no use.
+   * Aeron requires this timeout to exceed {@link #CLIENT_LIVENESS_TIMEOUT_NS}. It has no effect on
+   * exclusive publications.
    */
   public static final long PUBLICATION_UNBLOCK_TIMEOUT_NS = TimeUnit.HOURS.toNanos(2);
 
-  /** 1 hour until a client gives its embedded driver up, for the same reason (Aeron: 10 s). */
+  /**
+   * How long a client waits for a silent embedded driver, 1 hour (Aeron: 10 s). Both must resume
+   * after a long pause of the process.
+   */
   public static final long EMBEDDED_DRIVER_TIMEOUT_MS = TimeUnit.HOURS.toMillis(1);
 
-  /** 10 s until a client gives an external driver up: that one can die alone. */
+  /**
+   * How long a client waits for a silent external driver, 10 s. An external driver can die
+   * independently of its client.
+   */
   public static final long EXTERNAL_DRIVER_TIMEOUT_MS = 10_000;
 
   /**
-   * 500 ms until shared memory stops waiting for a reader that does not read, as UDP would not wait
-   * for it (Aeron: 5 s); it may rejoin after as long.
+   * How long an IPC sender waits for a stalled subscriber, 500 ms (Aeron: 5 s). A UDP sender would
+   * not wait for that subscriber either. The subscriber may rejoin after the same time.
    */
   public static final long UNTETHERED_TIMEOUT_NS = 500_000_000;
 
   /**
-   * 1 MiB of counters' values, Aeron's least, and four times as much of their labels: 8,192
-   * counters, of which a node has some hundred, and twelve for each client (Aeron: 8 MiB). A driver
-   * touches all of it when it starts.
+   * The length of the counter values buffer, 1 MiB (Aeron: 8 MiB). This is Aeron's minimum, and the
+   * labels take four times as much. The buffer holds 8,192 counters. A node uses about a hundred,
+   * plus twelve for each client. A driver touches all of this memory at startup.
    */
   public static final int COUNTERS_LENGTH = 1 << 20;
 
-  /** Where less is free, memory is for fewer clients than {@link #COUNTERS_LENGTH}. */
+  /**
+   * The counters buffer grows only if this much shared memory is free. With less, memory limits the
+   * number of clients before {@link #COUNTERS_LENGTH} does.
+   */
   private static final long ROOMY_BYTES = 1L << 30;
 
   /**
-   * Below 8 MiB of free space a driver warns with each buffer that it makes (Aeron: 160 MiB, more
-   * than a container has). Whether there is enough is looked at once, at the start: {@link
-   * BufferNeed}.
+   * The free space below which a driver warns about each new buffer, 8 MiB. Aeron's default of 160
+   * MiB is more than a container has. {@link BufferNeed} checks once, at startup, that there is
+   * enough memory.
    */
   public static final long LOW_SPACE_BYTES = 8 << 20;
 
-  /** 250 ms between checks whether a silent destination has a new address (Aeron: 1 s). */
+  /** The interval between checks for a silent destination's new address, 250 ms (Aeron: 1 s). */
   private static final long RE_RESOLUTION_INTERVAL_NS = 250_000_000;
 
   private DriverSettings() {}
 
-  /** Bytes of counters' values for so many clients, if their buffers find room in a directory. */
+  /**
+   * Returns the length of the counter values buffer for a number of clients. The length exceeds the
+   * minimum only if the directory has room for the clients' term buffers.
+   */
   static int countersLength(int clients, Path directory) {
     int length = clients * ClientRoom.COUNTERS_OF_CLIENT * CountersReader.COUNTER_LENGTH;
     boolean isRoomy = length > COUNTERS_LENGTH && directory.toFile().getUsableSpace() > ROOMY_BYTES;
     return isRoomy ? BitUtil.findNextPositivePowerOfTwo(length) : COUNTERS_LENGTH;
   }
 
-  /** Bytes of each term of a stream, whose payloads are operations or come from them. */
+  /** Returns the term length in bytes for a kind of stream, given the maximum operation length. */
   static int termLength(StreamKind kind, int longestOperation) {
     return switch (kind) {
       case CONTROL -> CONTROL_TERM_LENGTH;
       case RECORDS -> Math.max(RECORD_TERM_LENGTH, termLength(longestOperation));
       case CATCH_UP, INGRESS -> termLength(longestOperation);
-      case ANSWERS -> ANSWER_TERM_LENGTH; // who gets a longer one gets longer terms then
+      case ANSWERS -> ANSWER_TERM_LENGTH; // reopened with longer terms when needed
     };
   }
 
-  /** The longest message that Aeron lets a sender offer on a stream. */
+  /** Returns the maximum message length that Aeron allows for a term length. */
   static int maxMessageLength(int termLength) {
     return termLength / MESSAGES_IN_TERM;
   }
 
-  /** Aeron refuses a stream whose datagrams may be longer than its longest message. */
+  /** Limits the MTU to the maximum message length. Aeron refuses a stream with a larger MTU. */
   static int mtuLength(int wanted, int termLength) {
     return Math.min(wanted, maxMessageLength(termLength));
   }
 
-  /** Bytes of each term of a stream that carries payloads of a length. */
+  /**
+   * Returns the term length in bytes for a stream that carries payloads of up to the given length.
+   */
   static int termLength(int longestPayload) {
     int needed = MESSAGES_IN_TERM * (longestPayload + MOST_HEADERS_LENGTH);
     return Math.max(DATA_TERM_LENGTH, BitUtil.findNextPositivePowerOfTwo(needed));
   }
 
-  /**
-   * Sets an embedded driver up.
-   *
-   * @param context to change.
-   * @return the same.
-   */
+  /** Applies these settings to an embedded driver's context, and returns the context. */
   public static MediaDriver.Context apply(MediaDriver.Context context) {
     int receiveBuffer = Math.min(SOCKET_BUFFER_LENGTH, SocketLimits.maxReceiveBufferLength());
     int sendBuffer = Math.min(SOCKET_BUFFER_LENGTH, SocketLimits.maxSendBufferLength());
@@ -252,11 +272,9 @@ public final class DriverSettings {
   }
 
   /**
-   * Sets a client of a driver up.
+   * Applies these settings to an Aeron client's context, and returns the context.
    *
-   * @param context to change.
-   * @param embedded whether the driver lives in this process.
-   * @return the same.
+   * @param embedded true if the driver runs in this process.
    */
   public static Aeron.Context apply(Aeron.Context context, boolean embedded) {
     return context.driverTimeoutMs(

@@ -9,32 +9,37 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * How an external driver and its client see that the other one lives: by times of the system's
- * clock, so that each takes the other one for dead when that is set forward. Therefore the client
- * measures the driver's silence itself, and says the time with every turn, not twice a second: the
- * driver then finds the new time when it looks. As the clock of Aeron's client it gives the
- * driver's time. The thread that drives the client.
+ * Keeps an Aeron client and its external driver connected when the system clock jumps forward. Both
+ * use wall-clock heartbeats, so a jump would make each consider the other dead.
+ *
+ * <p>This class serves as the client's clock. It returns the time of the driver's last heartbeat
+ * plus the monotonic time since then. It also updates the client's heartbeat on every duty cycle
+ * instead of twice a second, so that the driver sees the new time at its next check. Use it only on
+ * the thread that runs the client.
  */
 final class ExternalDriverLink implements EpochClock {
   private final EpochClock system;
   private RingBuffer driver;
 
-  /** Null for a driver that has none, and sees by something else that its clients live. */
+  /** The client's heartbeat counter, or null if the driver tracks its clients in another way. */
   private AtomicCounter sign;
 
   private long beatMs;
   private long heardNs;
 
   /**
-   * Creates it, for a client that is about to connect.
+   * Creates a link for a client that is about to connect.
    *
-   * @param system the clock that the driver goes by.
+   * @param system the clock that the driver uses.
    */
   ExternalDriverLink(EpochClock system) {
     this.system = system;
   }
 
-  /** The client is connected, and the driver has heard of it. */
+  /**
+   * Finds the heartbeat counters. Call this after the client has connected and the driver has
+   * registered it.
+   */
   void open(Aeron aeron) {
     int signId =
         HeartbeatTimestamp.findCounterIdByRegistrationId(
@@ -45,7 +50,7 @@ final class ExternalDriverLink implements EpochClock {
     driver = aeron.context().toDriverBuffer();
   }
 
-  /** Tells the driver that the client lives. */
+  /** Updates the client's heartbeat. */
   void beat() {
     if (sign != null) {
       sign.setRelease(system.time());
@@ -56,7 +61,7 @@ final class ExternalDriverLink implements EpochClock {
   public long time() {
     long nowBeatMs = driver == null ? Aeron.NULL_VALUE : driver.consumerHeartbeatTime();
     if (nowBeatMs == Aeron.NULL_VALUE) {
-      return system.time(); // the driver has ended, and is to look long silent
+      return system.time(); // the driver has exited, so let the client time it out
     }
     long nowNs = System.nanoTime();
     if (nowBeatMs != beatMs) {

@@ -7,13 +7,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Checks frames by value before any decoder touches them. Every check counts the refusal and
- * returns false; none throws. One thread.
+ * Validates frames before a decoder reads them. A failed check counts the rejection and returns
+ * false. No check throws. Not thread-safe.
  *
- * <p>Builds whose versions of the wire are neighbours understand each other, so that processes are
- * upgraded one by one: what a newer version has behind the fields that are known here is passed
- * over, and decoders are told the version of the frame, for which they know what it lacks. A frame
- * of this version has to fit exactly, and so does one of version 4 ({@link Version4Layout}).
+ * <p>Builds with adjacent wire versions understand each other, which allows rolling upgrades.
+ * Fields that a newer version appends are skipped. Decoders receive the frame's version, so they
+ * know which fields an older frame lacks. Frames of the current version and of version 4 ({@link
+ * Version4Layout}) must have exactly the expected sizes.
  */
 final class FrameCheck {
   static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -38,8 +38,9 @@ final class FrameCheck {
   }
 
   /**
-   * The template id, or {@link #NO_TEMPLATE} if this is no frame of this schema, or of a version
-   * that is not understood. All else that is asked here is about the frame that was looked at last.
+   * Checks a frame's header. The other methods then refer to this frame.
+   *
+   * @return the template id, or {@link #NO_TEMPLATE} if the schema or the version is not supported.
    */
   int templateOf(DirectBuffer buffer, int offset, int length) {
     if (length < HEADER_LENGTH) {
@@ -70,22 +71,22 @@ final class FrameCheck {
     return templateId;
   }
 
-  /** Of the frame: what a decoder is told. */
+  /** Returns the current frame's version, to pass to its decoder. */
   int version() {
     return version;
   }
 
-  /** Of the frame: what a decoder is told. */
+  /** Returns the current frame's block length, to pass to its decoder. */
   int blockLength() {
     return blockLength;
   }
 
-  /** A message that is only a block. */
+  /** Checks a message that consists of a fixed block only. */
   boolean block(int length, int knownLength) {
     return hasBlock(knownLength) && ends(HEADER_LENGTH + blockLength, length);
   }
 
-  /** A block and one group. */
+  /** Checks a message that consists of a fixed block and one repeating group. */
   boolean blockAndGroup(
       DirectBuffer buffer, int offset, int length, int knownLength, int knownEntryLength) {
     int groupOffset = HEADER_LENGTH + blockLength;
@@ -98,12 +99,15 @@ final class FrameCheck {
         && ends(groupOffset + GROUP_HEADER_LENGTH + (long) entries * entryLength, length);
   }
 
-  /** A block and one variable-length field. */
+  /** Checks a message that consists of a fixed block and one variable-length field. */
   boolean blockAndData(DirectBuffer buffer, int offset, int length, int knownLength) {
     return blockAndData(buffer, offset, length, knownLength, 1);
   }
 
-  /** A block and some variable-length fields, of which an older version may have fewer. */
+  /**
+   * Checks a message that consists of a fixed block and several variable-length fields. An older
+   * version may have fewer such fields.
+   */
   boolean blockAndData(DirectBuffer buffer, int offset, int length, int knownLength, int fields) {
     if (!hasBlock(knownLength)) {
       return false;
@@ -119,12 +123,14 @@ final class FrameCheck {
     return ends(end, length);
   }
 
-  /** Where the bytes of the first variable-length field begin. */
+  /** Returns the offset of the data of the first variable-length field. */
   int dataOffset(int offset) {
     return offset + HEADER_LENGTH + blockLength + DATA_HEADER_LENGTH;
   }
 
-  /** How many they are: of a frame that has passed its check. */
+  /**
+   * Returns the length of the first variable-length field. The frame must have passed its check.
+   */
   int dataLength(DirectBuffer buffer, int offset) {
     return (int) uint32(buffer, dataOffset(offset) - DATA_HEADER_LENGTH);
   }
@@ -165,7 +171,7 @@ final class FrameCheck {
         || rejections.reject(Reason.BLOCK_LENGTH);
   }
 
-  /** True for an older version whose exact sizes this build does not know. */
+  /** Returns true for an older version whose exact sizes this build does not know. */
   private boolean mayBeShorter() {
     return version < VERSION && released == null;
   }
@@ -174,7 +180,10 @@ final class FrameCheck {
     return needed <= length || rejections.reject(Reason.LENGTH);
   }
 
-  /** What is known of the frame ends here; only a newer version has more. */
+  /**
+   * Checks that the frame ends after its known fields. Only a frame of a newer version may be
+   * longer.
+   */
   private boolean ends(long end, int length) {
     return end == length || (version > VERSION && end < length) || rejections.reject(Reason.LENGTH);
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The receiving end of one stream, without a media driver. Each frame passes the same cluster
- * filter, frame checks and decoders as a frame from an Aeron subscription. One thread uses it.
+ * filter, frame checks and decoders as a frame from an Aeron subscription. Not thread-safe.
  */
 @NullMarked
 public final class FrameReceiver {
@@ -19,12 +19,7 @@ public final class FrameReceiver {
   private final Header header = new Header(0, 0);
   private final ControlledFragmentHandler adapter;
 
-  /**
-   * Creates a receiver for the control stream.
-   *
-   * @param adapter that decodes the frames.
-   * @return the receiver.
-   */
+  /** Creates a receiver for the control stream. */
   public static FrameReceiver of(ControlAdapter adapter) {
     return new FrameReceiver(
         (buffer, offset, length, header) -> {
@@ -33,11 +28,7 @@ public final class FrameReceiver {
         });
   }
 
-  /**
-   * Creates a receiver for the record, catch-up, ingress or answer stream.
-   *
-   * @param adapter that decodes the frames.
-   */
+  /** Creates a receiver for the record, catch-up, ingress or answer stream. */
   public FrameReceiver(ControlledFragmentHandler adapter) {
     this.adapter = adapter;
     fields.flags(DataHeaderFlyweight.BEGIN_AND_END_FLAGS);
@@ -47,9 +38,9 @@ public final class FrameReceiver {
   /**
    * Delivers one frame.
    *
-   * @param clusterId with which the sender stamped it.
-   * @param frame buffer that contains exactly the frame.
-   * @return false if the handler has no room now, so the frame must be delivered again.
+   * @param clusterId the cluster id that the sender put in the frame's header.
+   * @param frame a buffer that contains exactly the frame.
+   * @return false if the handler is back-pressured. The caller must then deliver the frame again.
    */
   public boolean receive(long clusterId, DirectBuffer frame) {
     fields.reservedValue(clusterId);

@@ -5,39 +5,39 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntConsumer;
 
 /**
- * Counts frames that were refused, by reason. Any thread may count and read; one is usually shared
- * by all adapters of a process.
+ * Counts rejected frames by reason. Thread-safe. All adapters of a process usually share one
+ * instance.
  */
 public final class FrameRejections {
-  /** Why a frame was refused: the first check that it failed. */
+  /** The first check that a rejected frame failed. */
   public enum Reason {
-    /** Of another cluster, or of none. */
+    /** The frame has another cluster's id, or no cluster id. */
     CLUSTER,
-    /** Of a client that speaks for another one. */
+    /** The sender's key is not valid for the stream or session. */
     SPEAKER,
-    /** Shorter than the message header. */
+    /** The frame is shorter than the message header. */
     TOO_SHORT,
-    /** Of another schema. */
+    /** The frame belongs to another SBE schema. */
     SCHEMA,
-    /** Of a version of the schema that is not understood. */
+    /** The frame has an unsupported schema version. */
     VERSION,
-    /** Not a message that belongs on this stream. */
+    /** The message type does not belong on this stream. */
     TEMPLATE,
-    /** The block length is not that of the version. */
+    /** The block length is wrong for the frame's version. */
     BLOCK_LENGTH,
-    /** Its parts do not add up to its length. */
+    /** The lengths of the message's parts do not add up to the frame length. */
     LENGTH,
-    /** A field is out of its range. */
+    /** A field is out of range. */
     FIELD,
-    /** A fragment of a message that is too long, is incomplete or finds no memory. */
+    /** A fragmented message is too long or incomplete, or there is no memory to reassemble it. */
     FRAGMENT,
-    /** A datagram without a valid signature, or with one where the process has no key. */
+    /** A datagram has no valid signature, or is signed although this process has no key. */
     SIGNATURE,
-    /** A datagram whose Aeron frames are malformed. */
+    /** A datagram contains malformed Aeron frames. */
     DATAGRAM,
-    /** A datagram that contradicts its stream's parameters or earlier frames. */
+    /** A datagram contradicts its stream's parameters or earlier frames. */
     STREAM,
-    /** The setup frame of a stream for which there is too little memory. */
+    /** A setup frame announces a stream for which there is too little memory. */
     CAPACITY
   }
 
@@ -45,47 +45,43 @@ public final class FrameRejections {
   private final AtomicLong toldVersions = new AtomicLong();
   private final IntConsumer otherVersions;
 
-  /** Creates one that only counts. */
+  /** Creates counters without a listener for unsupported versions. */
   public FrameRejections() {
     this(version -> {});
   }
 
   /**
-   * Creates it.
+   * Creates counters with a listener for unsupported versions.
    *
-   * @param otherVersions told once of each version of the wire that is heard and not understood.
+   * @param otherVersions is called once for each unsupported wire version that is received.
    */
   public FrameRejections(IntConsumer otherVersions) {
     this.otherVersions = otherVersions;
   }
 
-  /**
-   * The oldest version of the wire that this build speaks.
-   *
-   * @return one whose builds hear this one, and are heard.
-   */
+  /** Returns the oldest wire version with which this build can communicate. */
   public static int oldestSpoken() {
     return FrameCheck.OLDEST_VERSION;
   }
 
   /**
-   * The newest version of the wire that this build speaks.
-   *
-   * @return that of its schema; of the next one it understands only what this one has, too.
+   * Returns this build's own wire version. The build also accepts frames of the next version, but
+   * reads only the fields that it knows.
    */
   public static int newestSpoken() {
     return FrameCheck.VERSION;
   }
 
-  /** Which versions of the wire are understood here. */
+  /** Returns the range of accepted wire versions, as text for messages. */
   public static String understood() {
     return FrameCheck.OLDEST_VERSION + " to " + FrameCheck.NEWEST_VERSION;
   }
 
-  /** Counts a frame of another version. */
+  /** Counts a frame of an unsupported version. */
   void rejectVersion(int version) {
     reject(Reason.VERSION);
-    long bit = 1L << version; // of 64 versions the first: whoever sends noise is not told for ever
+    // Versions share a bit modulo 64, so random input causes at most 64 notifications.
+    long bit = 1L << version;
     if ((toldVersions.get() & bit) == 0
         && (toldVersions.getAndUpdate(told -> told | bit) & bit) == 0) {
       otherVersions.accept(version);
@@ -93,31 +89,19 @@ public final class FrameRejections {
   }
 
   /**
-   * Counts one.
-   *
-   * @param reason why it was refused.
-   * @return false, so that a check can return it.
+   * Counts one rejected frame. Always returns false, so that a failed check can return the result.
    */
   boolean reject(Reason reason) {
     counts.getAndIncrement(reason.ordinal());
     return false;
   }
 
-  /**
-   * How many were refused for a reason.
-   *
-   * @param reason to ask for.
-   * @return the number since the start.
-   */
+  /** Returns the number of frames rejected for the given reason since startup. */
   public long count(Reason reason) {
     return counts.get(reason.ordinal());
   }
 
-  /**
-   * How many were refused.
-   *
-   * @return the number since the start.
-   */
+  /** Returns the total number of frames rejected since startup. */
   public long total() {
     long total = 0;
     for (int i = 0; i < counts.length(); i++) {

@@ -4,53 +4,31 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The sending end of one stream, to which a publisher writes encoded frames. In production it is an
- * Aeron publication; the simulator supplies its own. One thread uses it.
+ * The sending end of one stream, to which a publisher writes encoded frames. Production code uses
+ * an Aeron publication, and the simulator supplies its own implementation. Not thread-safe.
  */
 @NullMarked
 public interface FrameSink extends AutoCloseable {
-  /**
-   * Sends a frame.
-   *
-   * @param frame buffer that contains it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return whether it was sent.
-   */
+  /** Sends a frame. */
   SendResult offer(DirectBuffer frame, int offset, int length);
 
   /**
-   * Sends a frame that consists of two parts.
-   *
-   * @param prefix buffer that contains the first part, from index 0.
-   * @param prefixLength in bytes.
-   * @param payload buffer that contains the second part.
-   * @param offset where the second part begins.
-   * @param length of the second part in bytes.
-   * @return whether it was sent.
+   * Sends a frame that consists of a prefix followed by a payload. The prefix starts at index 0 of
+   * its buffer.
    */
   SendResult offer(
       DirectBuffer prefix, int prefixLength, DirectBuffer payload, int offset, int length);
 
-  /**
-   * The length of the longest frame that fits into one datagram.
-   *
-   * @return bytes.
-   */
+  /** Returns the length in bytes of the longest frame that fits in one datagram. */
   int maxPayloadLength();
 
   /**
-   * The length of the stream's term buffer, which bounds a frame and the retransmission window.
-   *
-   * @return bytes.
+   * Returns the stream's term length in bytes, which bounds the frame length and the retransmission
+   * window.
    */
   int termLength();
 
-  /**
-   * The stream's position.
-   *
-   * @return bytes that were sent.
-   */
+  /** Returns the stream's position, which is the number of bytes sent. */
   long position();
 
   @Override

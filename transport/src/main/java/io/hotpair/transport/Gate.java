@@ -5,8 +5,9 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 
 /**
- * What a driver's sockets send and hear: with keys what is signed with one of them, without keys
- * what is not signed. Shared by the sockets of one thread; allocates nothing.
+ * Signs and filters the datagrams of a driver's sockets. With keys, it accepts only datagrams that
+ * are signed with one of the keys. Without keys, it accepts only unsigned datagrams. All sockets of
+ * one thread share an instance. It does not allocate.
  */
 final class Gate {
   /** Null without keys. */
@@ -28,17 +29,25 @@ final class Gate {
     return keys != null;
   }
 
-  /** What to send in place of a frame. */
+  /**
+   * Returns the bytes to send for a frame: a signed copy, or the frame itself if there are no keys.
+   */
   ByteBuffer seal(ByteBuffer frame) {
     return keys == null ? frame : seal.seal(frame, keys.signing());
   }
 
-  /** The same for a client with a key of its own; null for one of the pair's processes. */
+  /**
+   * Signs a frame with the receiving client's key, or with the cluster's key if the receiver is
+   * null.
+   */
   ByteBuffer seal(ByteBuffer frame, KnownClient receiver) {
     return receiver == null ? seal(frame) : seal.seal(frame, receiver.keys().get(0));
   }
 
-  /** Who has signed what was opened last; null for one of the pair's processes. */
+  /**
+   * Returns the client that signed the last verified datagram, or null if the cluster's key signed
+   * it.
+   */
   KnownClient signer() {
     return signer;
   }
@@ -47,14 +56,14 @@ final class Gate {
     return keys == null ? null : keys.clients().named(name);
   }
 
-  /** How much of the frame was sent, of so many bytes that {@link #seal} gave. */
+  /** Subtracts the signature that {@link #seal} added from a number of bytes sent. */
   int sent(int bytes) {
     return keys == null ? bytes : Math.max(0, bytes - DatagramSeal.LENGTH);
   }
 
   /**
-   * Whether a datagram that was read into a buffer is heard; then the buffer has it as it was
-   * before it was sealed.
+   * Returns whether a received datagram is accepted. The signature of an accepted datagram is
+   * stripped from the buffer.
    */
   boolean opens(ByteBuffer datagram, InetSocketAddress source) {
     int length = datagram.position();
@@ -72,7 +81,7 @@ final class Gate {
     return reject(FrameRejections.Reason.SIGNATURE, source);
   }
 
-  /** Whether an opened datagram is well-formed. If not, it is counted. */
+  /** Returns whether a verified datagram is well-formed, and counts the datagram if it is not. */
   boolean isWellFormed(ByteBuffer datagram, InetSocketAddress source) {
     return DatagramCheck.isWellFormed(datagram) || reject(FrameRejections.Reason.DATAGRAM, source);
   }

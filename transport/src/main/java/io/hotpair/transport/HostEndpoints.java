@@ -7,13 +7,19 @@ import java.util.Collection;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Hosts as channels say them. An IPv6 address may be given with brackets or without. */
+/**
+ * Formats and validates the endpoints in channel URIs. IPv6 addresses may be given with or without
+ * brackets.
+ */
 final class HostEndpoints {
   private static final String OCTET = "(?:25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
   private static final String V4 = OCTET + "(?:\\." + OCTET + "){3}";
   private static final String V6 = "\\[[0-9a-fA-F]*:[0-9a-fA-F:.]+]";
 
-  /** Java looks up anything else as a name, even text such as 999.1.1.1. */
+  /**
+   * Matches an IP address and a port. Java would resolve any other text as a host name, even
+   * 999.1.1.1.
+   */
   private static final Pattern LITERAL_ENDPOINT =
       Pattern.compile("(" + V4 + "|" + V6 + "):([1-9][0-9]{0,4})");
 
@@ -22,8 +28,9 @@ final class HostEndpoints {
   private HostEndpoints() {}
 
   /**
-   * Whether a client may ask for answers at this endpoint. A name would make the node wait for a
-   * name server, and a multicast group could share the socket of one of the node's own streams.
+   * Returns whether a client may request answers at this endpoint. Host names are refused, because
+   * the node would have to wait for a name server. Multicast groups are refused, because they could
+   * share a socket with one of the node's own streams.
    */
   static boolean isUnicastEndpoint(String endpoint) {
     Matcher matcher = LITERAL_ENDPOINT.matcher(endpoint);
@@ -36,7 +43,7 @@ final class HostEndpoints {
     }
   }
 
-  /** Whether it is an address, for which nobody need be asked. */
+  /** Returns whether the host is an IP address, which needs no name lookup. */
   static boolean isLiteral(String host) {
     return isV6Literal(host) || host.matches("[0-9.]+");
   }
@@ -46,15 +53,18 @@ final class HostEndpoints {
   }
 
   /**
-   * Where this process listens.
+   * Returns the resolved endpoint on which this process listens.
    *
-   * @throws TransportException if the host is not known, or its address is good on one link only.
+   * @throws TransportException if the host cannot be resolved, or has a link-local address.
    */
   static String own(String host, int port) {
     return text(resolve(host), port);
   }
 
-  /** Where another process listens: a name stays one, so that it can be looked up again. */
+  /**
+   * Returns the endpoint of another process. A host name is left unresolved, so that it can be
+   * looked up again later.
+   */
   static String peer(String host, int port) {
     if (isLiteral(host)) {
       return own(host, port);
@@ -65,7 +75,7 @@ final class HostEndpoints {
     return host + ":" + port;
   }
 
-  /** Whether any of them is known, and has an IPv6 address. */
+  /** Returns whether any of the hosts resolves to an IPv6 address. */
   static boolean isAnyV6(Collection<String> hosts) {
     return hosts.stream().anyMatch(HostEndpoints::isV6);
   }

@@ -3,18 +3,16 @@ package io.hotpair.transport;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** Finds the addresses of a host; may take as long as a name server does. */
+/** Resolves host names. A lookup may block for as long as the name server takes. */
 @FunctionalInterface
 interface HostLookup {
-  /** Those of the system: its hosts file, name servers and so on. */
+  /** Uses the system's resolver, including its hosts file and name servers. */
   HostLookup SYSTEM = UncachedHostLookup::addressesOf;
 
   /**
-   * Finds them.
+   * Returns at least one address of a host.
    *
-   * @param name of the host.
-   * @return at least one.
-   * @throws UnknownHostException if there is none.
+   * @throws UnknownHostException if the host has no address.
    */
   InetAddress[] addressesOf(String name) throws UnknownHostException;
 }

@@ -2,7 +2,7 @@ package io.hotpair.transport;
 
 import io.aeron.exceptions.AeronEvent;
 
-/** A host of the topology is not known, or has a new address. */
+/** Reports that a host of the topology cannot be resolved, or has a new address. */
 public final class HostNameEvent extends AeronEvent {
   private static final long serialVersionUID = 1L;
 
@@ -17,18 +17,18 @@ public final class HostNameEvent extends AeronEvent {
     this.isKnown = isKnown;
   }
 
-  /** Without the category that Aeron puts before it. */
+  /** Returns the message without Aeron's category prefix. */
   @Override
   public String getMessage() {
     return text;
   }
 
-  /** Name of the host. */
+  /** Returns the host's name. */
   public String host() {
     return host;
   }
 
-  /** Whether it has an address. */
+  /** Returns whether the host now has an address. */
   public boolean isKnown() {
     return isKnown;
   }

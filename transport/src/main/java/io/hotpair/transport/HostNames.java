@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * Resolves host names for an embedded driver. While a destination is silent, the threads that carry
- * traffic resolve its name again and again. They get the last known address at once, and a
- * background thread asks the system, so that a later call returns the new address.
+ * Resolves host names for an embedded driver. While a destination is silent, the driver's threads
+ * resolve its name repeatedly. They get the last known address immediately. A background thread
+ * performs the real lookup, so that a later call returns the new address.
  */
 final class HostNames implements NameResolverAgent {
   /** The local address of a socket that sends to both IPv6 and IPv4 hosts. */
@@ -62,11 +62,10 @@ final class HostNames implements NameResolverAgent {
   }
 
   /**
-   * Creates it.
+   * Creates a resolver.
    *
-   * @param lookup asks the system.
-   * @param lookupIntervalNs the least time between two lookups of a name.
-   * @param told of hosts that are not known, and of new addresses; each once.
+   * @param lookupIntervalNs the minimum time between two lookups of a name.
+   * @param told receives one event when a host cannot be resolved, and one for each new address.
    */
   HostNames(HostLookup lookup, long lookupIntervalNs, ErrorHandler told) {
     this.lookupIntervalNs = lookupIntervalNs;
@@ -134,7 +133,7 @@ final class HostNames implements NameResolverAgent {
         host.address = now;
       }
     } catch (UnknownHostException e) {
-      // Its last address stays: names of hosts that are down are gone in some networks.
+      // Keep the last address. Some networks remove the name of a host while the host is down.
     }
     if (host.address == null && !host.isUnknownTold) {
       host.isUnknownTold = true;
@@ -147,7 +146,7 @@ final class HostNames implements NameResolverAgent {
     }
   }
 
-  /** One of several addresses stays as long as it is among them. */
+  /** Chooses an address, and prefers the previous address while the host still has it. */
   private InetAddress choose(List<InetAddress> all, InetAddress former) {
     if (former != null && all.contains(former)) {
       return former;
@@ -158,7 +157,10 @@ final class HostNames implements NameResolverAgent {
         .orElse(null);
   }
 
-  /** Aeron's own words for a host that is still not known, every 5 s. */
+  /**
+   * Returns whether an error is Aeron's own report of an unresolved host, which Aeron repeats every
+   * 5 s.
+   */
   static boolean isRepetition(Throwable error) {
     return String.valueOf(error.getMessage()).contains("could not re-resolve");
   }

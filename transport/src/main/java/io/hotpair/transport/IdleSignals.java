@@ -14,33 +14,40 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Spares what the idle streams of clients say again and again. Aeron has one pace for all streams,
- * here that of the nodes: 33 heartbeats and reports a second between a client and a node, which is
- * a core's work for a crowd. So a socket sends the same signal three times, in case one is lost,
- * and then once a second, if the other end says that it waits so long: an external driver does not.
+ * Suppresses repeated heartbeats and status messages on idle client streams.
  *
- * <p>Heartbeats of clients keep their pace. A node that has fallen too far behind a client hears it
- * again only when it has given the stream up, which must be soon.
+ * <p>Aeron uses one rate for all streams, and Hotpair tunes that rate for the nodes. A client and a
+ * node would exchange 33 such frames a second, which costs a whole core with very many clients. A
+ * socket therefore sends an unchanged frame three times, to tolerate loss, and then only once a
+ * second. It does so only if the peer has flagged that it uses the longer timeout. An external
+ * driver does not set the flag.
  *
- * <p>One for each socket, on its thread; allocates once for each stream.
+ * <p>Heartbeats from clients keep the normal rate. A node that has fallen too far behind a client
+ * recovers only after the stream has timed out, so that timeout must stay short.
+ *
+ * <p>Each socket has one instance, which is used on the socket's thread. It allocates once for each
+ * stream.
  */
 final class IdleSignals {
   static final int REPEATS = 3;
   static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Two in a row may be lost. */
+  /** Tolerates the loss of two consecutive frames. */
   static final long TIMEOUT_NS = 3 * INTERVAL_NS + INTERVAL_NS / 2;
 
-  /** Among the flags of a heartbeat or a report, where Aeron has none: its sender waits so long. */
+  /**
+   * Marks a heartbeat or status message whose sender uses {@link #TIMEOUT_NS}. Aeron does not use
+   * this flag bit.
+   */
   private static final byte PATIENT = 0x01;
 
-  /** More than a socket has at a time. */
+  /** Exceeds the number of streams that a socket has at any one time. */
   private static final int MOST_STREAMS = 1 << 14;
 
   private static final int REPORT_TERM_ID_OFFSET = 16;
   private static final int REPORT_TERM_OFFSET_OFFSET = 20;
 
-  /** What was sent last about a stream whose other end is patient. */
+  /** The last frame sent for a stream whose peer uses the longer timeout. */
   private static final class Signal {
     private long position;
     private byte flags;
@@ -56,8 +63,9 @@ final class IdleSignals {
   }
 
   /**
-   * Has a driver wait for the spared signals. Aeron takes a stream's time-out from the context when
-   * it makes the stream, just after it has asked these suppliers, on the same thread.
+   * Configures a driver to use the longer timeout for client streams. Aeron reads a new stream's
+   * timeout from the context immediately after calling these suppliers, on the same thread. The
+   * suppliers can therefore set the timeout for each stream.
    */
   static MediaDriver.Context awaitedBy(MediaDriver.Context driver) {
     long livenessNs = driver.imageLivenessTimeoutNs();
@@ -96,7 +104,7 @@ final class IdleSignals {
     return isSpared ? Math.max(TIMEOUT_NS, usualNs) : usualNs;
   }
 
-  /** A receiver's report, or a sender's heartbeat, has come to this socket. */
+  /** Handles a status message or a heartbeat that this socket has received. */
   void onHeard(int sessionId, int streamId, short flags) {
     if (!isOfClient(streamId)) {
       return;
@@ -106,13 +114,16 @@ final class IdleSignals {
       signals.remove(stream);
     } else if (!signals.containsKey(stream)) {
       if (signals.size() == MOST_STREAMS) {
-        signals.clear(); // most of them are long gone
+        signals.clear(); // most of these streams ended long ago
       }
       signals.put(stream, new Signal());
     }
   }
 
-  /** Whether a frame need not be sent; if it is a signal, it says that this end is patient. */
+  /**
+   * Returns whether a frame can be suppressed. Also flags the heartbeats and status messages of
+   * client streams, to show that this side uses the longer timeout.
+   */
   boolean isSpared(ByteBuffer frame) {
     int at = frame.position();
     int type = frame.get(at + HeaderFlyweight.TYPE_FIELD_OFFSET);

@@ -9,21 +9,26 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 
 /**
- * The parameters and frame boundaries of one stream that a socket receives.
+ * Tracks the parameters and frame boundaries of one stream that a socket receives.
  *
- * <p>Well-formed datagrams are not enough. Aeron copies each one to the term offset that it states,
- * so a sender can overlap two of them and make a subscriber read payload bytes as a frame header.
- * This class remembers which slots of the last term length hold payload, and refuses a frame that
- * begins or ends at one of them. A retransmission has the original's boundaries, and passes.
+ * <p>Validating each datagram alone is not enough. Aeron copies a datagram to the term offset in
+ * its header. A sender could therefore overlap two datagrams, and make a subscriber read payload
+ * bytes as a frame header. This class records which slots in the last term length hold payload, and
+ * refuses a frame that begins or ends at such a slot. A retransmission passes, because it has the
+ * same boundaries as the original.
  *
- * <p>Receiver thread only. Allocates one bit for each 32-byte slot of a term, with the first data.
+ * <p>Use it only on the receiver thread. When the first data arrives, it allocates one bit for each
+ * 32-byte slot of a term.
  */
 final class InboundStream {
   private final int initialTermId;
   private final int termLength;
   private final int mtuLength;
 
-  /** Indexed by slot in the term; valid for the term length before {@link #highWaterMark}. */
+  /**
+   * One bit for each slot of a term. The bits describe the last term length of data before {@link
+   * #highWaterMark}.
+   */
   private BitSet payloadSlots;
 
   private long highWaterMark;
@@ -38,19 +43,22 @@ final class InboundStream {
     highWaterMark = position(setup.activeTermId(), setup.termOffset());
   }
 
-  /** Whether a further setup frame describes the same stream. */
+  /** Returns whether another setup frame has this stream's parameters. */
   boolean matches(SetupFlyweight setup) {
     return setup.initialTermId() == initialTermId
         && setup.termLength() == termLength
         && setup.mtuLength() == mtuLength;
   }
 
-  /** The highest position that the driver has received or has been told of. */
+  /**
+   * Returns the highest position that the driver has received data for, or that the sender has
+   * announced.
+   */
   long highWaterMark() {
     return highWaterMark;
   }
 
-  /** The stream position at which a datagram of data begins. */
+  /** Returns the stream position at which a data datagram begins. */
   long position(ByteBuffer datagram) {
     return position(
         LifeFrame.intAt(datagram, DataHeaderFlyweight.TERM_ID_FIELD_OFFSET), termOffset(datagram));
@@ -61,7 +69,10 @@ final class InboundStream {
     return (long) termCount * termLength + termOffset;
   }
 
-  /** Makes a setup frame join the stream at the given position, unless it states a later one. */
+  /**
+   * Rewrites a setup frame so that the receiver joins at the given position, unless the frame
+   * already has a later position.
+   */
   void joinNoEarlierThan(long position, SetupFlyweight setup) {
     long termCount = position / termLength;
     if (position > position(setup.activeTermId(), setup.termOffset())
@@ -71,7 +82,10 @@ final class InboundStream {
     }
   }
 
-  /** Whether a datagram of data that has passed {@link DatagramCheck} fits into this stream. */
+  /**
+   * Returns whether a data datagram is consistent with this stream. The datagram must have passed
+   * {@link DatagramCheck}.
+   */
   boolean fits(ByteBuffer datagram) {
     int length = datagram.position();
     int termOffset = termOffset(datagram);
@@ -96,7 +110,7 @@ final class InboundStream {
     return true;
   }
 
-  /** Records a datagram that {@link #fits} and that the driver has taken. */
+  /** Records a datagram that {@link #fits} and that the driver has accepted. */
   void onReceived(ByteBuffer datagram) {
     if (payloadSlots == null) {
       payloadSlots = new BitSet(termLength / FRAME_ALIGNMENT);
@@ -114,7 +128,7 @@ final class InboundStream {
     }
   }
 
-  /** Forgets the previous term's use of the slots up to a position. */
+  /** Advances the high-water mark, and clears the slots that still describe the previous term. */
   private void advanceTo(long position) {
     if (position <= highWaterMark) {
       return;
@@ -140,7 +154,7 @@ final class InboundStream {
     return (int) (position & (termLength - 1)) / FRAME_ALIGNMENT;
   }
 
-  /** A heartbeat states a position but carries nothing. */
+  /** Returns the length of a datagram's data. A heartbeat has a position but no data. */
   private static int dataLength(ByteBuffer datagram) {
     return LifeFrame.intAt(datagram, 0) == 0 ? 0 : datagram.position();
   }

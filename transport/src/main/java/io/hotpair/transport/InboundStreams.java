@@ -7,11 +7,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The streams of one socket for which the driver may have an image. An entry outlives its image, so
- * data of a stream without an entry is never stored. Receiver thread only.
+ * Tracks the streams of one socket for which the driver may have an image. An entry outlives its
+ * image, so the driver never stores data for a stream without an entry. Use it only on the receiver
+ * thread.
  */
 final class InboundStreams {
-  /** More than the driver has counters for. */
+  /** Exceeds the number of streams for which the driver has counters. */
   static final int MAX_STREAMS = 8192;
 
   /** Well above the longest time for which the driver keeps the image of a silent sender. */

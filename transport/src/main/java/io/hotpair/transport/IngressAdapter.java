@@ -19,12 +19,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Turns frames from clients into calls. A frame that is not exactly as it must be is counted and
- * dropped. Polling thread only; allocates only when a session opens.
+ * Decodes client messages and calls an {@link IngressHandler}. Invalid frames are counted and
+ * dropped. Use it only on the polling thread. It allocates only when a session opens.
  */
 public final class IngressAdapter implements ControlledFragmentHandler {
 
-  /** Longer than any channel that a client has reason to give. */
+  /** Exceeds the length of any legitimate response channel. */
   private static final int MAX_CHANNEL_LENGTH = 512;
 
   /** Far longer than any stream or cluster name. Nodes quote an unknown name in their answer. */
@@ -33,7 +33,8 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private static final int FOLLOW_TEXTS = 3;
 
   /**
-   * Stands for a stream whose signer is no longer known: it must not pass for the cluster's key.
+   * Marks a stream whose signer is no longer known. Null cannot be used, because null means the
+   * cluster's key.
    */
   private static final KnownClient NOBODY = new KnownClient("", List.of(), List.of());
 
@@ -43,10 +44,10 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private final FrameCheck check;
   private final Reassembly reassembly;
 
-  /** Null where no clients have keys of their own. */
+  /** Null unless clients have their own keys. */
   private final Speakers speakers;
 
-  /** Who says what is in hand, if that client has a key of its own. */
+  /** The sender of the current message, or null if the sender uses the cluster's key. */
   private KnownClient speaker;
 
   private final ExpandableArrayBuffer named = new ExpandableArrayBuffer();
@@ -60,23 +61,19 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   private final SessionCloseDecoder sessionClose = new SessionCloseDecoder();
 
   /**
-   * Creates it.
+   * Creates an adapter.
    *
-   * @param handler that hears the messages.
-   * @param rejections that counts what is refused.
-   * @param cluster of the process.
+   * @param rejections counts the invalid frames.
+   * @param cluster the id of this process's cluster.
    */
   public IngressAdapter(IngressHandler handler, FrameRejections rejections, ClusterId cluster) {
     this(handler, rejections, cluster, null);
   }
 
   /**
-   * Creates it where clients may have keys of their own.
+   * Creates an adapter for a cluster whose clients may have their own keys.
    *
-   * @param handler that hears the messages.
-   * @param rejections that counts what is refused.
-   * @param cluster of the process.
-   * @param speakers who has signed what; null where no client has a key of its own.
+   * @param speakers the owners of the ingress streams, or null if no client has its own key.
    */
   IngressAdapter(
       IngressHandler handler, FrameRejections rejections, ClusterId cluster, Speakers speakers) {
@@ -111,12 +108,18 @@ public final class IngressAdapter implements ControlledFragmentHandler {
     return Action.CONTINUE;
   }
 
-  /** Streams in shared memory pass no socket, so they have no signer. */
+  /**
+   * Returns whether a stream uses shared memory. Such a stream passes no socket, so it has no
+   * signer.
+   */
   private static boolean isLocal(Image image) {
     return CommonContext.IPC_CHANNEL.equals(image.sourceIdentity());
   }
 
-  /** Who does not know its cluster yet may look for it, and leave it again. */
+  /**
+   * Returns whether a client may send this message before it knows the cluster id. Such a client
+   * may only open a session, close a session or subscribe.
+   */
   private boolean isForAnyCluster(DirectBuffer buffer, int offset, int length, Header header) {
     int templateId = check.templateOf(buffer, offset, length);
     if (templateId == SessionOpenDecoder.TEMPLATE_ID
@@ -130,7 +133,10 @@ public final class IngressAdapter implements ControlledFragmentHandler {
     return false;
   }
 
-  /** Each message begins with the id of a session or a follower. */
+  /**
+   * Checks that a client with its own key uses only its own ids. Every message begins with a
+   * session id or a subscriber id.
+   */
   private Action onMessage(DirectBuffer buffer, int offset, int length) {
     int id = offset + FrameCheck.HEADER_LENGTH;
     if (speaker != null
@@ -143,12 +149,9 @@ public final class IngressAdapter implements ControlledFragmentHandler {
   }
 
   /**
-   * Takes one whole frame.
+   * Validates and decodes one complete frame.
    *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return ABORT if the handler has no room, else CONTINUE.
+   * @return ABORT if the handler is back-pressured, otherwise CONTINUE.
    */
   public Action onFrame(DirectBuffer buffer, int offset, int length) {
     int templateId = check.templateOf(buffer, offset, length);
@@ -314,19 +317,26 @@ public final class IngressAdapter implements ControlledFragmentHandler {
     return check.field(isInRange);
   }
 
-  /** A client with its own key must not add channel parameters: one of them selects the key. */
+  /**
+   * Returns whether the sender may use this response channel. A client with its own key must not
+   * add channel parameters, because a parameter selects the signing key.
+   */
   private boolean mayState(String channel) {
     return speaker == null || channel.indexOf('|') < 0;
   }
 
   /**
-   * What nodes are to know a channel by, whose client has a key of its own; see {@link Channels}.
+   * Returns the channel parameter that names the current client, or an empty string if the client
+   * uses the cluster's key. {@link Channels} reads this parameter.
    */
   private String signature() {
     return speaker == null ? "" : "|" + CommonContext.ALIAS_PARAM_NAME + "=" + speaker.name();
   }
 
-  /** Copies a valid Follow message to {@link #named}, with the signature after its channel. */
+  /**
+   * Copies a valid Follow message to {@link #named}, and appends the client's name parameter to its
+   * channel.
+   */
   private void copyWithSignature(DirectBuffer buffer, int offset, int length, String signature) {
     int channelStart = check.dataOffset(0);
     int channelLength = check.dataLength(buffer, offset);

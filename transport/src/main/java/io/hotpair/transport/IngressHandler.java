@@ -4,9 +4,9 @@ import io.hotpair.transport.sbe.FollowDecoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Hears clients. Each method is called on the polling thread and returns true if the message was
- * taken or is not wanted; false if there is no room: the same message comes again at the next poll,
- * and nothing of that client behind it before.
+ * Receives client messages. Each method is called on the polling thread, and returns true if it
+ * consumed or ignored the message. A method returns false to apply back pressure. The same message
+ * is then delivered again at the next poll, before any later message from that client.
  */
 public interface IngressHandler {
   /**
@@ -16,31 +16,29 @@ public interface IngressHandler {
   long PROBE = 0;
 
   /**
-   * In place of the sequence that the state must have reached: the question gets a sequence of its
-   * own, as operations do. No state ever reaches this one, so a node that does not know better is
-   * silent.
+   * A special value of a query's {@code atLeast} field. It requests that the query be sequenced
+   * like an operation. No state ever reaches this sequence number, so a node that does not support
+   * the value never responds.
    */
   long SEQUENCED = Long.MAX_VALUE;
 
   /**
-   * A client opens a session, or asks again.
+   * Handles a request to open a session. The client may repeat the request.
    *
-   * @param sessionId that the client chose.
-   * @param responseStreamId on which it hears answers.
-   * @param responseChannel on which it hears answers, as the client gave it: see {@link
+   * @param sessionId the id that the client chose.
+   * @param responseChannel the client's channel for answers, to pass to {@link
    *     NodeTransport#openAnswers}.
-   * @return whether it was taken.
+   * @return false to receive the message again.
    */
   boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel);
 
   /**
-   * A client opens a session, or asks again, and says which cluster it looks for.
+   * Handles a request to open a session with a named cluster. The client may repeat the request.
+   * The default implementation ignores the cluster name.
    *
-   * @param sessionId that the client chose.
-   * @param responseStreamId on which it hears answers.
-   * @param responseChannel on which it hears answers.
-   * @param clusterName that it looks for; empty if any is right. By default nobody asks.
-   * @return whether it was taken.
+   * @param sessionId the id that the client chose.
+   * @param clusterName the cluster that the client wants, or an empty string for any cluster.
+   * @return false to receive the message again.
    */
   default boolean onSessionOpen(
       long sessionId, int responseStreamId, String responseChannel, String clusterName) {
@@ -48,28 +46,23 @@ public interface IngressHandler {
   }
 
   /**
-   * A client offers an operation, or offers it again.
+   * Handles an operation, which may be a retry.
    *
-   * @param sessionId of the session.
-   * @param clientSequence 1, 2, 3, ... within the session.
-   * @param buffer that holds the operation; valid during the call.
-   * @param offset where the operation begins.
-   * @param length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
-   * @return whether it was taken.
+   * @param clientSequence the operation's number within the session, starting at 1.
+   * @param buffer the buffer that contains the operation. It is valid only during the call.
+   * @param length the length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
+   * @return false to receive the message again.
    */
   boolean onOffer(long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length);
 
   /**
-   * A client asks something that changes nothing.
+   * Handles a read-only query. The default implementation ignores the query.
    *
-   * @param sessionId of the session.
-   * @param number of the question within the session.
-   * @param atLeast sequence that the state must have reached, or {@link #SEQUENCED}.
-   * @param isAgain whether nobody has answered in time.
-   * @param buffer that holds it; valid during the call.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return whether it was taken. By default nobody answers.
+   * @param number the query's number within the session.
+   * @param atLeast the sequence number that the state must have reached, or {@link #SEQUENCED}.
+   * @param isAgain true if the client is retrying after a timeout.
+   * @param buffer the buffer that contains the query. It is valid only during the call.
+   * @return false to receive the message again.
    */
   default boolean onQuery(
       long sessionId,
@@ -83,63 +76,59 @@ public interface IngressHandler {
   }
 
   /**
-   * A client opens, resumes or releases the durable name of its session. It repeats the request
-   * until it gets a reply.
+   * Handles a request to open, resume or release the durable name of a session. The client repeats
+   * the request until it gets a response. The default implementation ignores the request.
    *
-   * @param sessionId of the session.
-   * @param buffer that holds the request, which the handler must validate; valid during the call.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return whether it was taken. By default it is ignored.
+   * @param buffer the buffer that contains the request, which the handler must validate. It is
+   *     valid only during the call.
+   * @return false to receive the message again.
    */
   default boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     return true;
   }
 
   /**
-   * A client is still there.
+   * Handles a client's keep-alive message.
    *
-   * @param sessionId of the session.
-   * @return whether it was taken.
+   * @return false to receive the message again.
    */
   boolean onKeepAlive(long sessionId);
 
   /**
-   * A client has answers.
+   * Handles a client's acknowledgement of answers. The default implementation ignores the message.
    *
-   * @param sessionId of the session.
-   * @param clientSequence up to which it has all.
-   * @param nodeId whose answer was the first, last of all.
-   * @return whether it was taken. By default nobody wants to know.
+   * @param clientSequence the client has received all answers up to this number.
+   * @param nodeId the node that was first to deliver the most recent answer.
+   * @return false to receive the message again.
    */
   default boolean onAnswered(long sessionId, long clientSequence, int nodeId) {
     return true;
   }
 
   /**
-   * A client closes its session.
+   * Handles a request to close a session.
    *
-   * @param sessionId of the session.
-   * @return whether it was taken.
+   * @return false to receive the message again.
    */
   boolean onSessionClose(long sessionId);
 
   /**
-   * A client follows what an owner is told that it may not state.
+   * Handles a subscription to the outputs of an owner that the client is not authorized for. The
+   * default implementation sends no response.
    *
-   * @param follow what it says; valid during the call.
-   * @param why one sentence for it.
-   * @return whether it was taken. By default it is told nothing.
+   * @param follow a decoder that is valid only during the call.
+   * @param why the error message for the client.
+   * @return false to receive the message again.
    */
   default boolean onForbidden(FollowDecoder follow, String why) {
     return true;
   }
 
   /**
-   * Somebody follows what the service says unasked.
+   * Handles a subscriber's request for outputs. The default implementation ignores the request.
    *
-   * @param follow what it says; valid during the call.
-   * @return whether it was taken. By default nobody wants to know.
+   * @param follow a decoder that is valid only during the call.
+   * @return false to receive the message again.
    */
   default boolean onFollow(FollowDecoder follow) {
     return true;

@@ -14,7 +14,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends a client's messages to all nodes. One thread; offers allocate nothing. */
+/**
+ * Sends a client's messages to all nodes. Not thread-safe. Sending an operation does not allocate.
+ */
 public final class IngressPublisher implements AutoCloseable {
   private static final int OFFER_PREFIX_LENGTH =
       MessageHeaderEncoder.ENCODED_LENGTH
@@ -41,20 +43,14 @@ public final class IngressPublisher implements AutoCloseable {
   private final SessionCloseEncoder sessionClose = new SessionCloseEncoder();
 
   /**
-   * Creates it.
-   *
-   * @param publication of the ingress stream; closed with this.
-   * @param cluster of the sender.
+   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
+   * closed.
    */
   public IngressPublisher(ExclusivePublication publication, ClusterId cluster) {
     this(new PublicationSink(publication, cluster));
   }
 
-  /**
-   * Creates a publisher that writes to any sink.
-   *
-   * @param sink of the stream; closed with this publisher.
-   */
+  /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public IngressPublisher(FrameSink sink) {
     this.sink = sink;
   }
@@ -62,23 +58,19 @@ public final class IngressPublisher implements AutoCloseable {
   /**
    * Asks all nodes to open a session.
    *
-   * @param sessionId that the client chose.
-   * @param responseStreamId on which it hears answers.
-   * @param responseChannel on which it hears answers.
-   * @return whether it was sent.
+   * @param sessionId an id that the client has chosen.
+   * @param responseChannel the channel on which the client receives answers.
    */
   public SendResult sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     return sessionOpen(sessionId, responseStreamId, responseChannel, "");
   }
 
   /**
-   * Asks the nodes of a cluster to open a session.
+   * Asks the nodes of a named cluster to open a session.
    *
-   * @param sessionId that the client chose.
-   * @param responseStreamId on which it hears answers.
-   * @param responseChannel on which it hears answers.
-   * @param clusterName that it looks for; empty for any.
-   * @return whether it was sent.
+   * @param sessionId an id that the client has chosen.
+   * @param responseChannel the channel on which the client receives answers.
+   * @param clusterName the cluster's name, or an empty string for any cluster.
    */
   public SendResult sessionOpen(
       long sessionId, int responseStreamId, String responseChannel, String clusterName) {
@@ -92,11 +84,9 @@ public final class IngressPublisher implements AutoCloseable {
   }
 
   /**
-   * Sends a request about the durable name of a session to all nodes.
+   * Sends a request about the durable name of an open session to all nodes.
    *
-   * @param sessionId of an open session.
-   * @param request a buffer that the encoded request fills exactly.
-   * @return whether it was sent.
+   * @param request a buffer that contains exactly the encoded request.
    */
   public SendResult sessionName(long sessionId, DirectBuffer request) {
     sessionName
@@ -107,14 +97,10 @@ public final class IngressPublisher implements AutoCloseable {
   }
 
   /**
-   * Offers an operation to all nodes.
+   * Sends an operation to all nodes.
    *
-   * @param sessionId of the session.
-   * @param clientSequence 1, 2, 3, ... within the session.
-   * @param operation buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
-   * @return whether it was sent.
+   * @param clientSequence the operation's number within the session, starting at 1.
+   * @param length the length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
    * @throws IllegalArgumentException if the operation is too long.
    */
   public SendResult offer(
@@ -126,16 +112,15 @@ public final class IngressPublisher implements AutoCloseable {
   }
 
   /**
-   * Asks all nodes something that changes nothing.
+   * Sends a read-only query to all nodes.
    *
-   * @param sessionId of the session.
-   * @param number 1, 2, 3, ... within the session.
-   * @param atLeast sequence that the state must have reached, or {@link IngressHandler#SEQUENCED}.
-   * @param isAgain whether nobody has answered in time.
-   * @param query buffer that holds it, from index 0 on.
-   * @param length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
-   * @return whether it was sent.
-   * @throws IllegalArgumentException if it is too long.
+   * @param number the query's number within the session, starting at 1.
+   * @param atLeast the sequence number that the state must have reached, or {@link
+   *     IngressHandler#SEQUENCED}.
+   * @param isAgain true if this is a retry after a timeout.
+   * @param query the buffer that contains the query, starting at index 0.
+   * @param length the length in bytes, up to {@link Topology#MAX_PAYLOAD_LENGTH}.
+   * @throws IllegalArgumentException if the query is too long.
    */
   public SendResult query(
       long sessionId, long number, long atLeast, boolean isAgain, DirectBuffer query, int length) {
@@ -150,50 +135,39 @@ public final class IngressPublisher implements AutoCloseable {
     return sink.offer(queryPrefix, QUERY_PREFIX_LENGTH, query, 0, length);
   }
 
-  /**
-   * Where the stream is.
-   *
-   * @return bytes that were sent, with their headers.
-   */
+  /** Returns the stream's position, which is the number of bytes sent including headers. */
   public long position() {
     return sink.position();
   }
 
   /**
-   * How far the stream may be ahead of a node that is to miss nothing. The fastest node sets the
-   * pace. What another one has lost meanwhile is sent again while it is in the last half of a term;
-   * later, that node is deaf for a second. A message, which fills an eighth of a term at most, goes
-   * on top.
+   * Returns how many bytes the stream may run ahead of a slow node without that node losing data.
    *
-   * @return bytes.
+   * <p>Flow control follows the fastest node. Data can be retransmitted to a slower node only while
+   * it is within half a term of the sender's position. A node that falls further behind receives
+   * nothing for a second. The result is half a term minus room for one message, which fills at most
+   * an eighth of a term.
    */
   public long reach() {
     return sink.termLength() * 3L / 8;
   }
 
-  /** Longest operation that can be sent, in bytes. */
+  /** Returns the maximum length of an operation in bytes. */
   int maxLength() {
     return DriverSettings.maxMessageLength(sink.termLength()) - OFFER_PREFIX_LENGTH;
   }
 
-  /**
-   * Tells all nodes that the client is still there.
-   *
-   * @param sessionId of the session.
-   * @return whether it was sent.
-   */
+  /** Sends a session's keep-alive message to all nodes. */
   public SendResult keepAlive(long sessionId) {
     keepAlive.wrapAndApplyHeader(scratch, 0, header).sessionId(sessionId);
     return send(keepAlive.encodedLength());
   }
 
   /**
-   * Tells all nodes that the client has answers.
+   * Acknowledges answers to all nodes.
    *
-   * @param sessionId of the session.
-   * @param clientSequence up to which it has all.
-   * @param nodeId whose answer was the first, last of all.
-   * @return whether it was sent.
+   * @param clientSequence the client has received all answers up to this number.
+   * @param nodeId the node that was first to deliver the most recent answer.
    */
   public SendResult answered(long sessionId, long clientSequence, int nodeId) {
     answered
@@ -204,31 +178,21 @@ public final class IngressPublisher implements AutoCloseable {
     return send(answered.encodedLength());
   }
 
-  /**
-   * Tells all nodes that the session is over.
-   *
-   * @param sessionId of the session.
-   * @return whether it was sent.
-   */
+  /** Asks all nodes to close a session. */
   public SendResult sessionClose(long sessionId) {
     sessionClose.wrapAndApplyHeader(scratch, 0, header).sessionId(sessionId);
     return send(sessionClose.encodedLength());
   }
 
   /**
-   * Begins to say where a follower is.
-   *
-   * @return to be filled, then {@link #follow}.
+   * Begins a Follow message, which carries a subscriber's position. Fill in the returned encoder
+   * and then call {@link #follow}.
    */
   public FollowEncoder beginFollow() {
     return follow.wrapAndApplyHeader(scratch, 0, header);
   }
 
-  /**
-   * Says to all nodes what was filled into {@link #beginFollow}.
-   *
-   * @return whether it was sent.
-   */
+  /** Sends the message from {@link #beginFollow} to all nodes. */
   public SendResult follow() {
     return send(follow.encodedLength());
   }

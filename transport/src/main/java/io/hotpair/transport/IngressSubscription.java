@@ -9,9 +9,9 @@ import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 
 /**
- * Hears clients, or does not. A node that hears them again joins their streams where they are now,
- * instead of what it missed, which the clients would have to send again. Neither way waits for the
- * driver. One thread.
+ * A node's ingress subscription, which can be closed and reopened without waiting for the driver.
+ * After reopening, the node joins each client's stream at its current position. The node skips the
+ * data that it missed, so clients need not retransmit that data. Not thread-safe.
  */
 final class IngressSubscription implements AutoCloseable {
   private final Aeron aeron;
@@ -21,9 +21,9 @@ final class IngressSubscription implements AutoCloseable {
   private long openingId = Aeron.NULL_VALUE;
 
   /**
-   * Creates it, open.
+   * Wraps a subscription that is already open.
    *
-   * @param first that was opened with the same channel, stream and handler.
+   * @param first a subscription that was opened with the same channel, stream id and image handler.
    */
   IngressSubscription(Aeron aeron, ChannelSpec spec, Reassembly reassembly, Subscription first) {
     this.aeron = aeron;
@@ -68,7 +68,7 @@ final class IngressSubscription implements AutoCloseable {
       if (e.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE) {
         throw Opener.refused("subscription", spec, e);
       }
-      // A driver with threads of its own is still closing the socket that was in use before.
+      // A driver with its own threads may still be closing the previous socket. Try again.
       open();
       return false;
     } catch (AeronException e) {

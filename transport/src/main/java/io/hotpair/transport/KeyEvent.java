@@ -2,7 +2,10 @@ package io.hotpair.transport;
 
 import io.aeron.exceptions.AeronEvent;
 
-/** Somebody on the network is not heard for want of the right key; or has been silent since. */
+/**
+ * Reports the start or end of a key problem: a sender with a missing or wrong key, or an unreadable
+ * key file.
+ */
 public final class KeyEvent extends AeronEvent {
   private static final long serialVersionUID = 1L;
 
@@ -17,23 +20,26 @@ public final class KeyEvent extends AeronEvent {
     this.isOver = isOver;
   }
 
-  /** Without the category that Aeron puts before it. */
+  /** Returns the message without Aeron's category prefix. */
   @Override
   public String getMessage() {
     return text;
   }
 
-  /** What it is about, the same when that has ended. */
+  /**
+   * Returns an identifier of the problem. The events for the start and the end of a problem have
+   * the same identifier.
+   */
   public String subject() {
     return subject;
   }
 
-  /** Whether the event is about an unreadable key file, and not about a sender. */
+  /** Returns whether the event is about an unreadable key file rather than a sender. */
   public boolean isAboutFile() {
     return subject.equals(DriverKeys.UNREADABLE);
   }
 
-  /** Whether it has ended. */
+  /** Returns whether the problem has ended. */
   public boolean isOver() {
     return isOver;
   }

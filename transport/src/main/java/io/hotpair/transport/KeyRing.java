@@ -3,23 +3,19 @@ package io.hotpair.transport;
 import java.util.List;
 
 /**
- * The keys of a process: the first one signs what it sends, and all are accepted, so that processes
- * can change keys one by one. Any thread.
+ * The keys of a process. The first key signs outgoing datagrams. All keys are accepted on incoming
+ * datagrams, so keys can be rotated one process at a time. Thread-safe.
  */
 public final class KeyRing {
   private volatile WireKey[] keys;
   private volatile KnownClients clients = KnownClients.NONE;
 
-  /**
-   * Creates it.
-   *
-   * @param keys one or more.
-   */
+  /** Creates a key ring with at least one key. */
   public KeyRing(List<WireKey> keys) {
     set(keys);
   }
 
-  /** Has others from now on. */
+  /** Replaces the keys. */
   public void set(List<WireKey> next) {
     if (next.isEmpty()) {
       throw new IllegalArgumentException("a key ring without a key");
@@ -27,7 +23,7 @@ public final class KeyRing {
     keys = next.toArray(WireKey[]::new);
   }
 
-  /** Accepts other clients with keys of their own from now on. */
+  /** Replaces the list of clients that have their own keys. */
   void setClients(List<KnownClient> next) {
     clients = new KnownClients(next);
   }
@@ -36,17 +32,17 @@ public final class KeyRing {
     return clients;
   }
 
-  /** All that are accepted, the one that signs first. */
+  /** Returns all accepted keys, starting with the signing key. */
   public List<WireKey> keys() {
     return List.of(keys);
   }
 
-  /** The one that signs. */
+  /** Returns the signing key. */
   public WireKey signing() {
     return keys[0];
   }
 
-  /** The one with an id; null if it is not accepted. */
+  /** Returns the accepted key with the given id, or null if there is none. */
   public WireKey find(long id) {
     for (WireKey key : keys) {
       if (key.id() == id) {

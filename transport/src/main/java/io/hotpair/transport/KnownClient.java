@@ -4,26 +4,22 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * A client that has a key of its own: it is heard as a client only, in sessions of its own, and for
- * the owners that it may state. Immutable.
+ * A client that has its own key. The key is valid only for client messages, for the client's own
+ * sessions, and for the owners listed here. Immutable.
  *
- * <p>The ids of its sessions begin with a number that follows from its name, which its own key file
- * says. So every node knows whose they are, whatever it has heard so far.
+ * <p>The client's session ids begin with a prefix derived from the name in its key file. Every node
+ * can therefore tell which client a session belongs to, without having seen the session open.
  *
- * @param name of the client.
- * @param keys that it signs with; nodes sign what they tell it with the first one.
- * @param owners that it may state.
+ * @param name the client's name.
+ * @param keys the keys that the client may sign with. Nodes use the first key to sign datagrams to
+ *     the client.
+ * @param owners the owner ids that the client may claim.
  */
 public record KnownClient(String name, List<WireKey> keys, List<Owners> owners) {
-  /** Of an id, the part that is chance. */
+  /** The number of random low bits in a session id. */
   private static final int RANDOM_BITS = 39;
 
-  /**
-   * Some of the owners that the service knows.
-   *
-   * @param first of them.
-   * @param last of them.
-   */
+  /** An inclusive range of the service's owner ids. */
   public record Owners(long first, long last) {}
 
   /** Copies the lists. */
@@ -32,13 +28,15 @@ public record KnownClient(String name, List<WireKey> keys, List<Owners> owners) 
     owners = List.copyOf(owners);
   }
 
-  /** What the ids of a client's sessions begin with: no two clients may have the same. */
+  /** Returns the prefix of a client's session ids. No two clients may have the same prefix. */
   public static long idsOf(String name) {
     int mixed = name.hashCode() * 0x9E3779B9;
     return (long) (mixed >>> Byte.SIZE) << RANDOM_BITS;
   }
 
-  /** A new id for a session, or for a follower; any positive one for who has no name. */
+  /**
+   * Returns a new session id or subscriber id. If the name is empty, the id is any positive number.
+   */
   static long newId(String name) {
     long random = 1 + ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
     return name.isEmpty() ? random : idsOf(name) | (random >>> (Long.SIZE - 1 - RANDOM_BITS));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The clients with keys of their own. Immutable; looking one up allocates nothing. */
+/** The clients that have their own keys. Immutable. Lookups do not allocate. */
 final class KnownClients {
   static final KnownClients NONE = new KnownClients(List.of());
 

@@ -8,10 +8,13 @@ import java.nio.ByteOrder;
 import org.agrona.collections.Hashing;
 
 /**
- * A question of a receiver whether a stream's sender lives, or its answer: a frame with Aeron's
- * header, the ids of session and stream where a receiver's reports have them, and a number. An
- * answer also states the earliest term id and term offset at which the receiver may join the
- * stream; the answers of older builds lack these two fields.
+ * Encodes the challenge with which a receiver checks that a stream's sender is alive, and the
+ * sender's response.
+ *
+ * <p>Both frames consist of an Aeron header, a session id, a stream id and a nonce. The two ids
+ * have the same offsets as in a status message. A response also contains the earliest term id and
+ * term offset at which the receiver may join the stream. Responses from older builds lack these two
+ * fields.
  */
 final class LifeFrame {
   static final byte QUESTION = 'Q';
@@ -34,12 +37,12 @@ final class LifeFrame {
 
   private final ByteBuffer frame = ByteBuffer.allocateDirect(LENGTH_WITH_POSITION);
 
-  /** Encodes a question. The buffer is reused by the next call. */
+  /** Encodes a challenge. The next call reuses the buffer. */
   ByteBuffer question(int sessionId, int streamId, long number) {
     return encode(QUESTION, LENGTH, sessionId, streamId, number);
   }
 
-  /** Encodes the answer to a question. The buffer is reused by the next call. */
+  /** Encodes the response to a challenge. The next call reuses the buffer. */
   ByteBuffer answer(ByteBuffer question, int termId, int termOffset) {
     encode(ANSWER, LENGTH_WITH_POSITION, sessionId(question), streamId(question), number(question));
     INT.set(frame, TERM_ID_OFFSET, termId);
@@ -81,17 +84,20 @@ final class LifeFrame {
     return (int) INT.get(datagram, STREAM_OFFSET);
   }
 
-  /** Where a sender's introduction has it. */
+  /** Returns the session id of a setup frame or a data frame. */
   static int setupSessionId(ByteBuffer datagram) {
     return (int) INT.get(datagram, SESSION_OFFSET + Integer.BYTES);
   }
 
-  /** Where a sender's introduction has it. */
+  /** Returns the stream id of a setup frame or a data frame. */
   static int setupStreamId(ByteBuffer datagram) {
     return (int) INT.get(datagram, STREAM_OFFSET + Integer.BYTES);
   }
 
-  /** Session and stream in one, of this and of any report of a receiver. */
+  /**
+   * Returns the session id and stream id of a challenge, response, status message or NAK, packed
+   * into one key.
+   */
   static long stream(ByteBuffer datagram) {
     return Hashing.compoundKey(sessionId(datagram), streamId(datagram));
   }

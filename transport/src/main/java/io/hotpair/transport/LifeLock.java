@@ -11,13 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
 
 /**
- * A file that a process holds a lock on for as long as it lives, however it ends: proof of life for
- * everybody who sees the file, in whatever container.
+ * A file that a process keeps locked until it exits, even if it crashes. The lock proves that the
+ * process is alive to every process that can see the file, including processes in other containers.
  */
 final class LifeLock implements AutoCloseable {
   /*
-   * A POSIX lock belongs to the process, and closing any of the process's descriptors of the file lets it
-   * go. So a process must never look at one of its own, and only state of the whole process can tell.
+   * A POSIX lock belongs to the process, and closing any of the process's descriptors for the file
+   * releases the lock. A process must therefore never probe its own lock files. Tracking those
+   * files requires process-wide state.
    */
   private static final Set<Path> HELD_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
 
@@ -30,17 +31,17 @@ final class LifeLock implements AutoCloseable {
   }
 
   /**
-   * Makes the file and holds it.
+   * Creates and locks a file. If the file system does not support locks, the file is deleted again
+   * and the result holds no lock.
    *
-   * @param file that nobody else makes.
-   * @throws IOException if it cannot be made. Where the file system only knows no locks there is no
-   *     file, and this holds nothing.
+   * @param file a path that no other process creates.
+   * @throws IOException if the file cannot be created.
    */
   static LifeLock hold(Path file) throws IOException {
     HELD_BY_THIS_PROCESS.add(file);
     FileChannel channel = null;
     try {
-      do { // again, if somebody takes it for a left-over just now
+      do { // retry if another process is removing the file as stale
         CloseHelper.quietClose(channel);
         channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       } while (channel.tryLock() == null || !Files.exists(file));
@@ -57,12 +58,14 @@ final class LifeLock implements AutoCloseable {
   }
 
   /**
-   * Removes the file, and before it something else, if nobody holds it. Nothing happens where that
-   * cannot be told. One thread at a time: a process cannot lock a file twice, and several of its
-   * clients may start at once and find the same left-over.
+   * Runs a cleanup action and then deletes the lock file, if no process holds the lock. Does
+   * nothing if the state of the lock cannot be determined.
    *
-   * @param file to look at; it may be gone.
-   * @param removal of what the file stands for.
+   * <p>The method is synchronized because a process cannot lock a file twice, and several clients
+   * in one process may find the same stale file at once.
+   *
+   * @param file the lock file, which may no longer exist.
+   * @param removal deletes the resource that the lock protects.
    */
   static synchronized void removeIfFree(Path file, Runnable removal) {
     if (HELD_BY_THIS_PROCESS.contains(file)) {
@@ -75,7 +78,7 @@ final class LifeLock implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      // another process has removed it, or it is another user's
+      // Another process has removed the file, or the file belongs to another user.
     }
   }
 
@@ -85,7 +88,7 @@ final class LifeLock implements AutoCloseable {
       try {
         Files.deleteIfExists(file);
       } catch (IOException e) {
-        // the next process under the name removes it
+        // The next process with the same name removes the file.
       }
       CloseHelper.quietClose(channel);
       HELD_BY_THIS_PROCESS.remove(file);

@@ -15,7 +15,7 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 
-/** Settings of {@link MediaDriverLauncher}. One thread. */
+/** The settings of a {@link MediaDriverLauncher}. Not thread-safe. */
 public final class MediaDriverContext {
   String name = "process";
   Path baseDirectory = Path.of(CommonContext.getAeronDirectoryName()).toAbsolutePath().getParent();
@@ -33,36 +33,35 @@ public final class MediaDriverContext {
   /** Null without keys. */
   Supplier<List<WireKey>> keys;
 
-  /** Null where clients have the same. */
+  /** Null unless clients have their own keys. */
   Supplier<List<KnownClient>> knownClients;
 
-  /** The system's clock; tests set their own. */
+  /** Tests replace the system clock. */
   EpochClock systemClock = SystemEpochClock.INSTANCE;
 
-  /** Who knows where hosts are; tests have their own. */
+  /** Tests replace the host name resolver. */
   HostLookup hostLookup = HostLookup.SYSTEM;
 
-  /** Last word on the embedded driver's settings; tests inject losses with it. */
+  /** Is applied last to the embedded driver's settings. Tests use it to inject packet loss. */
   UnaryOperator<MediaDriver.Context> driverAdjustment = UnaryOperator.identity();
 
-  /** Last word on the client's settings; tests shorten its patience with it. */
+  /** Is applied last to the Aeron client's settings. Tests use it to shorten timeouts. */
   UnaryOperator<Aeron.Context> clientAdjustment = UnaryOperator.identity();
 
   /**
-   * Creates one with the defaults.
+   * Creates a context with the default settings.
    *
    * @throws TransportException if the class path has an unsupported version of Aeron.
    */
   public MediaDriverContext() {
-    // Not in the launcher: with another Aeron, that class may fail to link before it can check.
+    // The launcher cannot do this check, because that class may fail to link with another Aeron.
     SupportedAeron.require();
   }
 
   /**
-   * Sets the name of the process; it appears in the directory and thread names.
+   * Sets the name of the process, which appears in directory names and thread names.
    *
-   * @param value letters, digits, dots and dashes, such as node-0.
-   * @return this.
+   * @param value a name made of letters, digits, dots and dashes, such as node-0.
    */
   public MediaDriverContext name(String value) {
     if (!value.matches("[A-Za-z0-9.-]+")) {
@@ -74,11 +73,10 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets where the embedded driver's directory is made; default: where Aeron puts it (/dev/shm on
-   * Linux).
+   * Sets the parent of the embedded driver's directory. The default is Aeron's, which is /dev/shm
+   * on Linux.
    *
-   * @param value a directory, in memory if possible.
-   * @return this.
+   * @param value a directory, preferably on an in-memory file system.
    */
   public MediaDriverContext baseDirectory(Path value) {
     baseDirectory = value;
@@ -86,10 +84,9 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Uses a driver that runs already instead of an embedded one.
+   * Uses a running external driver instead of an embedded driver.
    *
-   * @param value its directory, or null for an embedded driver.
-   * @return this.
+   * @param value the external driver's directory, or null for an embedded driver.
    */
   public MediaDriverContext externalDirectory(Path value) {
     externalDirectory = value;
@@ -97,10 +94,9 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets how the embedded driver gets its time; default {@link ThreadingMode#SHARED}, one thread.
-   *
-   * @param value INVOKER for no thread: then {@link MediaDriverLauncher#invoke} drives it.
-   * @return this.
+   * Sets the embedded driver's threading mode. The default is {@link ThreadingMode#SHARED}, which
+   * uses one thread. In INVOKER mode the driver has no thread, and {@link
+   * MediaDriverLauncher#invoke} runs it.
    */
   public MediaDriverContext threadingMode(ThreadingMode value) {
     threadingMode = value;
@@ -108,11 +104,9 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets what the embedded driver's threads do when there is nothing to do; default: back off to
-   * 100 µs.
+   * Sets the idle strategy of the embedded driver's threads. The default backs off to 100 µs.
    *
-   * @param value makes one strategy for each thread.
-   * @return this.
+   * @param value creates one strategy for each thread.
    */
   public MediaDriverContext idleStrategy(Supplier<IdleStrategy> value) {
     idleStrategy = value;
@@ -120,10 +114,8 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets who hears of errors in the driver and the client, on their threads. Required.
-   *
-   * @param value must not throw.
-   * @return this.
+   * Sets the handler for errors in the driver and the Aeron client. This setting is required. The
+   * handler is called on their threads and must not throw.
    */
   public MediaDriverContext errorHandler(ErrorHandler value) {
     errorHandler = value;
@@ -131,10 +123,8 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets how much memory the driver's buffers will take; it is looked for at the start.
-   *
-   * @param value of the process; default null: nobody looks.
-   * @return this.
+   * Sets the amount of shared memory to check for at startup. The default is null, which skips the
+   * check.
    */
   public MediaDriverContext bufferNeed(BufferNeed value) {
     bufferNeed = value;
@@ -142,11 +132,11 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets for how many clients there is to be room, followers included. Whoever comes when there is
-   * none is refused, and harms nobody; {@link #clientInvoker} must be false for that.
+   * Sets the number of clients, including subscribers, to reserve capacity for. When the capacity
+   * is exhausted, new clients are refused and existing clients are unaffected. That protection
+   * requires {@link #clientInvoker} to be false.
    *
-   * @param value 0, the default, for a process that serves none.
-   * @return this.
+   * @param value the number of clients. The default is 0, for a process that serves no clients.
    */
   public MediaDriverContext clients(int value) {
     clients = value;
@@ -154,12 +144,11 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets whether {@link MediaDriverLauncher#invoke} drives Aeron's client; default true. If not, it
-   * has a thread of its own, which sees what comes and goes, and unmaps what senders that are gone
-   * have left behind: up to 48 MiB for each of their streams, for which nothing should wait.
+   * Sets whether {@link MediaDriverLauncher#invoke} runs the Aeron client. The default is true.
    *
-   * @param value true for no thread.
-   * @return this.
+   * <p>If false, the client gets its own thread. That thread tracks senders as they come and go,
+   * and unmaps the buffers of departed senders. Unmapping up to 48 MiB for each stream would
+   * otherwise delay the invoking thread.
    */
   public MediaDriverContext clientInvoker(boolean value) {
     clientInvoker = value;
@@ -167,12 +156,11 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Sets with which keys the driver signs what it sends, and hears what others have signed; default
-   * null: it signs nothing, and hears who does not either.
+   * Sets the keys with which the driver signs and verifies datagrams. The default is null: the
+   * driver signs nothing, and accepts only unsigned datagrams.
    *
-   * @param value reads them: at the start, and then each second, so that they can change. What it
-   *     throws then is told, and those that it gave before stay.
-   * @return this.
+   * @param value loads the keys. It is called at startup and then every second, so the keys can be
+   *     rotated. If a reload throws, the error is reported and the previous keys stay in effect.
    */
   public MediaDriverContext keys(Supplier<List<WireKey>> value) {
     keys = value;
@@ -180,10 +168,10 @@ public final class MediaDriverContext {
   }
 
   /**
-   * Has clients with keys of their own heard, too; takes {@link #keys}.
+   * Also accepts clients that have their own keys. This setting requires {@link #keys}.
    *
-   * @param value reads who they are, as often; default null: there are none.
-   * @return this.
+   * @param value loads the clients whenever the keys are loaded. The default is null, for no such
+   *     clients.
    */
   public MediaDriverContext knownClients(Supplier<List<KnownClient>> value) {
     knownClients = value;

@@ -17,8 +17,8 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * A process's media driver, embedded or external, and its Aeron client. Publications and
- * subscriptions may be opened from any thread; {@link #invoke} belongs to one.
+ * Owns a process's Aeron client and its embedded or external media driver. Any thread may open
+ * publications and subscriptions. Only one thread may call {@link #invoke}.
  */
 public final class MediaDriverLauncher implements AutoCloseable {
   private static final int ROW_LIMIT = 16;
@@ -29,14 +29,14 @@ public final class MediaDriverLauncher implements AutoCloseable {
   private final Aeron aeron;
   private final AgentInvoker driverInvoker;
 
-  /** Null if no thread of this process's own drives the driver. */
+  /** Null unless the driver is embedded and in invoker mode. */
   private final ReadySockets sockets;
 
   private final DrivenClient client;
   private final boolean isClientInvoked;
   private final ClientThread clientThread;
 
-  /** Null if no clients come to this process. */
+  /** Null if this process serves no clients. */
   private final ClientRoom room;
 
   /** Null for an external driver. */
@@ -67,11 +67,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Starts the driver, unless an external one is to be used, and connects to it.
+   * Starts an embedded driver, unless an external driver is configured, and connects to the driver.
    *
-   * @param context the settings.
-   * @return it, connected.
-   * @throws TransportException if that fails, with what to do.
+   * @throws TransportException if that fails. The message gives the remedy.
    */
   public static MediaDriverLauncher launch(MediaDriverContext context) {
     if (context.errorHandler == null) {
@@ -110,30 +108,22 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  /**
-   * Aeron's client.
-   *
-   * @return the client, open until this is closed.
-   */
+  /** Returns the Aeron client, which stays open until this launcher is closed. */
   public Aeron aeron() {
     return aeron;
   }
 
-  /**
-   * Directory of the driver, in which its counters are.
-   *
-   * @return the directory's name.
-   */
+  /** Returns the driver's directory, which contains its counters. */
   public String directory() {
     return aeron.context().aeronDirectoryName();
   }
 
   /**
-   * Drives the driver and the client, as far as they have no threads of their own. To be called
-   * again and again by one thread, at least every few milliseconds.
+   * Runs one duty cycle of the driver and of the Aeron client, unless they have their own threads.
+   * Call this from one thread, at least every few milliseconds.
    *
-   * @return how much was done; 0 for nothing.
-   * @throws TransportException from the turn on in which {@link #isLost} becomes true.
+   * @return the work count, which is 0 if there was nothing to do.
+   * @throws TransportException if the driver is gone (see {@link #isLost}).
    */
   public int invoke() {
     if (sockets != null) {
@@ -158,46 +148,45 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Why this process can serve no further client, of those that {@link MediaDriverContext#clients}
-   * speaks of: a limit of the system is near. Any thread; allocates nothing.
+   * Returns why this process cannot accept another client. The cause is a system limit that is
+   * nearly reached (see {@link MediaDriverContext#clients}). This method is thread-safe and does
+   * not allocate.
    *
-   * @return one sentence with the way out; null if it can.
+   * @return the reason and its remedy, or null if the process can accept a client.
    */
   public String lackForClients() {
     return room == null ? null : room.lack();
   }
 
   /**
-   * The keys that this process signs with and accepts.
-   *
-   * @return live view of them; null if it has none.
+   * Returns a live view of the keys that this process signs with and accepts, or null if it has no
+   * keys.
    */
   public KeyRing keys() {
     return keys == null ? null : keys.ring();
   }
 
   /**
-   * Who speaks in which session, where clients have keys of their own.
-   *
-   * @return live view of it; null where they have none.
+   * Returns a live view of the owners of the ingress streams, or null unless clients have their own
+   * keys.
    */
   public Speakers speakers() {
     return keys == null ? null : keys.speakers();
   }
 
   /**
-   * Counts of the datagrams that the embedded driver's sockets have rejected. Any thread.
+   * Returns live counts of the datagrams that the embedded driver's sockets have rejected.
+   * Thread-safe.
    *
-   * @return live view of them; null for an external driver, which validates nothing.
+   * @return the counts, or null for an external driver, which does not validate datagrams.
    */
   public FrameRejections rejectedDatagrams() {
     return keys == null ? null : keys.rejectedDatagrams();
   }
 
   /**
-   * A new id for a session of this process, or for a follower.
-   *
-   * @return a positive number; with a key of a client's own it says whose it is.
+   * Returns a new positive session id or subscriber id. If this process has its own client key, the
+   * id identifies the client.
    */
   public long newClientId() {
     KeyRing ring = keys();
@@ -205,45 +194,43 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Who is not heard for want of the right key, and why, as far as that was seen lately. Any
-   * thread.
+   * Describes the sender most recently reported for a missing or wrong key. Thread-safe.
    *
-   * @return one sentence with the way out; null for nobody.
+   * @return the problem and its remedy, or null if there has been no such sender recently.
    */
   public String unheard() {
     return keys == null ? null : keys.unheard();
   }
 
   /**
-   * Whether the driver is gone: one that runs elsewhere ended, or was started anew, or gave this
-   * process up when that stood still. Nothing can be sent or heard any more; what is open stays
-   * mapped until this is closed, so that whoever still writes to a counter harms nobody. Any
-   * thread.
-   *
-   * @return true from then on.
+   * Returns whether the driver is gone. This happens when an external driver exits, restarts, or
+   * times this process out during a stall. The loss is permanent, and the process can no longer
+   * send or receive. Buffers stay mapped until this launcher is closed, so threads can still write
+   * to counters safely. Thread-safe.
    */
   public boolean isLost() {
     return client.isLost();
   }
 
   /**
-   * The same up to sixteen times in a row, while there is something to do. A media driver sends one
-   * datagram of each stream at a time: so a turn of everything else is for several, if several
-   * wait. A row ends in time for heartbeats, also where one turn goes through thousands of streams.
+   * Runs up to 16 duty cycles in a row, for as long as there is work. The driver sends one datagram
+   * per stream in each cycle, so batching drains a backlog without running the caller's whole loop
+   * for each datagram. A time limit ends the batch early enough for heartbeats, even with thousands
+   * of streams.
    *
-   * @return 0 if nothing is left to do: what was done in the last turn.
-   * @throws TransportException as {@link #invoke}.
+   * @return the work count of the last cycle, which is 0 if no work is left.
+   * @throws TransportException if the driver is gone.
    */
   public int invokeInARow() {
     return invokeInARow(ROW_LIMIT);
   }
 
   /**
-   * The same with another limit, for a stream that is behind.
+   * Runs up to {@code limit} duty cycles in a row, for as long as there is work. Use this method
+   * when a stream has a backlog.
    *
-   * @param limit turns at most.
-   * @return 0 if nothing is left to do: what was done in the last turn.
-   * @throws TransportException as {@link #invoke}.
+   * @return the work count of the last cycle, which is 0 if no work is left.
+   * @throws TransportException if the driver is gone.
    */
   public int invokeInARow(int limit) {
     long beginNs = System.nanoTime();
@@ -258,10 +245,11 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * What the thread that invokes it can do while there is nothing to do: wait in the kernel until a
-   * datagram comes, for a millisecond at most, or some while nobody is {@link #onBusy busy}.
+   * Returns an idle strategy for the thread that invokes the driver. The strategy blocks in the
+   * kernel until a datagram arrives. It waits for at most one millisecond, or a few milliseconds if
+   * {@link #onBusy} has not been called recently.
    *
-   * @return the strategy, for that thread; null if the driver has threads of its own.
+   * @return the strategy, or null if the driver has its own threads.
    */
   public IdleStrategy idleStrategy() {
     if (sockets == null) {
@@ -272,10 +260,11 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * There is something to do that is timed to a millisecond, or was just now. Where nobody of those
-   * who say so has said it for a while, waits are longer. The thread that invokes it.
+   * Signals that the caller has work that needs millisecond timing, or has just had such work. When
+   * these calls stop, the idle strategy waits longer. Call this on the thread that invokes the
+   * driver.
    *
-   * @param nowNs monotonic time.
+   * @param nowNs the current monotonic time.
    */
   public void onBusy(long nowNs) {
     if (sockets != null) {
@@ -283,7 +272,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  /** Tells a thread that waits so that there is something to do. Any thread. */
+  /** Wakes the thread that is blocked in the {@link #idleStrategy}. Thread-safe. */
   public void wake() {
     if (sockets != null) {
       sockets.wake();
@@ -291,11 +280,8 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Whether what comes to a port of the driver ends a wait; it does at the start. If not, it is
-   * read a millisecond later at most.
-   *
-   * @param port that a subscription has.
-   * @param isWaking whether it is urgent.
+   * Sets whether datagrams on a subscription's port wake the idle thread. They do by default.
+   * Otherwise they are read up to a millisecond later.
    */
   public void endWaitsOn(int port, boolean isWaking) {
     if (sockets != null) {
@@ -304,12 +290,11 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Loses all that comes to a port of the driver, as if the link to its senders were cut: for
-   * tests. Belongs to the thread that drives it.
+   * Simulates a network partition for tests, by dropping all datagrams that arrive on a
+   * subscription's port. Call this on the thread that invokes the driver.
    *
-   * @param port that a subscription has.
-   * @param isCut false to hear them again.
-   * @throws IllegalStateException if the driver has threads of its own.
+   * @param isCut true to drop the datagrams, or false to receive them again.
+   * @throws IllegalStateException if the driver has its own threads.
    */
   public void cut(int port, boolean isCut) {
     if (sockets == null) {
@@ -319,9 +304,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * Lets what comes in another channel end a wait, too, until that is closed.
+   * Also wakes the idle thread when another channel becomes readable, until that channel is closed.
    *
-   * @param channel in non-blocking mode; read by its owner.
+   * @param channel a non-blocking channel, which the caller is responsible for reading.
    */
   public void endWaitsOn(SelectableChannel channel) {
     if (sockets != null) {
@@ -329,7 +314,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  /** Closes the client and an embedded driver, and deletes the latter's directory. */
+  /** Closes the Aeron client. Also closes an embedded driver and deletes its directory. */
   @Override
   public void close() {
     CloseHelper.quietCloseAll(clientThread, aeron, driver, keys, sockets, ownDirectory);
@@ -341,7 +326,10 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  /** Without this, connecting would wait for a driver that was never started. */
+  /**
+   * Fails fast if the external driver was never started. Connecting would otherwise wait for the
+   * driver.
+   */
   private static void requireDriverFile(Path directory) {
     Path file = directory.resolve(CncFileDescriptor.CNC_FILE);
     if (!Files.exists(file)) {
@@ -383,7 +371,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
             .receiverIdleStrategy(context.idleStrategy.get())
             .sharedIdleStrategy(context.idleStrategy.get())
             .sharedNetworkIdleStrategy(context.idleStrategy.get())
-            // Aeron's default is an extra thread even for a driver that the caller invokes.
+            // By default, Aeron starts an extra thread even in invoker mode.
             .asyncExecutorEnabled(context.threadingMode == ThreadingMode.DEDICATED);
     if (sockets == null) {
       driverContext
@@ -427,8 +415,9 @@ public final class MediaDriverLauncher implements AutoCloseable {
   }
 
   /**
-   * What the driver or its client cannot do concerns some stream. Errors of the machine, such as
-   * that there is no memory left, concern everybody.
+   * Forwards an error from the driver or the Aeron client. An exception from outside Aeron affects
+   * only one stream, and is reported as such. JVM errors, such as running out of memory, affect the
+   * whole process and are forwarded unchanged.
    */
   private static void tell(ErrorHandler handler, Throwable error) {
     boolean isOfStream =

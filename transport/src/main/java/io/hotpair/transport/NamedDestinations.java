@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Follows a socket's destinations to their new addresses. Aeron resolves a silent destination's
- * name only every 5 s, which is longer than a node needs to restart and become a hot standby.
- * Sender thread only; allocates only while a destination is silent.
+ * Updates a socket's destinations when their hosts get new addresses. Aeron resolves a silent
+ * destination's name only every 5 s, which is longer than a node needs to restart and become a hot
+ * standby. Use it only on the sender thread. It allocates only while a destination is silent.
  */
 final class NamedDestinations {
   /** Longer than the interval between the status messages of an idle receiver. */

@@ -9,33 +9,42 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Streams that have introduced themselves to a socket, and wait until their sender has shown that
- * it lives: it signs a number that was made for it just now. What was recorded earlier can be
- * signed as well as anything, and nobody is there to do that. Receiving thread.
+ * Tracks the new streams of a socket until their senders prove that they are alive. A sender proves
+ * this by signing a fresh nonce. A signature alone is not enough, because replayed datagrams are
+ * validly signed too. Use it only on the receiver thread.
  */
 final class Newcomers {
-  /** More than introduce themselves at a time; somebody may play any number again. */
+  /**
+   * Bounds the table, because an attacker can replay any number of setup frames. Legitimate senders
+   * stay below this limit.
+   */
   private static final int MOST = 4096;
 
-  /** An answer proves who lived at the time of the question; so questions do not last. */
+  /**
+   * Challenges expire, because a response proves only that the sender was alive at the time of the
+   * challenge.
+   */
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A sender introduces a stream ten times a second at most; what comes sooner is no news. */
+  /**
+   * A sender repeats its setup frame at most ten times a second. A setup frame that arrives sooner
+   * than this is ignored.
+   */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Long2ObjectHashMap<Newcomer> newcomers = new Long2ObjectHashMap<>();
   private long lastNumber = new SecureRandom().nextLong();
 
-  /** One of them, as it has introduced itself last. */
+  /** A new stream and its most recent setup frame. */
   static final class Newcomer {
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[SetupFlyweight.HEADER_LENGTH]);
     final SetupFlyweight setup = new SetupFlyweight(buffer);
     InetSocketAddress source;
 
-    /** Who has signed that; null for one of the pair's processes. */
+    /** The client that signed the setup frame, or null for the cluster's key. */
     KnownClient signer;
 
-    /** That its sender is to sign. */
+    /** The nonce that the sender must sign. */
     long number;
 
     private long numberNs;
@@ -43,7 +52,10 @@ final class Newcomers {
     private boolean isAdmitted = true;
   }
 
-  /** A stream has introduced itself; gives it if its sender is to be asked, else null. */
+  /**
+   * Records a setup frame. Returns the stream if its sender should be challenged now, or null
+   * otherwise.
+   */
   Newcomer add(
       SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, KnownClient signer) {
     long stream = Hashing.compoundKey(header.sessionId(), header.streamId());
@@ -70,7 +82,10 @@ final class Newcomers {
     return newcomer;
   }
 
-  /** A sender has signed a number; gives the stream, or null if that was not asked of it. */
+  /**
+   * Handles a signed response. Returns the stream, or null if the response does not match an
+   * outstanding challenge.
+   */
   Newcomer admit(long stream, long number, KnownClient signer) {
     Newcomer newcomer = newcomers.get(stream);
     if (newcomer == null

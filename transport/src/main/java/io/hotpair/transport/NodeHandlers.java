@@ -1,12 +1,12 @@
 package io.hotpair.transport;
 
 /**
- * Who hears what comes to a node.
+ * The handlers for the streams that a node receives.
  *
- * @param control hears control messages.
- * @param records hears live records.
- * @param catchUp hears records out of the primary's journal.
- * @param ingress hears clients.
+ * @param control receives control messages.
+ * @param records receives live records.
+ * @param catchUp receives records from the primary's journal.
+ * @param ingress receives client messages.
  */
 public record NodeHandlers(
     ControlHandler control,

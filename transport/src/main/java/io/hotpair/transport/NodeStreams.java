@@ -2,51 +2,34 @@ package io.hotpair.transport;
 
 import org.jspecify.annotations.NullMarked;
 
-/** The streams that a node's pipeline uses: {@link NodeTransport}, or the simulator's network. */
+/**
+ * The streams that a node's pipeline uses. {@link NodeTransport} and the simulator's network
+ * implement this interface.
+ */
 @NullMarked
 public interface NodeStreams {
-  /**
-   * The stream of control messages.
-   *
-   * @return its publisher.
-   */
+  /** Returns the publisher for control messages. */
   ControlPublisher control();
 
-  /**
-   * A second control stream, for acks only.
-   *
-   * @return its publisher.
-   */
+  /** Returns a second control publisher, which is used only for acks. */
   ControlPublisher acks();
 
-  /**
-   * The stream of live records.
-   *
-   * @return its publisher.
-   */
+  /** Returns the publisher for live records. */
   RecordPublisher records();
 
-  /**
-   * The stream of journal records and snapshots for a joining replica.
-   *
-   * @return its publisher.
-   */
+  /** Returns the publisher for the journal records and snapshots that a joining replica needs. */
   CatchUpPublisher catchUps();
 
   /**
-   * Begins to open a client's answer stream. Never blocks.
-   *
-   * @param responseChannel that the client gave.
-   * @param responseStreamId that the client gave.
-   * @return the sender, which may still be connecting.
+   * Starts opening a client's answer stream, without blocking. The returned sender may still be
+   * connecting.
    */
   AnswerSender openAnswers(String responseChannel, int responseStreamId);
 
   /**
-   * Delivers the live records that have arrived.
+   * Delivers the live records that have arrived, and returns the number of fragments read.
    *
-   * @param limitEach the most fragments to take from each other node.
-   * @return how many were taken.
+   * @param limitEach the maximum number of fragments to read from each other node.
    */
   int pollRecords(int limitEach);
 }

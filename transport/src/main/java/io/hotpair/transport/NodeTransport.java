@@ -3,10 +3,12 @@ package io.hotpair.transport;
 import io.aeron.Aeron;
 
 /**
- * All that a node sends and hears. Everything is opened at the start, as if the node were primary
- * and follower at once: promotion opens nothing. Only clients may be left unheard for a while.
+ * Owns the publications and subscriptions of a node. The streams for both the primary and the
+ * standby role are opened at startup, so a promotion opens nothing. Only the ingress subscription
+ * may be closed temporarily.
  *
- * <p>Threads: each publisher and each poll method belongs to one thread, not necessarily the same.
+ * <p>Each publisher and each poll method must be used by a single thread. They need not all use the
+ * same thread.
  */
 public final class NodeTransport implements NodeStreams, AutoCloseable {
   private final Aeron aeron;
@@ -80,15 +82,13 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * Opens all of it, for a group whose processes are all launched without a cluster's id.
+   * Opens a node's streams, in a cluster whose processes are all launched without a cluster id.
+   * Peers connect whenever they start.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param nodeId of this node; must be in the topology.
-   * @param handlers that hear what comes.
-   * @param rejections that counts refused frames.
-   * @return it, open; peers are heard once they are there.
-   * @throws TransportException that names the channel and what to do.
+   * @param nodeId this node's id, which must be in the topology.
+   * @param rejections counts the invalid frames.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static NodeTransport launch(
       Aeron aeron,
@@ -100,16 +100,14 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * Opens all of it.
+   * Opens a node's streams. Peers connect whenever they start.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param nodeId of this node; must be in the topology.
-   * @param handlers that hear what comes.
-   * @param rejections that counts refused frames.
-   * @param cluster of the node; while it is not known, only a Welcome is heard.
-   * @return it, open; peers are heard once they are there.
-   * @throws TransportException that names the channel and what to do.
+   * @param nodeId this node's id, which must be in the topology.
+   * @param rejections counts the invalid frames.
+   * @param cluster the node's cluster id. Until the id is known, the node receives only the
+   *     messages needed to learn it, such as Welcome.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static NodeTransport launch(
       Aeron aeron,
@@ -122,17 +120,16 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * The same where clients may have keys of their own.
+   * Opens a node's streams, in a cluster whose clients may have their own keys. Peers connect
+   * whenever they start.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param nodeId of this node; must be in the topology.
-   * @param handlers that hear what comes.
-   * @param rejections that counts refused frames.
-   * @param cluster of the node; while it is not known, only a Welcome is heard.
-   * @param speakers {@link MediaDriverLauncher#speakers} of the node's driver.
-   * @return it, open; peers are heard once they are there.
-   * @throws TransportException that names the channel and what to do.
+   * @param nodeId this node's id, which must be in the topology.
+   * @param rejections counts the invalid frames.
+   * @param cluster the node's cluster id. Until the id is known, the node receives only the
+   *     messages needed to learn it, such as Welcome.
+   * @param speakers the result of {@link MediaDriverLauncher#speakers} for the node's driver.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static NodeTransport launch(
       Aeron aeron,
@@ -153,53 +150,38 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
     }
   }
 
-  /**
-   * Sends control messages.
-   *
-   * @return the publisher; one thread.
-   */
+  /** Returns the publisher for control messages. */
   @Override
   public ControlPublisher control() {
     return control;
   }
 
   /**
-   * A second sender of control messages, so that acks can be sent by another thread than
-   * heartbeats.
-   *
-   * @return the publisher; one thread.
+   * Returns a second control publisher, so that acks and heartbeats can be sent from different
+   * threads.
    */
   @Override
   public ControlPublisher acks() {
     return acks;
   }
 
-  /**
-   * Sends live records.
-   *
-   * @return the publisher; one thread.
-   */
+  /** Returns the publisher for live records. */
   @Override
   public RecordPublisher records() {
     return records;
   }
 
-  /**
-   * Sends records out of the journal.
-   *
-   * @return the publisher; one thread.
-   */
+  /** Returns the publisher for records from the journal. */
   @Override
   public CatchUpPublisher catchUps() {
     return catchUps;
   }
 
   /**
-   * Begins to open the way to a client. Never blocks; any thread that may use the Aeron client.
+   * Starts opening a client's answer stream, without blocking. Any thread that may use the Aeron
+   * client can call this.
    *
-   * @param responseChannel that the client gave.
-   * @param responseStreamId that the client gave.
-   * @return the publisher, connecting; or failed, if the channel makes no sense.
+   * @return a publisher that is still connecting, or a failed publisher if the channel is invalid.
    */
   @Override
   public AnswerPublisher openAnswers(String responseChannel, int responseStreamId) {
@@ -212,20 +194,18 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * Hands control messages to the handler.
+   * Passes control messages to the handler, and returns the number of frames read.
    *
-   * @param limitEach most frames to take from each other process.
-   * @return how many were taken.
+   * @param limitEach the maximum number of frames to read from each other process.
    */
   public int pollControl(int limitEach) {
     return controlFeeds.poll(controlAdapter, limitEach);
   }
 
   /**
-   * Hands live records to the handler.
+   * Passes live records to the handler, and returns the number of fragments read.
    *
-   * @param limitEach most fragments to take from each other node.
-   * @return how many were taken.
+   * @param limitEach the maximum number of fragments to read from each other node.
    */
   @Override
   public int pollRecords(int limitEach) {
@@ -234,48 +214,39 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * Hands catch-up records to the handler.
+   * Passes catch-up messages to the handler, and returns the number of fragments read.
    *
-   * @param limitEach most fragments to take from each other node.
-   * @return how many were taken.
+   * @param limitEach the maximum number of fragments to read from each other node.
    */
   public int pollCatchUp(int limitEach) {
     catchUpAdapter.reassembly().tidy();
     return catchUpFeeds.controlledPoll(catchUpAdapter, limitEach);
   }
 
-  /**
-   * Where clients are heard.
-   *
-   * @return the port of this node.
-   */
+  /** Returns the port on which this node receives client messages. */
   public int ingressPort() {
     return ingressPort;
   }
 
   /**
-   * Where the other nodes' control messages are heard, and nothing else.
-   *
-   * @return ports; none if others share them.
+   * Returns the ports that carry only the other nodes' control messages. The array is empty if
+   * other traffic shares those ports.
    */
   public int[] peerPorts() {
     return peerPorts.clone();
   }
 
-  /**
-   * Where observers are heard, and nobody else.
-   *
-   * @return ports.
-   */
+  /** Returns the ports that carry only messages from observers. */
   public int[] observerPorts() {
     return observerPorts.clone();
   }
 
   /**
-   * Hears clients, or hears them no more; it does at the start. Who hears them again joins their
-   * streams where they are then. Waits for nothing. The thread of {@link #pollIngress}.
+   * Opens or closes the ingress subscription, without blocking. The subscription is open at
+   * startup. After reopening, the node joins each client's stream at its current position. Call
+   * this on the thread that calls {@link #pollIngress}.
    *
-   * @param isHeard whether they are to be heard.
+   * @param isHeard true to receive client messages.
    */
   public void hearClients(boolean isHeard) {
     if (isHeard) {
@@ -286,18 +257,18 @@ public final class NodeTransport implements NodeStreams, AutoCloseable {
   }
 
   /**
-   * Hands clients' messages to the handler.
+   * Passes up to {@code limit} fragments of client messages to the handler.
    *
-   * @param limit most fragments to take.
-   * @return how many were taken; 0 while clients are not heard.
-   * @throws TransportException if they could not be heard again, with the channel and what to do.
+   * @return the number of fragments read, which is 0 while the ingress subscription is closed.
+   * @throws TransportException if the subscription could not be reopened. The message names the
+   *     channel and the remedy.
    */
   public int pollIngress(int limit) {
     ingressAdapter.reassembly().tidy();
     return ingress.controlledPoll(ingressAdapter, limit);
   }
 
-  /** Closes every publication and subscription except answers. */
+  /** Closes every publication and subscription except the answer streams. */
   @Override
   public void close() {
     ingress.close();

@@ -11,11 +11,11 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * Opens publications and subscriptions, and says clearly what is wrong where Aeron refuses. Not for
- * hot paths: every call waits for the driver.
+ * Opens publications and subscriptions, and turns Aeron's failures into clear error messages. Every
+ * call waits for the driver, so do not use this class on a hot path.
  */
 final class Opener {
-  /** A short-lived stream that nobody subscribes to; see {@link #openToMany}. */
+  /** The id of a short-lived stream that has no subscribers. See {@link #openToMany}. */
   static final int PREPARING_STREAM = 100;
 
   private static final String CHANNEL_ERROR = "channel error - ";
@@ -80,9 +80,10 @@ final class Opener {
   }
 
   /**
-   * Destinations belong to the socket, not to the publication. A new publication introduces itself
-   * at once, and again only 100 ms later: so its socket is given its destinations first, by way of
-   * another publication, or nobody would hear the first introduction.
+   * Opens a publication with several destinations. A new publication sends a setup frame
+   * immediately, and repeats it only after 100 ms. The destinations must therefore exist first, or
+   * the first setup frame would reach no receiver. Destinations belong to the socket, so a
+   * temporary publication on the same socket adds them.
    */
   private ExclusivePublication openToMany(ChannelSpec spec) {
     String channel = spec.channel() + "|tags=" + aeron.nextCorrelationId();
@@ -112,7 +113,10 @@ final class Opener {
         cause);
   }
 
-  /** Aeron wraps the system's words in its own, with class names and a part of the stack. */
+  /**
+   * Extracts the operating system's error message. Aeron wraps it in class names and part of a
+   * stack trace.
+   */
   private static String reasonOf(RuntimeException cause) {
     String message = String.valueOf(cause.getMessage());
     int begin = message.indexOf(CHANNEL_ERROR);

@@ -7,12 +7,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Hashing;
 
 /**
- * How far a signed stream has been sent. The sender signs a join position into its answer to a
- * receiver's challenge, so that a recorded setup frame cannot rewind the stream. A position here is
- * a term id and a term offset, packed into a long. Sender thread only; allocates nothing.
+ * Tracks how far a signed stream has been sent. The sender includes a join position in its signed
+ * response to a receiver's challenge, so that a replayed setup frame cannot rewind the stream. A
+ * position here is a term id and a term offset, packed into a long. Use it only on the sender
+ * thread. It does not allocate.
  */
 final class OutboundStream {
-  /** How long a setup frame stays valid: time for a receiver to send its challenge. */
+  /** How long a setup frame stays valid. A receiver has this long to send its challenge. */
   static final long SETUP_VALIDITY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private static final int SETUP_ACTIVE_TERM_ID_OFFSET = 24;
@@ -30,20 +31,24 @@ final class OutboundStream {
     return (int) position;
   }
 
-  /** Whether a setup frame has been sent. Every stream begins with one. */
+  /** Returns whether a setup frame has been sent. Every stream begins with a setup frame. */
   boolean hasSent() {
     return hasSent;
   }
 
   /**
-   * The earliest position at which a receiver may join. A receiver that reacts to a recent setup
-   * frame joins there, and so misses nothing that was sent to faster receivers meanwhile.
+   * Returns the earliest position at which a receiver may join. After a recent setup frame, this is
+   * the position in that frame. The receiver then misses nothing that was sent to faster receivers
+   * in the meantime.
    */
   long joinPosition(long nowNs) {
     return nowNs - setupNs < SETUP_VALIDITY_NS ? setupPosition : sentPosition;
   }
 
-  /** Records a setup frame, data or a heartbeat, between the buffer's position and limit. */
+  /**
+   * Records that a setup frame, data or a heartbeat was sent. The datagram lies between the
+   * buffer's position and its limit.
+   */
   void onSent(ByteBuffer datagram, long nowNs) {
     int start = datagram.position();
     int termOffset =
@@ -58,12 +63,15 @@ final class OutboundStream {
     }
     int termId = LifeFrame.intAt(datagram, start + DataHeaderFlyweight.TERM_ID_FIELD_OFFSET);
     long end = Hashing.compoundKey(termId, termOffset + lengthInTerm(datagram));
-    if (end - sentPosition > 0) { // term ids wrap around, and retransmissions lie behind
+    if (end - sentPosition > 0) { // term ids wrap, and retransmissions have older positions
       sentPosition = end;
     }
   }
 
-  /** Padding takes more of the term than of the datagram, and a heartbeat takes nothing. */
+  /**
+   * Returns the number of term bytes that a datagram covers. Padding covers more bytes than are
+   * sent, and a heartbeat covers none.
+   */
   private static int lengthInTerm(ByteBuffer datagram) {
     int length = 0;
     while (length < datagram.remaining()) {

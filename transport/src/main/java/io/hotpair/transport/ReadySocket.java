@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 
-/** One socket of a media driver: whether it is of use to read it now. */
+/** Tracks whether one socket of a media driver has data to read. */
 final class ReadySocket {
   private final ReadySockets sockets;
   private final boolean isQuiet;
@@ -15,17 +15,16 @@ final class ReadySocket {
   private int port;
 
   /**
-   * Creates it.
+   * Creates the state for one socket.
    *
-   * @param sockets that it is among.
-   * @param isQuiet whether what comes is never urgent.
+   * @param isQuiet true if the socket's datagrams are never urgent.
    */
   ReadySocket(ReadySockets sockets, boolean isQuiet) {
     this.sockets = sockets;
     this.isQuiet = isQuiet;
   }
 
-  /** The driver has opened it. */
+  /** Registers the socket with the selectors after the driver has opened it. */
   void onOpen(DatagramChannel channel) {
     port = channel.socket().getLocalPort();
     urgentKey = sockets.watchUrgent(channel, this);
@@ -33,7 +32,10 @@ final class ReadySocket {
     sockets.onOpen(this);
   }
 
-  /** The driver is about to close it: its port is free only once no selector knows it any more. */
+  /**
+   * Deregisters the socket before the driver closes it. The port is released only after every
+   * selector has dropped the socket.
+   */
   void onClose() {
     if (urgentKey != null && urgentKey.isValid()) {
       sockets.onClose(this);
@@ -51,7 +53,7 @@ final class ReadySocket {
     return isQuiet;
   }
 
-  /** Whether what it receives ends a wait. */
+  /** Sets whether a datagram on this socket wakes the waiting thread. */
   void setUrgent(boolean isUrgent) {
     urgentKey.interestOps(isUrgent ? SelectionKey.OP_READ : 0);
     quietKey.interestOps(isUrgent ? 0 : SelectionKey.OP_READ);
@@ -61,16 +63,17 @@ final class ReadySocket {
     isReady = true;
   }
 
-  /** Whether all that it receives is lost. */
+  /** Sets whether all received datagrams are dropped, to simulate a partition. */
   void setCut(boolean value) {
     isCut = value;
   }
 
   /**
-   * Takes note of who sent what was read: null says that nothing was there, nor is, until it is
-   * ready again.
+   * Records the result of a read.
    *
-   * @return null if the driver is not to see it.
+   * @param sender the datagram's source, or null if the socket was empty. An empty socket is not
+   *     read again until it is ready.
+   * @return the source, or null if the driver must not see the datagram.
    */
   InetSocketAddress onRead(InetSocketAddress sender) {
     isReady = sender != null;

@@ -14,10 +14,12 @@ import java.util.function.Consumer;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Which of a process's sockets have something to receive. The kernel is asked once for all of them:
- * a media driver by itself asks each, mostly in vain. A thread without work can wait in the kernel
- * until one has something that is urgent. What comes in the others waits for a millisecond at most,
- * and many datagrams are read in one turn. One thread at a time, but for {@link #wake}.
+ * Tracks which of a process's sockets have data to read. One system call covers all sockets,
+ * whereas a media driver would poll each socket, mostly without result.
+ *
+ * <p>An idle thread can block in the kernel until an urgent socket has data. Datagrams on the other
+ * sockets wait for at most a millisecond, and are then read in a batch. Only {@link #wake} is
+ * thread-safe.
  */
 final class ReadySockets implements AutoCloseable {
   private static final Consumer<SelectionKey> MARK =
@@ -27,24 +29,33 @@ final class ReadySockets implements AutoCloseable {
         }
       };
 
-  /** The least that a selector waits; so a thread is late by this for all that is timed. */
+  /** The shortest timeout that a selector supports. Timed work can be late by this much. */
   private static final long USUAL_WAIT_MS = 1;
 
-  /** To wake costs some 50 microseconds, so a process that has nothing to do does it less often. */
+  /**
+   * The timeout of an idle process. It is longer because each wakeup costs about 50 microseconds.
+   */
   private static final long REST_MS = 3;
 
-  /** Longer than a client at 100 operations a second leaves a process without work. */
+  /**
+   * A process counts as idle after this long without work. A client at 100 operations a second
+   * leaves shorter gaps.
+   */
   private static final long REST_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final long QUIET_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * For so long after a wait the kernel is not asked again: what woke the thread is done and sent
-   * by then, and its next wait ends at once if more has come.
+   * The selectors are not polled again for this long after a wait. By then, the work that woke the
+   * thread has been done and its results sent. If more data has arrived, the next wait returns
+   * immediately.
    */
   static final long TOLD_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
-  /** Only who waits is worth a system call, and only one for all that comes meanwhile. */
+  /**
+   * The state of the waiting thread. Waking costs a system call only if the thread is blocked, and
+   * only once for each wait.
+   */
   private enum Waiter {
     AWAKE,
     WAITING,
@@ -76,7 +87,7 @@ final class ReadySockets implements AutoCloseable {
     }
   }
 
-  /** Lets what comes in a channel that others read end a wait. */
+  /** Wakes the waiting thread whenever a channel becomes readable. The caller reads the channel. */
   void watch(SelectableChannel channel) {
     register(channel, urgent, SelectionKey.OP_READ, null);
   }
@@ -108,7 +119,7 @@ final class ReadySockets implements AutoCloseable {
     opened.remove(socket);
   }
 
-  /** Has the kernel forget sockets whose keys were cancelled. */
+  /** Flushes cancelled keys, so that the kernel deregisters their sockets. */
   void forget() {
     select(urgent, 0);
     select(quiet, 0);
@@ -119,15 +130,18 @@ final class ReadySockets implements AutoCloseable {
     socket.setUrgent(!isWaitedFor || !isQuiet);
   }
 
-  /** Some thread is going to wait. Without one all sockets are alike. */
+  /**
+   * Declares that a thread will block on these sockets. Until then, all sockets are treated as
+   * urgent.
+   */
   void onWaiting() {
     isWaitedFor = true;
     opened.forEach(this::setUrgency);
   }
 
   /**
-   * Whether a port is quiet: what comes there ends no wait, and is read a millisecond later at
-   * most.
+   * Sets whether a port is quiet. Datagrams on a quiet port do not wake the thread, and are read up
+   * to a millisecond later.
    */
   void setQuiet(int port, boolean isQuiet) {
     if (isQuiet ? quietPorts.add(port) : quietPorts.remove(port)) {
@@ -139,7 +153,7 @@ final class ReadySockets implements AutoCloseable {
     }
   }
 
-  /** Whether all that comes to a port is lost, as if the link to its senders were cut. */
+  /** Sets whether all datagrams on a port are dropped, to simulate a partition. */
   void setCut(int port, boolean isCut) {
     if (isCut) {
       cutPorts.add(port);
@@ -151,13 +165,13 @@ final class ReadySockets implements AutoCloseable {
     }
   }
 
-  /** Asks the kernel, without waiting. Allocates nothing. */
+  /** Polls the selectors without blocking or allocating. */
   void look() {
     select(urgent, 0);
     lookAtQuiet(System.nanoTime());
   }
 
-  /** The same, unless a wait has just told. */
+  /** Polls the selectors, unless a wait has just done so. */
   void lookUnlessTold(long nowNs) {
     if (nowNs - toldUntilNs >= 0) {
       look();
@@ -165,28 +179,30 @@ final class ReadySockets implements AutoCloseable {
   }
 
   /**
-   * There is something to do that is timed to a millisecond, or was just now. Who never says so
-   * never rests.
+   * Signals work that needs millisecond timing. The longer idle timeout applies once these calls
+   * stop. It never applies if this method is never called.
    */
   void onBusy(long nowNs) {
     mayRest = true;
     busyNs = nowNs;
   }
 
-  /** Waits until an urgent socket has something, somebody wakes this thread, or for a moment. */
+  /**
+   * Blocks until an urgent socket has data, another thread calls {@link #wake}, or a short timeout
+   * expires.
+   */
   void await() {
     boolean isResting = mayRest && System.nanoTime() - busyNs > REST_AFTER_NS;
     await(isResting ? REST_MS : USUAL_WAIT_MS);
   }
 
   /**
-   * Waits until an urgent socket has something, somebody wakes this thread, or the time is over.
-   *
-   * @param mostMs for how long, in ms, the unit in which a selector waits.
+   * Blocks until an urgent socket has data, another thread calls {@link #wake}, or the given
+   * timeout expires.
    */
   void await(long mostMs) {
     select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? mostMs : 0);
-    waiter.getAndSet(Waiter.AWAKE); // reads, so that it sees what was done before it was woken
+    waiter.getAndSet(Waiter.AWAKE); // the read makes the waking thread's writes visible
     long nowNs = System.nanoTime();
     lookAtQuiet(nowNs);
     toldUntilNs = nowNs + TOLD_NS;
@@ -211,7 +227,7 @@ final class ReadySockets implements AutoCloseable {
     }
   }
 
-  /** Ends a wait, or the next one if there is none now. Any thread. */
+  /** Ends the current wait, or the next wait if the thread is not waiting. Thread-safe. */
   void wake() {
     if (waiter.getAndSet(Waiter.WOKEN) == Waiter.WAITING) {
       urgent.wakeup();

@@ -16,17 +16,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reassembles fragmented messages. Aeron's assembler is not used because it trusts the sender: it
- * throws on an empty first fragment, and grows without limit while a message does not end.
+ * throws on an empty first fragment, and grows without limit if a message never ends.
  *
- * <p>The handler gets the header of the last fragment. Allocates only when a sender's message is
- * longer than its earlier ones. The polling thread owns it; only {@link #senderGone} may come from
- * another.
+ * <p>The handler gets the header of the last fragment. This class allocates only when a message is
+ * longer than its sender's earlier messages. Use it only on the polling thread, except for {@link
+ * #senderGone}.
  */
 final class Reassembly implements ControlledFragmentHandler {
   private static final int MAX_MESSAGE_LENGTH =
       DriverSettings.maxMessageLength(DriverSettings.MAX_TERM_LENGTH);
 
-  /** An eighth of the heap for the buffers of all senders. */
+  /** The buffers of all senders together may use an eighth of the heap. */
   private static final long BUDGET_BYTES =
       Math.max(4L * MAX_MESSAGE_LENGTH, Runtime.getRuntime().maxMemory() / 8);
 
@@ -40,7 +40,7 @@ final class Reassembly implements ControlledFragmentHandler {
       new ManyToOneConcurrentLinkedQueue<>();
   private long allocatedBytes;
 
-  /** The fragments so far of one sender's current message. */
+  /** The fragments received so far of one sender's current message. */
   private static final class Message {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[0]);
     private int length;
@@ -93,12 +93,18 @@ final class Reassembly implements ControlledFragmentHandler {
     return action;
   }
 
-  /** A sender's image is gone: its buffer will be dropped at the next {@link #tidy}. */
+  /**
+   * Notes that a sender's image is gone. The next call to {@link #tidy} releases the sender's
+   * buffer.
+   */
   void senderGone(int aeronSessionId) {
     gone.offer(aeronSessionId);
   }
 
-  /** Drops the buffers of senders that are gone: without this every restart would leave one. */
+  /**
+   * Releases the buffers of departed senders. Otherwise every restart of a sender would leak a
+   * buffer.
+   */
   void tidy() {
     if (!gone.isEmpty()) {
       Integer session = gone.poll();
@@ -125,7 +131,10 @@ final class Reassembly implements ControlledFragmentHandler {
     return message;
   }
 
-  /** Returns null for the rest of a message that was rejected or began before the stream's join. */
+  /**
+   * Returns the message that a fragment continues. Returns null if that message was rejected, or
+   * began before this receiver joined the stream.
+   */
   private Message resume(Header header) {
     Message message = messages.get(header.sessionId());
     if (message == null || message.nextTermOffset == IDLE) {

@@ -18,26 +18,27 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for streams that it receives. It takes up no stream of a client for which
- * there is no room: that introduces itself again, ten times a second, until there is.
+ * A media driver's socket for inbound streams. It ignores a new client stream while there is no
+ * capacity for it. The client repeats its setup frame ten times a second until the stream is
+ * accepted.
  *
- * <p>The driver reads one datagram of a socket in a turn, and each turn goes through all streams
- * that there are. With a thousand clients that would be fewer than they send, so whatever waits
- * behind a datagram is read with it.
+ * <p>The driver reads one datagram per socket in each duty cycle, and each cycle visits every
+ * stream. That is too slow for a thousand clients, so this class also reads the datagrams that are
+ * queued after the first.
  *
- * <p>With keys it passes on nothing that is not signed with one of them: the driver keeps the first
- * frame that comes for a place in a stream, so whoever looks later may find a forged one in the
- * place of the true one. And it takes up a stream only once its sender has shown that it lives
- * ({@link Newcomers}), at a position that the sender confirms ({@link OutboundStream}).
+ * <p>With keys, the driver gets only validly signed datagrams. The check cannot happen later,
+ * because the driver keeps the first frame for each stream position, and a forged frame would
+ * displace the real one. A stream is accepted only after its sender has proved that it is alive
+ * ({@link Newcomers}), and at a position that the sender confirms ({@link OutboundStream}).
  *
  * <p>With or without keys, the driver gets only datagrams that pass {@link DatagramCheck} and fit
- * their {@link InboundStream}. All others are counted and dropped.
+ * their {@link InboundStream}. All other datagrams are counted and dropped.
  */
 class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private static final int MOST_IN_TURN = 64;
   private static final long TELL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Null where everybody is taken. */
+  /** Null if the number of clients is not limited. */
   private final ClientRoom room;
 
   private final Gate gate;
@@ -45,7 +46,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   /** Null without keys. */
   private final Newcomers newcomers;
 
-  /** Null where no clients have keys of their own. */
+  /** Null unless clients have their own keys. */
   private final Speakers speakers;
 
   private final IdleSignals signals;
@@ -55,10 +56,13 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   private final DataHeaderFlyweight nextData = new DataHeaderFlyweight();
   private final SetupFlyweight nextSetup = new SetupFlyweight();
 
-  /** The driver's buffer, into which it has this socket read; null while it reads others. */
+  /** The driver's receive buffer, as passed to the last read of this socket. */
   private ByteBuffer datagram;
 
-  /** Then little is passed over at a time, or a flood would keep a turn from ending. */
+  /**
+   * True while reading a batch. Each read then skips fewer unwanted datagrams, so that a flood
+   * cannot stall the duty cycle.
+   */
   private boolean isReadingOn;
 
   /** Set by the driver's conductor thread. */
@@ -98,7 +102,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
       if (i >= (isReadingOn ? MOST_IN_TURN : mostInTurn())) {
-        buffer.position(0); // the driver drops what has no length
+        buffer.position(0); // the driver drops an empty datagram
         return source;
       }
       source = super.receive(buffer);
@@ -131,7 +135,10 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     return !isAnswer;
   }
 
-  /** A client key is valid only for ingress streams, on a socket that subscribes to them. */
+  /**
+   * Returns whether the current signer may use a stream. A client key is valid only for ingress
+   * streams, on a socket that subscribes to them.
+   */
   private boolean isAuthorized(int sessionId, int streamId) {
     if (speakers == null) {
       return true;
@@ -143,7 +150,10 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     return streamId == StreamKind.INGRESS.streamId() && isIngress;
   }
 
-  /** The setup frame may be a recording, so the stream begins after all that was delivered. */
+  /**
+   * Handles the response to a challenge. The setup frame may be a replay, so the stream starts
+   * after all data that was already delivered.
+   */
   private void onAnswer(ByteBuffer answer) {
     Newcomer newcomer =
         newcomers.admit(LifeFrame.stream(answer), LifeFrame.number(answer), gate.signer());
@@ -162,8 +172,9 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
   }
 
   /**
-   * Who is not heard hears nothing that would tell him why: so he is asked, too, now and then, and
-   * sees a key that he does not have. It is hardly longer than what he sent.
+   * Occasionally challenges a rejected sender, which would otherwise get no hint about the cause.
+   * The sender then sees a key that it does not have. The challenge is barely longer than the
+   * sender's own datagram.
    */
   private void tellStranger(ByteBuffer received, InetSocketAddress source) {
     boolean isIntroduction =
@@ -175,7 +186,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     }
   }
 
-  /** Reports and questions go where the driver's own go. */
+  /** Sends a challenge to the address that also receives the driver's status messages. */
   private void ask(int sessionId, int streamId, long number, InetSocketAddress source) {
     sendTo(
         question.question(sessionId, streamId, number),
@@ -189,7 +200,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     }
     KnownClient client = null;
     if (speakers != null && isIngress(LifeFrame.streamId(frame))) {
-      // Before a stream has an owner, a frame about it is a reply to the datagram in hand.
+      // Until a stream has an owner, any frame about it is a reply to the current datagram.
       client = speakers.ownerOr(LifeFrame.sessionId(frame), gate.signer());
     }
     return gate.sent(super.sendTo(gate.seal(frame, client), sender));

@@ -4,7 +4,10 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
 import org.agrona.DirectBuffer;
 
-/** Hands whole records of the record stream to a handler. Polling thread only. */
+/**
+ * Reassembles the records of the live record stream and passes them to a handler. Use it only on
+ * the polling thread.
+ */
 public final class RecordAdapter implements ControlledFragmentHandler {
   private final RecordHandler handler;
   private final FrameRejections rejections;
@@ -12,11 +15,10 @@ public final class RecordAdapter implements ControlledFragmentHandler {
   private final Reassembly reassembly;
 
   /**
-   * Creates it.
+   * Creates an adapter.
    *
-   * @param handler that hears the records.
-   * @param rejections that counts what is refused.
-   * @param cluster of the process.
+   * @param rejections counts the invalid frames.
+   * @param cluster the id of this process's cluster.
    */
   public RecordAdapter(RecordHandler handler, FrameRejections rejections, ClusterId cluster) {
     this.handler = handler;

@@ -3,38 +3,31 @@ package io.hotpair.transport;
 import io.aeron.ExclusivePublication;
 import org.agrona.DirectBuffer;
 
-/** Sends the primary's live records. One thread; allocates nothing. */
+/** Sends the primary's live records. Not thread-safe. It does not allocate. */
 public final class RecordPublisher implements AutoCloseable {
   private final FrameSink sink;
 
   /**
-   * Creates it.
-   *
-   * @param publication of the record stream; closed with this.
-   * @param cluster of the sender.
+   * Creates a publisher that writes to an Aeron publication, and closes the publication when it is
+   * closed.
    */
   public RecordPublisher(ExclusivePublication publication, ClusterId cluster) {
     this(new PublicationSink(publication, cluster));
   }
 
-  /**
-   * Creates a publisher that writes to any sink.
-   *
-   * @param sink of the stream; closed with this publisher.
-   */
+  /** Creates a publisher that writes to a sink, and closes the sink when it is closed. */
   public RecordPublisher(FrameSink sink) {
     this.sink = sink;
   }
 
   /**
-   * Offers a record. A dead or slow receiver does not hold it up; one that lost some asks for them
-   * by CatchUpRequest. A primary that is alone should not repeat what was not sent.
+   * Sends a record. A single dead or slow receiver does not delay the stream. A receiver that
+   * misses records requests them with a CatchUpRequest. A primary without standbys should not retry
+   * a failed send.
    *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes, 1 or more.
-   * @return {@link SendResult#BACK_PRESSURED} while the receivers are all too slow, {@link
-   *     SendResult#NOT_CONNECTED} while there is none.
+   * @param length the length of the record in bytes, at least 1.
+   * @return the result, which is {@link SendResult#BACK_PRESSURED} if all receivers are too slow,
+   *     and {@link SendResult#NOT_CONNECTED} if there is no receiver.
    * @throws IllegalArgumentException if the record is too long.
    */
   public SendResult offer(DirectBuffer buffer, int offset, int length) {

@@ -6,8 +6,8 @@ import java.net.InetSocketAddress;
 import org.agrona.ErrorHandler;
 
 /**
- * Counts the datagrams that a driver's sockets reject. Logs the 1st, 10th, 100th and so on of each
- * reason, so that a flood cannot fill the log. Any thread; allocates only to log.
+ * Counts the datagrams that a driver's sockets reject. For each reason, it logs only the 1st, 10th,
+ * 100th and so on, so that a flood cannot fill the log. Thread-safe. It allocates only to log.
  */
 final class RejectedDatagrams {
   private static final int LOG_FACTOR = 10;

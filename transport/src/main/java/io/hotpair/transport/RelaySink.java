@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Wraps each client frame in a Relayed message and writes it to a node's catch-up stream. One
- * thread; allocates nothing in the steady state.
+ * Wraps each client frame in a Relayed message and writes it to a node's catch-up stream. Not
+ * thread-safe. It does not allocate in the steady state.
  */
 final class RelaySink implements FrameSink {
   private static final int ENVELOPE_LENGTH =
@@ -24,7 +24,7 @@ final class RelaySink implements FrameSink {
     this.stream = stream;
   }
 
-  /** Addresses the frames that follow. */
+  /** Sets the sender and the target of subsequent frames. */
   void address(int nodeId, int targetId) {
     envelope.nodeId(nodeId).targetId(targetId);
   }

@@ -22,18 +22,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for streams that it sends. With keys it signs what it sends, and tells
- * receivers who ask that the sender of a stream lives.
+ * A media driver's socket for outbound streams. With keys, it signs outgoing datagrams and responds
+ * to the liveness challenges of receivers.
  */
 class SendEndpoint extends SendChannelEndpoint {
   private static final int MOST_IN_TURN = 64;
 
-  /** With more streams there are more reports, and fewer turns in which to read them. */
+  /**
+   * The read limit grows with the number of streams. More streams cause more status messages, and
+   * leave fewer duty cycles in which to read them.
+   */
   private static final int REPORTS_OF_STREAM = 2;
 
   private final Gate gate;
 
-  /** The client with a key of its own to whom all this goes; null for everybody else. */
+  /** The client that this socket sends to, if that client has its own key. Otherwise null. */
   private final String clientName;
 
   private final Long2ObjectHashMap<OutboundStream> streams = new Long2ObjectHashMap<>();
@@ -44,15 +47,19 @@ class SendEndpoint extends SendChannelEndpoint {
   private final StatusMessageFlyweight nextReport = new StatusMessageFlyweight();
   private final NakFlyweight nextNak = new NakFlyweight();
 
-  /** The driver's buffer, into which it has this socket read. */
+  /** The driver's receive buffer, as passed to the last read of this socket. */
   private ByteBuffer report;
 
   /**
-   * Known from the first report on, without which nothing is sent that could be asked for again.
+   * Set by the first status message. No data is sent before that message, so no valid NAK can
+   * precede it.
    */
   private DriverConductorProxy conductor;
 
-  /** Then little is passed over at a time, or a flood would keep a turn from ending. */
+  /**
+   * True while reading a batch. Each read then skips fewer unwanted datagrams, so that a flood
+   * cannot stall the duty cycle.
+   */
   private boolean isReadingOn;
 
   SendEndpoint(UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
@@ -92,7 +99,7 @@ class SendEndpoint extends SendChannelEndpoint {
   @Override
   public int send(ByteBuffer frame) {
     KnownClient client = clientName == null ? null : gate.client(clientName);
-    boolean isForNobody = clientName != null && client == null; // its key was taken away
+    boolean isForNobody = clientName != null && client == null; // its key was revoked
     if (isForNobody || signals.isSpared(frame)) {
       return frame.remaining();
     }
@@ -124,14 +131,17 @@ class SendEndpoint extends SendChannelEndpoint {
     return gate.sent(super.send(gate.seal(frame), receiver));
   }
 
-  /** All receivers of a group report to all its senders: what is for others is passed over. */
+  /**
+   * Reads the next datagram for this socket's streams. In a multicast group, every sender also
+   * receives the status messages for other senders, and skips them here.
+   */
   @Override
   public InetSocketAddress receive(ByteBuffer buffer) {
     report = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
       if (i >= (isReadingOn ? MOST_IN_TURN : mostInTurn())) {
-        buffer.position(0); // the driver drops what has no length
+        buffer.position(0); // the driver drops an empty datagram
         return source;
       }
       source = super.receive(buffer);
@@ -139,7 +149,10 @@ class SendEndpoint extends SendChannelEndpoint {
     return source;
   }
 
-  /** Many streams may share this socket, and the driver reads one report in a turn. */
+  /**
+   * Handles a status message, and then reads a batch of queued datagrams. Many streams may share
+   * this socket, and the driver itself reads only one datagram in each duty cycle.
+   */
   @Override
   public void onStatusMessage(
       StatusMessageFlyweight message,
@@ -152,7 +165,10 @@ class SendEndpoint extends SendChannelEndpoint {
     readOn(buffer);
   }
 
-  /** After a pause thousands may ask for repairs, again and again, with the reports behind them. */
+  /**
+   * Handles a NAK, and then reads a batch of queued datagrams. After a pause, thousands of repeated
+   * NAKs may be queued ahead of the status messages.
+   */
   @Override
   public void onNakMessage(
       NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
@@ -203,7 +219,7 @@ class SendEndpoint extends SendChannelEndpoint {
       return !DatagramKind.isForReceivers(type) && gate.reject(Reason.DATAGRAM, source);
     }
     OutboundStream stream = streams.get(LifeFrame.stream(datagram));
-    // Before it is checked, as there are many.
+    // Drop datagrams for other senders before verifying signatures, because there are many of them.
     if (gate.hasKeys() && stream == null) {
       return false;
     }

@@ -2,23 +2,21 @@ package io.hotpair.transport;
 
 import io.aeron.Publication;
 
-/** What became of a frame that was to be sent. Only {@link #SENT} means that it is on its way. */
+/**
+ * The result of trying to send a frame. Only {@link #SENT} means that the stream accepted the
+ * frame.
+ */
 public enum SendResult {
-  /** It is on its way. */
+  /** The stream accepted the frame. */
   SENT,
-  /** No room now: repeat later. */
+  /** The stream has no room now. Retry later. */
   BACK_PRESSURED,
-  /** Nobody listens now, or the channel is still being opened: repeat later, or leave it. */
+  /** There is no receiver, or the channel is still being opened. Retry later or drop the frame. */
   NOT_CONNECTED,
-  /** The publication is closed, or could not be opened: it will never be sent. */
+  /** The publication is closed or could not be opened. A retry will never succeed. */
   CLOSED;
 
-  /**
-   * Translates Aeron's answer.
-   *
-   * @param position what offer or tryClaim returned.
-   * @return the same as a result.
-   */
+  /** Converts the result of Aeron's {@code offer} or {@code tryClaim}. */
   static SendResult of(long position) {
     if (position > 0) {
       return SENT;

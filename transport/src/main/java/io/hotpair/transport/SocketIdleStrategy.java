@@ -3,11 +3,9 @@ package io.hotpair.transport;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * For a thread that drives a media driver and has no core to itself: after a turn in vain it waits
- * in the kernel until a datagram comes, or somebody wakes it. To poll on for the next one would
- * take the core from whoever is to send it.
- *
- * @param sockets of the driver.
+ * The idle strategy for a thread that runs a media driver on a shared core. When there is no work,
+ * the thread blocks in the kernel until a datagram arrives or another thread wakes it. Spinning
+ * would take the core away from the thread that is about to send the next datagram.
  */
 record SocketIdleStrategy(ReadySockets sockets) implements IdleStrategy {
   @Override
@@ -24,6 +22,6 @@ record SocketIdleStrategy(ReadySockets sockets) implements IdleStrategy {
 
   @Override
   public void reset() {
-    // It has no state.
+    // There is no state to reset.
   }
 }

@@ -5,7 +5,10 @@ import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 
-/** What the system allows for socket buffers, found by asking a socket for a lot. */
+/**
+ * Finds the system's limits on socket buffer sizes, by requesting a very large buffer and reading
+ * back the result.
+ */
 final class SocketLimits {
   private static final int PLENTY = 64 << 20;
   private static final int ALWAYS_ALLOWED = 128 << 10;

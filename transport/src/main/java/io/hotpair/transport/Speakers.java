@@ -4,12 +4,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * The owner of each ingress stream, by Aeron session id, where clients have their own keys. Only
- * the key that opened a stream may write to it. The driver's receiver thread assigns owners, and
- * the thread that polls ingress reads them. Allocates only for a new stream.
+ * Maps the Aeron session id of each ingress stream to the client that owns the stream. It is used
+ * when clients have their own keys. Only the key that opened a stream may write to it. The driver's
+ * receiver thread assigns owners, and the thread that polls ingress reads them. Only a new stream
+ * causes an allocation.
  */
 public final class Speakers {
-  /** Entries expire only once the table has this many. */
+  /** Entries start to expire only once the table reaches this size. */
   private static final int SWEEP_SIZE = 4096;
 
   /** An owner must outlive the socket's entry for its stream. */
@@ -22,7 +23,7 @@ public final class Speakers {
   private long sweptNs = System.nanoTime();
 
   private static final class Speaker {
-    /** Null for one of the pair's processes. */
+    /** Null for a process that signs with the cluster's key. */
     private KnownClient client;
 
     private long lastNs;
@@ -30,7 +31,10 @@ public final class Speakers {
 
   Speakers() {}
 
-  /** Returns a stream's owner, null for the cluster's key, or the fallback if it has no owner. */
+  /**
+   * Returns a stream's owner, which is null for the cluster's key. Returns the fallback if the
+   * stream has no owner.
+   */
   synchronized KnownClient ownerOr(int sessionId, KnownClient fallback) {
     Speaker speaker = speakers.get(sessionId);
     return speaker == null ? fallback : speaker.client;
@@ -56,9 +60,9 @@ public final class Speakers {
   }
 
   /**
-   * Whether a stream has no owner yet, or belongs to the signer.
+   * Returns whether a stream belongs to the signer or has no owner yet.
    *
-   * @param signer of a datagram; null for the cluster's key.
+   * @param signer the client that signed a datagram, or null for the cluster's key.
    */
   synchronized boolean mayUse(int sessionId, KnownClient signer) {
     Speaker speaker = speakers.get(sessionId);

@@ -4,17 +4,17 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Time since 1970 that goes on evenly, whatever the system's clock is set to meanwhile: an embedded
- * driver and its client tell by it how long the other one was silent. Immutable.
+ * An epoch clock that advances monotonically, even if the system clock is changed. An embedded
+ * driver and its client use it to measure each other's silence. Immutable.
  */
 final class SteadyEpochClock implements EpochClock {
   private final long startMs;
   private final long startNs = System.nanoTime();
 
   /**
-   * Begins with a time.
+   * Creates a clock that starts at the given time.
    *
-   * @param startMs since 1970, as it is now.
+   * @param startMs the current time in milliseconds since 1970.
    */
   SteadyEpochClock(long startMs) {
     this.startMs = startMs;

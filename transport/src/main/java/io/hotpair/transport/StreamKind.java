@@ -1,16 +1,19 @@
 package io.hotpair.transport;
 
-/** What a stream carries. Each kind has its own stream id, so one port can carry several. */
+/** The kinds of stream. Each kind has its own stream id, so one port can carry several kinds. */
 public enum StreamKind {
-  /** Heartbeats, acks, views, requests and replies: small, and repeated by their senders. */
+  /**
+   * Heartbeats, acks, views, requests and responses. These messages are small, and their senders
+   * repeat them.
+   */
   CONTROL(101),
-  /** The live records of the primary. */
+  /** The primary's live records. */
   RECORDS(102),
-  /** Records out of the primary's journal, for one follower. */
+  /** Records from the primary's journal, for one replica that is catching up. */
   CATCH_UP(103),
-  /** What clients say to all nodes. */
+  /** Messages from a client to all nodes. */
   INGRESS(104),
-  /** What a node says to one client. */
+  /** Messages from a node to one client. */
   ANSWERS(105);
 
   private final int streamId;
@@ -19,11 +22,7 @@ public enum StreamKind {
     this.streamId = streamId;
   }
 
-  /**
-   * Its stream id over UDP.
-   *
-   * @return the Aeron stream id.
-   */
+  /** Returns the Aeron stream id that this kind uses over UDP. */
   public int streamId() {
     return streamId;
   }

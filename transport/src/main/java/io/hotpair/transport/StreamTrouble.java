@@ -3,8 +3,8 @@ package io.hotpair.transport;
 import io.aeron.exceptions.AeronEvent;
 
 /**
- * A media driver, or its client, could not do something for one stream: there was no counter or no
- * file left, say. Whoever has the other streams goes on.
+ * Reports a failure that affects only one stream, such as a lack of counters or file descriptors.
+ * The other streams keep working.
  */
 public final class StreamTrouble extends AeronEvent {
   private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class StreamTrouble extends AeronEvent {
     text = "a stream has failed: " + cause;
   }
 
-  /** Without the category that Aeron puts before it. */
+  /** Returns the message without Aeron's category prefix. */
   @Override
   public String getMessage() {
     return text;

@@ -4,7 +4,10 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.FragmentHandler;
 
-/** Polls the feeds of several senders fairly: each poll begins with another. One thread. */
+/**
+ * Polls several subscriptions fairly, by rotating which subscription is polled first. Not
+ * thread-safe.
+ */
 final class SubscriptionGroup {
   private final Subscription[] subscriptions;
   private int next;

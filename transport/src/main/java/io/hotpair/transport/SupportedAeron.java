@@ -1,9 +1,9 @@
 package io.hotpair.transport;
 
 /**
- * Refuses an Aeron that this build does not support. The transport extends the driver's internal
- * classes, which change between minor versions, and an application's dependency management can
- * replace the Aeron that Hotpair asks for.
+ * Refuses to run with an unsupported version of Aeron. The transport extends the driver's internal
+ * classes, which change between minor versions. An application's dependency management can override
+ * the version that Hotpair declares.
  */
 final class SupportedAeron {
   /** Change this together with aeron.version in the POM, after reviewing the endpoint classes. */

@@ -12,41 +12,54 @@ import java.util.TreeSet;
 import org.agrona.BitUtil;
 
 /**
- * Who takes part and where they listen. Every process of a group is given the same one, apart from
- * the interface address. Immutable.
+ * The processes of a cluster and their addresses. All processes use the same topology, except for
+ * the local interface address. Immutable.
  *
- * <p>Ports, in both UDP modes: the feed of node i is {@code portBase + i}, the feed of watchdogs
- * {@code portBase + 50} (unicast: or another one, where several share a host), ingress {@code
- * portBase + 60} (multicast) or {@code portBase + 60 + i} at node i (unicast). With multicast,
- * records of node i have the port {@code portBase + 61 + i}, so that the watchdog, which hears
- * every feed, does not receive each record to drop it.
+ * <p>The UDP modes use these ports:
+ *
+ * <ul>
+ *   <li>The control stream of node i uses {@code portBase + i}.
+ *   <li>The control stream of the watchdogs uses {@code portBase + 50}. In unicast mode, watchdogs
+ *       that share a host use other ports.
+ *   <li>Ingress uses {@code portBase + 60} in multicast mode. In unicast mode, node i receives
+ *       ingress on {@code portBase + 60 + i}.
+ *   <li>In multicast mode, the records of node i use {@code portBase + 61 + i}. The separate port
+ *       keeps records away from the watchdog, which subscribes to every control stream.
+ * </ul>
  */
 public final class Topology {
-  /** How frames travel. */
+  /** The way in which frames are transported. */
   public enum Mode {
-    /** UDP multicast: one group, a port for each feed. */
+    /** UDP multicast, with one group and a port for each sending process. */
     MULTICAST,
-    /** UDP unicast to a list of hosts (Aeron's multi-destination-cast), for clouds. */
+    /**
+     * UDP unicast to a list of hosts, using Aeron's multi-destination-cast. Use this mode in
+     * clouds.
+     */
     UNICAST,
-    /** Shared memory: all processes on one media driver; for tests and embedding. */
+    /**
+     * Shared memory, with all processes on one media driver. This mode is for tests and embedding.
+     */
     IPC
   }
 
-  /** The watchdogs' place among the feeds; nodes have 0 to {@link #MAX_NODE_ID}. */
+  /**
+   * The process id that stands for the watchdogs. Nodes have ids from 0 to {@link #MAX_NODE_ID}.
+   */
   public static final int WATCHDOG_ID = 50;
 
-  /** Greatest node id. */
+  /** The highest valid node id. */
   public static final int MAX_NODE_ID = 31;
 
-  /** Longest operation or answer payload, in bytes, that any client may send or get. */
+  /** The maximum length in bytes of an operation or an answer. */
   public static final int MAX_PAYLOAD_LENGTH = 1 << 20;
 
-  /** The multicast group unless told otherwise, in a range that IANA keeps for itself. */
+  /** The default multicast group, which is in a range reserved by IANA. */
   public static final String DEFAULT_GROUP = "224.20.26.11";
 
   static final int INGRESS_PORT_OFFSET = 60;
 
-  /** What a seal takes of a datagram, whose frames fill multiples of their alignment. */
+  /** The space that a signature takes in a datagram, rounded up to the frame alignment. */
   private static final int SEAL_ROOM =
       BitUtil.align(DatagramSeal.LENGTH, FrameDescriptor.FRAME_ALIGNMENT);
 
@@ -74,89 +87,63 @@ public final class Topology {
     ownWatchdog = builder.ownWatchdog;
   }
 
-  /**
-   * Starts one.
-   *
-   * @param mode how frames travel.
-   * @return a builder with defaults for everything but the nodes.
-   */
+  /** Returns a builder that has defaults for everything except the nodes. */
   public static TopologyBuilder builder(Mode mode) {
     return new TopologyBuilder(mode);
   }
 
-  /**
-   * How frames travel.
-   *
-   * @return the mode.
-   */
+  /** Returns the transport mode. */
   public Mode mode() {
     return mode;
   }
 
   /**
-   * Local interface for multicast and for answers to a client.
-   *
-   * @return an address, or a subnet like 10.0.0.0/24.
+   * Returns the local interface for multicast and for a client's answers. The value is an address,
+   * or a subnet such as 10.0.0.0/24.
    */
   public String interfaceAddress() {
     return interfaceAddress;
   }
 
   /**
-   * Multicast group for data; Aeron uses the next address for its own control.
-   *
-   * @return an address that ends in an odd number.
+   * Returns the multicast group for data. The address ends in an odd number, and Aeron uses the
+   * next address for its control frames.
    */
   public String group() {
     return group;
   }
 
-  /**
-   * First port.
-   *
-   * @return the port of node 0's feed.
-   */
+  /** Returns the first port, which is the control port of node 0. */
   public int portBase() {
     return portBase;
   }
 
-  /**
-   * How much a datagram that is sent may carry.
-   *
-   * @return in bytes, with Aeron's header.
-   */
+  /** Returns the maximum length of an outgoing datagram in bytes, including Aeron's header. */
   public int mtuLength() {
     return mtuLength;
   }
 
   /**
-   * The longest operation that streams have room for from the start.
-   *
-   * @return in bytes.
+   * Returns the length in bytes of the longest operation that the streams are initially sized for.
    */
   public int longestOperation() {
     return longestOperation;
   }
 
-  /**
-   * Ids of all nodes that may be members of a view.
-   *
-   * @return ids in ascending order.
-   */
+  /** Returns the ids of all nodes that may be members of a view, in ascending order. */
   public SortedSet<Integer> nodeIds() {
     return new TreeSet<>(nodes.keySet());
   }
 
   /**
-   * Ids of those that only follow: they hear records and send none.
-   *
-   * @return ids in ascending order; none of them is that of a node.
+   * Returns the ids of the observers, in ascending order. Observers receive records but never send
+   * them. An observer never has the same id as a node.
    */
   public SortedSet<Integer> observerIds() {
     return new TreeSet<>(observers.keySet());
   }
 
-  /** Ids of nodes and observers. */
+  /** Returns the ids of all nodes and observers. */
   SortedSet<Integer> followerIds() {
     SortedSet<Integer> ids = nodeIds();
     ids.addAll(observers.keySet());
@@ -164,10 +151,9 @@ public final class Topology {
   }
 
   /**
-   * Host of a process; of meaning in unicast mode only.
+   * Returns the host name or address of a process. The host matters only in unicast mode.
    *
-   * @param processId a node's id or {@link #WATCHDOG_ID}, for the one that this process is.
-   * @return name or address.
+   * @param processId a node id, or {@link #WATCHDOG_ID} for this process's own watchdog.
    * @throws TransportException if there is no such process.
    */
   public String host(int processId) {
@@ -179,25 +165,22 @@ public final class Topology {
   }
 
   /**
-   * Where the watchdogs are, in the order in which they take over: their ports are those of their
-   * feeds (unicast), and the same over TCP.
-   *
-   * @return hosts, not looked up, and ports.
+   * Returns the unresolved addresses of the watchdogs, in takeover order. A watchdog uses its port
+   * for TCP and, in unicast mode, for its control stream.
    */
   public List<InetSocketAddress> watchdogs() {
     return watchdogs;
   }
 
   /**
-   * The watchdog that this process is, if it is one.
-   *
-   * @return one of {@link #watchdogs()}.
+   * Returns this process's entry in {@link #watchdogs()}. The result matters only if this process
+   * is a watchdog.
    */
   public InetSocketAddress ownWatchdog() {
     return watchdogs.get(ownWatchdog);
   }
 
-  /** Hosts of all processes. */
+  /** Returns the hosts of all processes. */
   List<String> hosts() {
     List<String> hosts = new ArrayList<>(nodes.values());
     hosts.addAll(observers.values());
@@ -213,10 +196,9 @@ public final class Topology {
   }
 
   /**
-   * Port on which a process's feed is heard.
+   * Returns the port of a process's control stream.
    *
-   * @param processId a node's id or {@link #WATCHDOG_ID}, for the one that this process is.
-   * @return the port.
+   * @param processId a node id, or {@link #WATCHDOG_ID} for this process's own watchdog.
    */
   public int feedPort(int processId) {
     return mode == Mode.UNICAST && processId == WATCHDOG_ID
@@ -224,7 +206,7 @@ public final class Topology {
         : portBase + processId;
   }
 
-  /** Where a process hears what nodes say of themselves, and no records. */
+  /** Returns the ports on which a process receives the nodes' control messages but no records. */
   int[] peerPorts(int self) {
     if (mode == Mode.MULTICAST) {
       return followerIds().stream().filter(id -> id != self).mapToInt(this::feedPort).toArray();
@@ -232,7 +214,10 @@ public final class Topology {
     return mode == Mode.UNICAST && self == WATCHDOG_ID ? new int[] {feedPort(self)} : new int[0];
   }
 
-  /** Where a node hears observers only: none of them is ever urgent. */
+  /**
+   * Returns the ports on which a node receives only messages from observers. Those messages are
+   * never urgent.
+   */
   int[] observerPorts(int self) {
     return mode == Mode.MULTICAST
         ? observers.keySet().stream().filter(id -> id != self).mapToInt(this::feedPort).toArray()
@@ -240,20 +225,17 @@ public final class Topology {
   }
 
   /**
-   * Port on which a node's records are heard, live ones and those of a catch-up.
+   * Returns the port for a node's live records and catch-up records.
    *
-   * @param nodeId of the sending node (multicast) or of the hearing one (unicast).
-   * @return the port.
+   * @param nodeId the sending node in multicast mode, or the receiving node in unicast mode.
    */
   public int recordPort(int nodeId) {
     return mode == Mode.MULTICAST ? portBase + INGRESS_PORT_OFFSET + 1 + nodeId : feedPort(nodeId);
   }
 
   /**
-   * Port on which a node hears clients. An observer has one of its own: it hears only who asks it.
-   *
-   * @param nodeId of the node.
-   * @return the port.
+   * Returns the port on which a node receives client messages. An observer has its own port, so it
+   * receives only the queries that are addressed to it.
    */
   public int ingressPort(int nodeId) {
     return mode == Mode.MULTICAST && observers.containsKey(nodeId)
@@ -261,11 +243,7 @@ public final class Topology {
         : portBase + INGRESS_PORT_OFFSET + (mode == Mode.UNICAST ? nodeId : 0);
   }
 
-  /**
-   * For errors and logs.
-   *
-   * @return what was configured, on one line.
-   */
+  /** Returns a one-line description for errors and logs. */
   @Override
   public String toString() {
     Map<Integer, String> hosts = mode == Mode.UNICAST ? nodes : Map.of();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Collects and checks the settings of a {@link Topology}. One thread. */
+/** Collects and validates the settings of a {@link Topology}. Not thread-safe. */
 public final class TopologyBuilder {
   private static final int MAX_PORT = 65_535;
   private static final int LEAST_MTU = 512;
@@ -33,10 +33,10 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets the local interface; default 127.0.0.1.
+   * Sets the local interface. The default is 127.0.0.1.
    *
-   * @param address of the interface, or a subnet like 10.0.0.0/24 in which it is the only one.
-   * @return this.
+   * @param address the interface's address, or a subnet such as 10.0.0.0/24 that matches only this
+   *     interface.
    */
   public TopologyBuilder interfaceAddress(String address) {
     interfaceAddress = address;
@@ -44,10 +44,9 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets the multicast group; default {@link Topology#DEFAULT_GROUP}.
+   * Sets the multicast group. The default is {@link Topology#DEFAULT_GROUP}.
    *
-   * @param address IPv4 multicast address whose last number is odd.
-   * @return this.
+   * @param address an IPv4 multicast address that ends in an odd number.
    */
   public TopologyBuilder group(String address) {
     group = address;
@@ -55,12 +54,11 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets the first port; default 20400. Keep it below the range from which the system gives out
-   * ports by itself (on Linux net.ipv4.ip_local_port_range, from 32768), or now and then some other
-   * socket will have one of them.
+   * Sets the first of the cluster's 92 consecutive ports. The default is 20400. Keep the ports
+   * below the ephemeral range, or another socket may occasionally take one of them. On Linux that
+   * range is net.ipv4.ip_local_port_range, which starts at 32768.
    *
-   * @param port 1 to 65444: 92 ports from it on belong to the group.
-   * @return this.
+   * @param port a port from 1 to 65444.
    */
   public TopologyBuilder portBase(int port) {
     portBase = port;
@@ -68,13 +66,14 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets how much a datagram that is sent may carry; default 1408. Processes of a group may have
-   * different ones. Longer ones cost fewer system calls under load, but where the network's frames
-   * are shorter IP sends them in pieces, and the loss of one is the loss of all.
+   * Sets the maximum length of an outgoing datagram. The default is 1408. The processes of a
+   * cluster may use different values.
    *
-   * @param length in bytes with Aeron's header but without those of UDP and IP: 512 to 65504, a
-   *     multiple of 32; 8192 for Ethernet's jumbo frames.
-   * @return this.
+   * <p>Longer datagrams need fewer system calls under load. However, IP fragments a datagram that
+   * exceeds the network's MTU, and losing one fragment loses the whole datagram.
+   *
+   * @param length the length in bytes, including Aeron's header but not the UDP and IP headers. It
+   *     must be a multiple of 32 from 512 to 65504. Use 8192 for Ethernet jumbo frames.
    */
   public TopologyBuilder mtuLength(int length) {
     mtuLength = length;
@@ -82,11 +81,9 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Has datagrams leave room for a signature, for drivers with keys ({@link
-   * MediaDriverContext#keys}). They carry as much less, and are no longer than was said.
-   *
-   * @param value default false.
-   * @return this.
+   * Sets whether datagrams leave room for a signature, which a driver with {@link
+   * MediaDriverContext#keys} needs. The payload shrinks so that a signed datagram still fits the
+   * MTU. The default is false.
    */
   public TopologyBuilder signed(boolean value) {
     isSigned = value;
@@ -94,12 +91,9 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets how long an operation may be: the media driver's buffers are as long as that needs.
-   * Default {@link Topology#MAX_PAYLOAD_LENGTH}. Nodes that take longer ones than a client is set
-   * to tell it so.
-   *
-   * @param length in bytes.
-   * @return this.
+   * Sets the maximum operation length in bytes, which determines the size of the media driver's
+   * buffers. The default is {@link Topology#MAX_PAYLOAD_LENGTH}. If the nodes accept longer
+   * operations than a client is configured for, they send the client their limit.
    */
   public TopologyBuilder longestOperation(int length) {
     longestOperation = length;
@@ -109,20 +103,18 @@ public final class TopologyBuilder {
   /**
    * Adds a node.
    *
-   * @param nodeId 0 to {@link Topology#MAX_NODE_ID}.
-   * @param host name or address; of meaning in unicast mode only.
-   * @return this.
+   * @param nodeId an id from 0 to {@link Topology#MAX_NODE_ID}.
+   * @param host the node's host name or address, which matters only in unicast mode.
    */
   public TopologyBuilder node(int nodeId, String host) {
     return add(nodes, nodeId, host);
   }
 
   /**
-   * Adds one that only follows.
+   * Adds an observer.
    *
-   * @param nodeId 0 to {@link Topology#MAX_NODE_ID}, not that of a node.
-   * @param host name or address; of meaning in unicast mode only.
-   * @return this.
+   * @param nodeId an id from 0 to {@link Topology#MAX_NODE_ID} that no node uses.
+   * @param host the observer's host name or address, which matters only in unicast mode.
    */
   public TopologyBuilder observer(int nodeId, String host) {
     return add(observers, nodeId, host);
@@ -141,10 +133,8 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets the watchdog's host; of meaning in unicast mode only; default 127.0.0.1.
-   *
-   * @param host name or address.
-   * @return this.
+   * Sets the watchdog's host name or address, which matters only in unicast mode. The default is
+   * 127.0.0.1.
    */
   public TopologyBuilder watchdog(String host) {
     watchdogHost = host;
@@ -152,12 +142,11 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Sets where the watchdogs are, in the order in which they take over, in place of {@link
-   * #watchdog}.
+   * Sets the addresses of several watchdogs. This setting overrides {@link #watchdog}.
    *
-   * @param all hosts and ports, not looked up.
-   * @param own which of them this process is; of meaning for a watchdog only.
-   * @return this.
+   * @param all the unresolved hosts and ports, in takeover order.
+   * @param own the index of this process in the list. It matters only if this process is a
+   *     watchdog.
    */
   public TopologyBuilder watchdogs(List<InetSocketAddress> all, int own) {
     watchdogs = List.copyOf(all);
@@ -173,10 +162,9 @@ public final class TopologyBuilder {
   }
 
   /**
-   * Checks all of it.
+   * Validates the settings and builds the topology.
    *
-   * @return the topology.
-   * @throws TransportException that names the wrong setting.
+   * @throws TransportException if a setting is invalid. The message names the setting.
    */
   public Topology build() {
     if (nodes.isEmpty()) {

@@ -1,25 +1,25 @@
 package io.hotpair.transport;
 
 /**
- * The transport cannot do what was asked. The message names the channel or setting, and the cure.
+ * Thrown when a transport operation fails. The message names the channel or setting, and gives the
+ * remedy.
  */
 public final class TransportException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates it.
+   * Creates an exception.
    *
-   * @param message names the channel or setting, and what to do.
+   * @param message names the channel or setting, and gives the remedy.
    */
   public TransportException(String message) {
     super(message);
   }
 
   /**
-   * Creates it with a cause.
+   * Creates an exception with a cause.
    *
-   * @param message names the channel or setting, and what to do.
-   * @param cause beneath.
+   * @param message names the channel or setting, and gives the remedy.
    */
   public TransportException(String message, Throwable cause) {
     super(message, cause);

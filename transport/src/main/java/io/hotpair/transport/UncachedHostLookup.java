@@ -9,13 +9,17 @@ import java.util.Arrays;
 /**
  * Resolves host names with the JVM's resolver, but without its cache. That cache keeps an address
  * for 30 s and a failure for 10 s, so a host that returns with a new address would be unreachable
- * for that long. Its settings apply to the whole JVM, and so belong to the embedding program.
+ * for that long. Hotpair does not change the cache settings, because they apply to the whole JVM.
  *
- * <p>The JDK has no public call that bypasses the cache. Where the internal one is not accessible,
- * lookups use the cache. Any thread; a lookup blocks as long as the name server does.
+ * <p>The JDK has no public method that bypasses the cache. If the internal method is not
+ * accessible, lookups use the cache. Thread-safe. A lookup blocks for as long as the name server
+ * takes.
  */
 public final class UncachedHostLookup {
-  /** Takes the name, and on Java 17 also a preferred address. Null if it is not accessible. */
+  /**
+   * The JDK's internal lookup method, or null if it is not accessible. It takes the host name and,
+   * on Java 17, a preferred address.
+   */
   private static final Method RESOLVE = findResolve();
 
   private UncachedHostLookup() {}
@@ -44,7 +48,7 @@ public final class UncachedHostLookup {
     }
   }
 
-  /** Whether lookups bypass the cache in this JVM. */
+  /** Returns whether lookups bypass the cache in this JVM. */
   static boolean isAvailable() {
     return RESOLVE != null;
   }

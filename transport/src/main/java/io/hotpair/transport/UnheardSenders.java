@@ -8,11 +8,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * Names once who is not heard for want of the right key, and says when he has been silent for a
- * minute. However many datagrams come, few names are kept. Any thread; allocates only for names.
+ * Reports senders whose datagrams are dropped for a missing or wrong key. Each sender is reported
+ * once, and again when it has been silent for a minute. Only a few senders are tracked, however
+ * many datagrams arrive. Thread-safe. It allocates only to report a sender.
  */
 final class UnheardSenders {
-  /** Why somebody is not heard. */
+  /** The reason why a sender's datagrams are dropped. */
   enum Reason {
     NO_KEY(" sends without a key, so its datagrams are dropped. If it belongs to this cluster,%s"),
     OTHER_KEY(
@@ -53,17 +54,17 @@ final class UnheardSenders {
   }
 
   /**
-   * Creates it.
+   * Creates an empty tracker.
    *
-   * @param keys of this process; null if it has none.
-   * @param told of who is not heard.
+   * @param keys this process's keys, or null if it has none.
+   * @param told receives a {@link KeyEvent} for each report.
    */
   UnheardSenders(KeyRing keys, ErrorHandler told) {
     this.keys = keys;
     this.told = told;
   }
 
-  /** A datagram came that is not heard. */
+  /** Records a dropped datagram. */
   synchronized void add(Reason reason, long keyId, InetSocketAddress source) {
     long nowNs = System.nanoTime();
     InetAddress host = source.getAddress();
@@ -82,7 +83,7 @@ final class UnheardSenders {
     }
   }
 
-  /** Forgets those that have gone. */
+  /** Removes and reports the senders that have become silent. */
   synchronized void look(long nowNs) {
     for (int i = senders.size() - 1; i >= 0; i--) {
       if (nowNs - senders.get(i).lastNs > SILENT_NS) {
@@ -91,7 +92,10 @@ final class UnheardSenders {
     }
   }
 
-  /** Who was named last, and why he is not heard; null for nobody. */
+  /**
+   * Describes the most recently reported sender and its problem. Returns null if there is no such
+   * sender.
+   */
   synchronized String latest() {
     return senders.isEmpty() ? null : text(senders.get(senders.size() - 1));
   }

@@ -1,8 +1,8 @@
 package io.hotpair.transport;
 
 /**
- * Begins channel URIs with the parameters that {@link DriverSettings} chooses for each kind of
- * stream, so that they hold on an external driver as well. Immutable.
+ * Builds the start of a channel URI from the {@link DriverSettings} for a kind of stream.
+ * Parameters in the URI also apply to an external driver. Immutable.
  */
 final class UriParams {
   private final int mtuLength;
@@ -22,7 +22,10 @@ final class UriParams {
         + (toMany ? "|fc=max" : "");
   }
 
-  /** Aeron takes a NAK delay from a channel only where one sender has one receiver. */
+  /**
+   * Returns the start of a subscription's URI. Aeron honors a NAK delay in the URI only for a
+   * stream with one sender and one receiver.
+   */
   static String receiver(StreamKind kind) {
     String nakDelay =
         kind == StreamKind.ANSWERS ? "nak-delay=" + DriverSettings.NAK_DELAY_NS + "ns|" : "";

@@ -2,7 +2,7 @@ package io.hotpair.transport;
 
 import io.aeron.Aeron;
 
-/** All that the watchdog sends and hears: the control streams. One thread. */
+/** Owns the watchdog's control publication and subscriptions. Not thread-safe. */
 public final class WatchdogTransport implements AutoCloseable {
   private final Opener opener;
   private final ControlAdapter adapter;
@@ -28,14 +28,12 @@ public final class WatchdogTransport implements AutoCloseable {
   }
 
   /**
-   * Opens all of it, for nodes that are launched without a cluster's id.
+   * Opens a watchdog's streams, for nodes that are launched without a cluster id. Nodes connect
+   * whenever they start.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param handler that hears the nodes.
-   * @param rejections that counts refused frames.
-   * @return it, open; nodes are heard once they are there.
-   * @throws TransportException that names the channel and what to do.
+   * @param rejections counts the invalid frames.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static WatchdogTransport launch(
       Aeron aeron, Topology topology, ControlHandler handler, FrameRejections rejections) {
@@ -43,15 +41,12 @@ public final class WatchdogTransport implements AutoCloseable {
   }
 
   /**
-   * Opens all of it.
+   * Opens a watchdog's streams. Nodes connect whenever they start.
    *
-   * @param aeron to open it with.
-   * @param topology of the group.
-   * @param handler that hears the nodes.
-   * @param rejections that counts refused frames.
-   * @param cluster of the watchdog; known.
-   * @return it, open; nodes are heard once they are there.
-   * @throws TransportException that names the channel and what to do.
+   * @param rejections counts the invalid frames.
+   * @param cluster the watchdog's cluster id.
+   * @throws TransportException if a channel cannot be opened. The message names the channel and the
+   *     remedy.
    */
   public static WatchdogTransport launch(
       Aeron aeron,
@@ -68,29 +63,20 @@ public final class WatchdogTransport implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends views.
-   *
-   * @return the publisher.
-   */
+  /** Returns the publisher for views and other control messages. */
   public ControlPublisher control() {
     return control;
   }
 
-  /**
-   * Where nodes are heard.
-   *
-   * @return ports.
-   */
+  /** Returns the ports on which the watchdog receives messages from nodes. */
   public int[] ports() {
     return ports.clone();
   }
 
   /**
-   * Hands control messages to the handler.
+   * Passes control messages to the handler, and returns the number of frames read.
    *
-   * @param limitEach most frames to take from each node.
-   * @return how many were taken.
+   * @param limitEach the maximum number of frames to read from each node.
    */
   public int poll(int limitEach) {
     return feeds.poll(adapter, limitEach);

@@ -7,9 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/**
- * A media driver's socket for streams that it receives, read only when the kernel has something.
- */
+/** A media driver's socket for inbound streams that is read only when a selector reports data. */
 final class WatchedReceiveEndpoint extends ReceiveEndpoint {
   private final ReadySocket socket;
 

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for streams that it sends: what their receivers report is read only when
- * the kernel has something. It is never urgent: a sender may be a whole window ahead of it.
+ * A media driver's socket for outbound streams that is read only when a selector reports data.
+ * Status messages are never urgent, because a sender may run a whole window ahead of them.
  */
 final class WatchedSendEndpoint extends SendEndpoint {
   private final ReadySocket socket;

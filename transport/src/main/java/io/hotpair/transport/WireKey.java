@@ -8,16 +8,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A secret that processes share, by which they know each other's datagrams. Who knows only its id,
- * which every datagram carries, knows nothing of it. Immutable.
+ * A shared secret with which processes authenticate each other's datagrams. Every datagram carries
+ * the key's id, which reveals nothing about the secret. Immutable.
  */
 public final class WireKey {
-  /** Bytes of a key: as many as its hash has. */
+  /** The length of a key in bytes, which equals the length of a SHA-256 hash. */
   public static final int LENGTH = 32;
 
   private static final String ALGORITHM = "HmacSHA256";
 
-  /** What a hash takes at a time, and RFC 2104 fills a key up to. */
+  /** The block size of SHA-256. RFC 2104 pads a key to this length. */
   static final int BLOCK = 64;
 
   private static final byte INNER = 0x36;
@@ -30,19 +30,19 @@ public final class WireKey {
   private final long id;
 
   /**
-   * Creates one of a pair.
+   * Creates a cluster key.
    *
-   * @param secret {@link #LENGTH} bytes that nobody can guess.
+   * @param secret {@link #LENGTH} unpredictable bytes.
    */
   public WireKey(byte[] secret) {
     this("", secret);
   }
 
   /**
-   * Creates it.
+   * Creates a client key or a cluster key.
    *
-   * @param owner name of the client whose own it is; empty for that of a pair.
-   * @param secret {@link #LENGTH} bytes that nobody can guess.
+   * @param owner the client's name, or an empty string for a cluster key.
+   * @param secret {@link #LENGTH} unpredictable bytes.
    */
   public WireKey(String owner, byte[] secret) {
     this.owner = owner;
@@ -56,22 +56,25 @@ public final class WireKey {
     id = Long.parseUnsignedLong(HexFormat.of().formatHex(name, 0, Long.BYTES), 16);
   }
 
-  /** Name of the client whose own it is; empty for that of a pair. */
+  /** Returns the name of the client that owns this key, or an empty string for a cluster key. */
   public String owner() {
     return owner;
   }
 
-  /** What tells it from others, and may be said to anybody. */
+  /** Returns the key's id, which is not secret. */
   public long id() {
     return id;
   }
 
-  /** The key's id as people read it. */
+  /** Formats a key id as hexadecimal digits. */
   public static String text(long id) {
     return HexFormat.of().toHexDigits(id);
   }
 
-  /** Makes HMAC-SHA-256 of what is said seldom: each time it allocates. */
+  /**
+   * Returns a new HMAC-SHA-256 instance for this key. It allocates, so use it only for infrequent
+   * messages.
+   */
   public Mac newMac() {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
@@ -90,7 +93,7 @@ public final class WireKey {
     return padded;
   }
 
-  /** Begins both of an HMAC's digests. */
+  /** Copies the padded key to the start of the inputs for the HMAC's inner and outer digests. */
   void begin(byte[] innerText, byte[] outerText) {
     System.arraycopy(inner, 0, innerText, 0, BLOCK);
     System.arraycopy(outer, 0, outerText, 0, BLOCK);
@@ -108,7 +111,7 @@ public final class WireKey {
     return Long.hashCode(id);
   }
 
-  /** Its id: a secret gets into no log. */
+  /** Returns the key's id, so that the secret never appears in a log. */
   @Override
   public String toString() {
     return text(id);

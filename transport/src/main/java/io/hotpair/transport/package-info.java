@@ -1,5 +1,5 @@
 /**
- * The wire: how frames look and how they travel over Aeron. It knows nothing of views or journals
- * beyond the fields of the messages, and must never decide anything.
+ * Encodes messages and carries them over Aeron. This package knows about views and journals only as
+ * message fields, and must never make protocol decisions.
  */
 package io.hotpair.transport;
