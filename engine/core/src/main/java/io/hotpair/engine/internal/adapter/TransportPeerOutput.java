@@ -9,7 +9,6 @@ import io.hotpair.engine.internal.session.AnswerChannel.Result;
 import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.internal.wire.PeerFrame;
 import io.hotpair.engine.internal.wire.ViewFrame;
-import io.hotpair.engine.kv.sbe.Status;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
 import io.hotpair.transport.AnswerSender;
