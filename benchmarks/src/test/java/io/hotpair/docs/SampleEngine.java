@@ -3,6 +3,7 @@ package io.hotpair.docs;
 import io.hotpair.benchmarks.system.CountingService;
 import io.hotpair.engine.service.OperationGenerator;
 import java.util.random.RandomGenerator;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /** Stands for a reader's own engine: its jar says all that the commands ask. */
@@ -11,5 +12,11 @@ public final class SampleEngine extends CountingService implements OperationGene
   public int next(RandomGenerator random, MutableDirectBuffer operation) {
     operation.putLong(0, random.nextLong());
     return Long.BYTES;
+  }
+
+  @Override
+  public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
+    answer.putBytes(0, query, offset, length);
+    return length;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.internal.node.Durability;
+import io.hotpair.samples.SettingsSample;
 import io.hotpair.transport.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,12 +21,9 @@ class TypedSettingsTest {
   @Test
   void shouldBuildWhatAFileWouldGive(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("node.properties");
-    Settings.builder()
-        .nodes(Map.of(1, "10.0.0.2", 0, "10.0.0.1"))
+    SettingsSample.build().toBuilder()
         .watchdogs(List.of("10.0.0.3", "10.0.0.4:20500"))
-        .directory(Path.of("/var/lib/hot pair #1"))
-        .durability(DurabilityMode.FORCED_WHEN_ALONE)
-        .sessionTimeout(Duration.ofSeconds(10))
+        .aeronDirectory(Path.of("/dev/shm/hot pair #1"))
         .failureDetectionTimeout(Duration.ofMillis(5))
         .outputRetention(Duration.ofDays(2))
         .set(Setting.PATIENCE_MARGIN, 1.5)
@@ -37,7 +35,7 @@ class TypedSettingsTest {
 
     assertEquals("0=10.0.0.1,1=10.0.0.2", loaded.get(Setting.NODES));
     assertEquals("10.0.0.3,10.0.0.4:20500", loaded.get(Setting.WATCHDOGS));
-    assertEquals("/var/lib/hot pair #1", loaded.get(Setting.DIR));
+    assertEquals("/dev/shm/hot pair #1", loaded.get(Setting.AERON_DIR));
     assertEquals("forced-when-alone", loaded.get(Setting.DURABILITY));
     assertEquals("10000", loaded.get(Setting.SESSION_TIMEOUT_MS));
     assertEquals(Duration.ofMillis(5), loaded.getDuration(Setting.PATIENCE_FLOOR_US));
