@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A real pair on loopback in one process: what the threads of its nodes allocate, by the JVM's own
@@ -42,8 +43,10 @@ final class NodeThreadsAllocationTest {
 
   @TempDir private Path directory;
 
-  @Test
-  void shouldAllocateNothingPerOperationOnTheThreadsOfTheNodes() {
+  /** With the second list the client cannot reach the primary, so the hot standby relays. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0=127.0.0.1,1=127.0.0.1", "0=127.0.0.9,1=127.0.0.1"})
+  void shouldAllocateNothingPerOperationOnTheThreadsOfTheNodes(String nodesOfClient) {
     try (PairHarness pair =
             new PairHarness(
                     directory,
@@ -53,7 +56,7 @@ final class NodeThreadsAllocationTest {
                     TimeUnit.SECONDS.toNanos(1),
                     settings -> settings.with(Setting.THREADS, "dedicated"))
                 .startAll();
-        HotpairClient client = connect(pair)) {
+        HotpairClient client = connect(pair, nodesOfClient)) {
       PairHarness.await("the pair is whole", client, () -> pair.isWhole() && client.isOpen());
       double least = Double.MAX_VALUE;
       // Until the compiler has caught up: uncompiled code allocates where compiled code does not.
@@ -70,10 +73,10 @@ final class NodeThreadsAllocationTest {
   }
 
   /** It also listens to the two outputs that each operation makes. */
-  private HotpairClient connect(PairHarness pair) {
+  private HotpairClient connect(PairHarness pair, String nodes) {
     return HotpairClient.connect(
         new ClientContext()
-            .settings(pair.settings(0))
+            .settings(pair.settings(0).with(Setting.NODES, nodes))
             .listener(new Counting())
             .owner(SpeakingService.OWNER, output -> outputs++));
   }
