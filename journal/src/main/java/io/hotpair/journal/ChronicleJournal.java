@@ -10,10 +10,11 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * The journal of a node on its own disk: a directory of segments, each a Chronicle Queue that only
- * the process that made it appends to. See the module's README for the layout.
+ * A node's journal on its local disk. The journal is a directory of segments. Each segment is a
+ * Chronicle Queue, and only the process that created a segment appends to it. docs/formats.md
+ * describes the layout.
  *
- * <p>Threads are as {@link Journal} says. Appending allocates nothing in the steady state.
+ * <p>{@link Journal} gives the threading rules. Appending does not allocate in the steady state.
  */
 public final class ChronicleJournal implements Journal {
   private final Context context;
@@ -32,7 +33,7 @@ public final class ChronicleJournal implements Journal {
   private final AtomicLong appendedBytes = new AtomicLong();
   private final AtomicLong appendedRecords = new AtomicLong();
 
-  /** Made once, as each record may be forced. */
+  /** Allocated once, because the journal may be fsynced after every record. */
   private final DiskFailures.DiskWork forceAll = this::forceAll;
 
   private ChronicleJournal(Context context, LockFile lock) throws IOException {
@@ -72,13 +73,11 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
-   * Opens a node's journal, or creates it. What is found is forced to the disk before this returns.
+   * Opens a node's journal, or creates it. Existing records are fsynced before this method returns.
    *
-   * @param context settings; they are checked here.
-   * @return the journal.
-   * @throws JournalException if the directory is another node's, is open elsewhere, is damaged, or
-   *     the disk refuses.
-   * @throws IllegalArgumentException if a setting is wrong.
+   * @throws JournalException if the directory belongs to another node, is already open or is
+   *     corrupt, or if the disk fails.
+   * @throws IllegalArgumentException if a setting is invalid.
    */
   public static ChronicleJournal open(Context context) {
     context.conclude();
@@ -102,40 +101,30 @@ public final class ChronicleJournal implements Journal {
     }
   }
 
-  /**
-   * The file that this process has locked while the journal is open.
-   *
-   * @return the file.
-   */
+  /** Returns the file that this process keeps locked while the journal is open. */
   public Path lockFile() {
     return context.directory.resolve(DirectoryLock.FILE_NAME);
   }
 
   /**
-   * Which start of the node this is.
-   *
-   * @return a number greater than that of every opening of this directory before. The incarnation
-   *     with which the node takes part comes from the watchdog, and is greater still.
+   * Returns a number that increases each time this directory is opened. The incarnation that the
+   * node uses in the cluster comes from the watchdog, and is greater than this number.
    */
   public long incarnation() {
     return incarnation;
   }
 
   /**
-   * Whether this opening gave up records behind a hole, as a loss of power leaves them; none of
-   * them had been forced.
-   *
-   * @return true if so.
+   * Returns whether recovery discarded records that followed a hole, such as a power failure
+   * leaves. None of those records had been fsynced.
    */
   public boolean gaveUpRecords() {
     return gaveUpRecords;
   }
 
   /**
-   * Whether the disk has refused something that was written to this journal since the host started.
-   * That counts as a loss of power: records that were appended, and not forced, may be gone.
-   *
-   * @return true if so.
+   * Returns whether a write to this journal has failed since the host booted. A failed write is
+   * treated like a power failure: records that were appended but not fsynced may be lost.
    */
   public boolean hasLostWrites() {
     return hasLostWrites;
@@ -197,7 +186,7 @@ public final class ChronicleJournal implements Journal {
     } catch (JournalException e) {
       throw failures.fail(e);
     } catch (RuntimeException | AssertionError | InternalError e) {
-      // A mapped page that the disk has no room for shows as an InternalError.
+      // On a full disk, a write to a mapped page throws InternalError.
       throw failures.fail("append record " + sequence, e);
     }
   }
@@ -213,7 +202,7 @@ public final class ChronicleJournal implements Journal {
     if (sequence == last) {
       return;
     }
-    // First, so that a cursor which sees the new segments never looks for more than they hold.
+    // Publish the new end first, so that a cursor never reads past the end of the new segments.
     lastSequence.setRelease(sequence);
     epochs.cut(sequence);
     corrupt.onTruncated(sequence);
@@ -240,21 +229,28 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
-   * Asks for a new segment to begin within the next few records, so that the current one can be
-   * pruned. It takes effect only while {@link #maintain} is being called. Any thread.
+   * Requests a roll to a new segment within the next few records, so that the current segment can
+   * be pruned. The request takes effect only while {@link #maintain} is being called. Thread-safe.
    */
   public void rollSoon() {
     rollPlan.request();
   }
 
   /**
-   * Does what would hold the owner up: makes the next segment ahead of its time, forces those
-   * before the one that is appended to, removes those that a cut left without records, closes the
-   * files of cursors that were closed (which do it themselves until this is called once). Any
-   * thread but the owner's, one at a time, ten times a second or so.
+   * Performs the slow work that would otherwise delay the owner thread:
    *
-   * @throws JournalException if the disk is full, though nothing may be appended: who takes nothing
-   *     more because of that would else stand in the way of a node that has room.
+   * <ul>
+   *   <li>creates the next segment in advance;
+   *   <li>fsyncs the segments before the active segment;
+   *   <li>removes the segments that a truncation has emptied;
+   *   <li>closes the files of closed cursors. Until the first call, cursors close their own files.
+   * </ul>
+   *
+   * <p>Call this about ten times a second, from one thread at a time and never from the owner
+   * thread.
+   *
+   * @throws JournalException if the disk is full, even if nothing is being appended. A node that
+   *     cannot append must fail, so that it does not block a node that has disk space.
    */
   public void maintain() {
     RollPlan.Next next = rollPlan.next();
@@ -265,25 +261,26 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
-   * Why the last call of {@link #maintain} could not create the next segment. The journal remains
-   * usable: the owner creates that segment itself when it needs it. Any thread.
-   *
-   * @return the cause, or null if there was no such failure.
+   * Returns why the last call to {@link #maintain} could not create the next segment, or null if
+   * there was no such failure. The journal remains usable, because the owner thread creates the
+   * segment itself when it needs one. Thread-safe.
    */
   public Exception preallocationFailure() {
     return segments.preallocationFailure();
   }
 
   /**
-   * Lists the segments with their sizes. It reads the disk: any thread but the owner's.
-   *
-   * @return the segments, oldest first; the last one is being appended to.
+   * Returns the segments and their sizes, oldest first. The last entry is the active segment. This
+   * method reads the disk, so do not call it on the owner thread.
    */
   public List<SegmentUsage> usage() {
     return segments.usage(lastSequence());
   }
 
-  /** Does work beside the owner, whose journal a refusal here does not end by itself. */
+  /**
+   * Runs disk work on a background thread. An error here does not by itself mark the journal as
+   * failed.
+   */
   private void beside(String what, DiskFailures.DiskWork work) {
     try {
       work.run();
@@ -308,11 +305,11 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
-   * Forces all that is appended by now, committed or not, beside the owner, which goes on
-   * appending. Any thread but the owner's.
+   * Fsyncs all records appended so far, including uncommitted records. The owner thread can keep
+   * appending meanwhile. Do not call this on the owner thread.
    *
-   * @return the last sequence that was forced.
-   * @throws JournalException if the disk refuses.
+   * @return the sequence number of the last fsynced record.
+   * @throws JournalException if the disk fails.
    */
   public long forceAppended() {
     try {
@@ -323,10 +320,8 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
-   * How many records were appended since the journal was opened, those that were cut since too: a
-   * number that never falls. Any thread may call it.
-   *
-   * @return records.
+   * Returns the number of records appended since the journal was opened. The count includes
+   * truncated records, so it never decreases. Thread-safe.
    */
   public long appendedRecords() {
     return appendedRecords.getAcquire();
@@ -373,28 +368,25 @@ public final class ChronicleJournal implements Journal {
   }
 
   /**
-   * Makes a helper that has pages made ready ahead of the appends. Run it on a thread that may be
-   * slow, until the journal is closed.
-   *
-   * @return the helper; it starts no thread.
+   * Creates an agent that pre-faults the pages ahead of the append position. Run the agent on a
+   * background thread until the journal is closed.
    */
   public PageToucher pageToucher() {
     return new PageToucher(segments::appender, segments.space());
   }
 
   /**
-   * Makes a helper that has what was appended written to the disk a piece at a time. Run it on a
-   * thread that may be slow, until the journal is closed.
+   * Creates an agent that writes appended data to the disk in small chunks. Run the agent on a
+   * background thread until the journal is closed.
    *
-   * @param pieceBytes of each piece; above 0, at most 1 GiB.
-   * @return the helper; it starts no thread.
+   * @param pieceBytes the chunk size, which must be positive and at most 1 GiB.
    */
   public WriteBehind writeBehind(long pieceBytes) {
     return new WriteBehind(segments::appender, pieceBytes);
   }
 
   /**
-   * Forces what was appended and lets the directory go. Cursors stay usable until they are closed.
+   * Fsyncs the journal and unlocks its directory. Open cursors stay usable until they are closed.
    */
   @Override
   public void close() {
@@ -412,12 +404,12 @@ public final class ChronicleJournal implements Journal {
     }
   }
 
-  /** Settings of a journal. */
+  /** The settings of a journal. */
   public static final class Context {
-    /** Default of {@link #blockBytes(int)}: 64 MiB. */
+    /** The default for {@link #blockBytes(int)}, 64 MiB. */
     public static final int DEFAULT_BLOCK_BYTES = 64 << 20;
 
-    /** Default of {@link #minFreeBytes(long)}: 256 MiB. */
+    /** The default for {@link #minFreeBytes(long)}, 256 MiB. */
     public static final long DEFAULT_MIN_FREE_BYTES = 256L << 20;
 
     private static final int LEAST_BLOCK_BYTES = 256 << 10;
@@ -433,10 +425,9 @@ public final class ChronicleJournal implements Journal {
     private Path archiveDirectory;
 
     /**
-     * Checks the settings.
+     * Validates the settings.
      *
-     * @return this.
-     * @throws IllegalArgumentException naming the setting that is wrong.
+     * @throws IllegalArgumentException if a setting is invalid. The message names the setting.
      */
     public Context conclude() {
       require(directory != null, "directory is not set");
@@ -466,46 +457,30 @@ public final class ChronicleJournal implements Journal {
       }
     }
 
-    /**
-     * Directory of the journal; created if missing.
-     *
-     * @param value path.
-     * @return this.
-     */
+    /** Sets the journal's directory, which is created if it is missing. */
     public Context directory(Path value) {
       directory = value;
       return this;
     }
 
-    /**
-     * Name of the cluster that the node belongs to.
-     *
-     * @param value not blank.
-     * @return this.
-     */
+    /** Sets the name of the node's cluster, which must not be blank. */
     public Context clusterName(String value) {
       clusterName = value;
       return this;
     }
 
-    /**
-     * Id of the node.
-     *
-     * @param value 0 or more.
-     * @return this.
-     */
+    /** Sets the node's id, which must not be negative. */
     public Context nodeId(int value) {
       nodeId = value;
       return this;
     }
 
     /**
-     * By how much a segment's file grows at a time. The file is sparse, so a large block costs no
-     * disk, and growing it less often costs the appending thread less. A record may be a quarter of
-     * it long.
+     * Sets the increment by which a segment's file grows. The file is sparse, so a large block uses
+     * no extra disk space, and the appending thread grows the file less often. A record can be up
+     * to about a quarter of a block long.
      *
-     * @param value in bytes, a power of two from 256 KiB to 1 GiB.
-     * @return this.
+     * @param value the size in bytes, a power of two from 256 KiB to 1 GiB.
      */
     public Context blockBytes(int value) {
       blockBytes = value;
@@ -513,11 +488,9 @@ public final class ChronicleJournal implements Journal {
     }
 
     /**
-     * Free space of the disk below which the journal refuses records. Writing to a mapped file on a
-     * full disk ends the process, so some is kept free; it is looked at every 8 MiB of appends.
-     *
-     * @param value in bytes.
-     * @return this.
+     * Sets the free disk space in bytes below which the journal refuses records. The reserve is
+     * needed because a write to a mapped file on a full disk crashes the process. Free space is
+     * checked after every 8 MiB of appends.
      */
     public Context minFreeBytes(long value) {
       minFreeBytes = value;
@@ -525,12 +498,11 @@ public final class ChronicleJournal implements Journal {
     }
 
     /**
-     * After how many records a new segment begins. It holds appending up for a millisecond or two
-     * where {@link ChronicleJournal#maintain} made the segment ahead, else for as long as the disk
-     * takes to force.
+     * Sets the number of records after which a new segment begins. A roll delays appending by one
+     * or two milliseconds if {@link ChronicleJournal#maintain} has created the segment in advance.
+     * Otherwise the roll waits for an fsync.
      *
-     * @param value 1 to 2^34; the default is the greatest.
-     * @return this.
+     * @param value a count from 1 to 2^34. The default is the maximum.
      */
     public Context segmentMaxRecords(long value) {
       segmentMaxRecords = value;
@@ -538,12 +510,11 @@ public final class ChronicleJournal implements Journal {
     }
 
     /**
-     * After about how many bytes of records a new segment begins. If {@link
-     * ChronicleJournal#maintain} has not created that segment yet, the current one grows to at most
-     * four times this size before appending waits for the disk.
+     * Sets the approximate number of record bytes after which a new segment begins. If {@link
+     * ChronicleJournal#maintain} has not created the next segment yet, the active segment keeps
+     * growing. At four times this size, appending waits for the new segment.
      *
-     * @param value 1 or more; by default only the number of records counts.
-     * @return this.
+     * @param value a positive size. By default, only the number of records limits a segment.
      */
     public Context segmentTargetBytes(long value) {
       segmentTargetBytes = value;
@@ -551,23 +522,18 @@ public final class ChronicleJournal implements Journal {
     }
 
     /**
-     * Where segments go that are no longer needed. It becomes a journal directory of its own, which
-     * tools read. If it belongs to another node, the subdirectory {@code <cluster>-node-<id>} is
-     * used instead.
+     * Sets the directory to which pruned segments are moved. The archive is itself a journal
+     * directory, which the tools can read. If the directory belongs to another node, the
+     * subdirectory {@code <cluster>-node-<id>} is used instead.
      *
-     * @param value a directory, or null (the default): they are deleted.
-     * @return this.
+     * @param value a directory, or null to delete pruned segments. The default is null.
      */
     public Context archiveDirectory(Path value) {
       archiveDirectory = value;
       return this;
     }
 
-    /**
-     * Longest record that the journal takes.
-     *
-     * @return bytes.
-     */
+    /** Returns the maximum record length in bytes. */
     public int maxRecordLength() {
       return SegmentQueues.maxRecordLength(blockBytes);
     }

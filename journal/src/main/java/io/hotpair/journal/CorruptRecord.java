@@ -3,7 +3,8 @@ package io.hotpair.journal;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The newest record that a cursor has found corrupt, which is the last to be pruned. Any thread.
+ * Remembers the newest record that a cursor has found corrupt. Any older corrupt record is pruned
+ * before this record. Thread-safe.
  */
 final class CorruptRecord {
   private record Found(JournalException error, long sequence) {}

@@ -3,7 +3,7 @@ package io.hotpair.journal;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Keeps a journal directory for one process. */
+/** Locks a journal directory for exclusive use by one process. */
 final class DirectoryLock {
   static final String FILE_NAME = "LOCK";
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Whether a journal may be used, and what becomes of it once its disk has refused something: then
- * it takes no more, as nobody knows what of it is on the disk. Owner thread only.
+ * Tracks whether a journal is still usable. After any disk error the journal refuses further use,
+ * because its state on disk is unknown. Use it only on the owner thread.
  */
 final class DiskFailures {
   private final Path directory;
@@ -13,7 +13,7 @@ final class DiskFailures {
   private boolean failed;
   private boolean closed;
 
-  /** What the owner asks of the disk. */
+  /** An action that accesses the disk. */
   interface DiskWork {
     void run() throws IOException;
   }
@@ -35,11 +35,11 @@ final class DiskFailures {
   }
 
   /**
-   * Does work that opens or forces files. Java closes a file under a thread that is interrupted.
-   * Threads are interrupted to end them, and just then the journal must be forced and closed in
-   * order: so the interrupt waits.
+   * Runs work that opens or fsyncs files, and defers a pending interrupt until the work is done.
+   * Java closes a file channel that an interrupted thread uses. Threads are interrupted at
+   * shutdown, exactly when the journal must be fsynced and closed cleanly.
    *
-   * @param what is done, for the message if it fails.
+   * @param what a description of the work, for the error message.
    */
   void shield(String what, DiskWork work) {
     boolean interrupted = Thread.interrupted();
@@ -67,7 +67,10 @@ final class DiskFailures {
         cause);
   }
 
-  /** A record could not be appended, and the cause says why and what to do. */
+  /**
+   * Marks the journal as failed, and returns the given exception, whose message already has the
+   * cause and the remedy.
+   */
   JournalException fail(JournalException cause) {
     failed = true;
     return cause;

@@ -3,27 +3,32 @@ package io.hotpair.journal;
 import net.openhft.chronicle.bytes.BytesStore;
 
 /**
- * Takes the pages of a journal that were written or read out of this process's memory: nobody comes
- * back to them here, and the system keeps the file as long as it has room. One thread.
+ * Drops journal pages from this process's resident memory once they have been written or read. The
+ * process does not access those pages again, and the kernel keeps them in the page cache while it
+ * has room. Not thread-safe.
  */
 final class DonePages {
   /**
-   * As many at a time; as many stay before the position. Few, as the file is forced each second:
-   * that takes its time for each page that is still in this process's memory, and cores with it.
+   * Pages are dropped in steps of this size, and this much stays resident before the current
+   * position. The step is small because the file is fsynced every second. Each page that is still
+   * resident slows that fsync and disturbs other cores.
    */
   static final long STEP_BYTES = 128 << 10;
 
-  /** They stay: Chronicle comes back to them. */
+  /** The start of the file stays resident, because Chronicle keeps accessing it. */
   private static final long FIRST_BYTES = 1 << 20;
 
   private volatile long doneTo = FIRST_BYTES;
 
-  /** Up to where pages were taken out; everywhere while nobody does that. Any thread. */
+  /**
+   * Returns the position up to which pages have been dropped, or Long.MAX_VALUE if none have been
+   * dropped. Thread-safe.
+   */
   long doneTo() {
     return doneTo == FIRST_BYTES ? Long.MAX_VALUE : doneTo;
   }
 
-  /** Takes out what is before a position; the block must stay mapped meanwhile. */
+  /** Drops the pages before a position. The block must stay mapped during the call. */
   void leave(BytesStore<?, ?> block, long position) {
     if (position - doneTo < 2 * STEP_BYTES) {
       return;

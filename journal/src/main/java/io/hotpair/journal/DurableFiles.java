@@ -12,29 +12,28 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The steps by which a change of files survives a loss of power. */
+/** File operations whose effects survive a power failure. */
 public final class DurableFiles {
   static final String ASIDE_PREFIX = ".tmp-";
 
   private DurableFiles() {}
 
   /**
-   * Creates a directory and its parents, and forces each name that is new.
-   *
-   * @param directory to create; it may be there.
-   * @throws IOException if that fails.
+   * Creates a directory and any missing parents, and fsyncs each new directory entry. Does nothing
+   * if the directory exists.
    */
   public static void createDirectories(Path directory) throws IOException {
     Path absolute = directory.toAbsolutePath();
     if (!Files.isDirectory(absolute)) {
       createDirectories(absolute.getParent());
-      Files.createDirectories(absolute); // another component's thread may have done it just now
+      Files.createDirectories(absolute); // tolerates concurrent creation by another component
       forceDirectory(absolute.getParent());
     }
   }
 
   /**
-   * Replaces a file's text: afterwards, whatever happens, it has either the old text or the new.
+   * Replaces a file's text atomically. After any crash, the file has either the old text or the new
+   * text.
    */
   static void replace(Path file, String text) throws IOException {
     Path aside = file.resolveSibling(ASIDE_PREFIX + file.getFileName());
@@ -42,13 +41,7 @@ public final class DurableFiles {
     rename(aside, file);
   }
 
-  /**
-   * Opens a new file for writing, in place of one that is there.
-   *
-   * @param file to create.
-   * @return the file, empty; nothing of it is forced.
-   * @throws IOException if that fails.
-   */
+  /** Opens an empty file for writing, and truncates the file if it exists. Does not fsync. */
   public static FileChannel create(Path file) throws IOException {
     return FileChannel.open(
         file,
@@ -57,7 +50,7 @@ public final class DurableFiles {
         StandardOpenOption.WRITE);
   }
 
-  /** Writes a new file and forces it, but not its directory. */
+  /** Writes a new file and fsyncs the file, but not its directory. */
   static void write(Path file, String text) throws IOException {
     try (FileChannel channel = create(file)) {
       ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
@@ -69,37 +62,29 @@ public final class DurableFiles {
   }
 
   /**
-   * Renames a file or directory within its parent and forces the parent.
-   *
-   * @param from its name.
-   * @param to the new name; a file that has it is replaced.
-   * @throws IOException if that fails.
+   * Renames a file or directory within its parent directory, and fsyncs the parent. An existing
+   * file with the new name is replaced.
    */
   public static void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     forceDirectory(to.toAbsolutePath().getParent());
   }
 
-  /** Forces a file's contents. */
+  /** Fsyncs a file's contents. */
   static void forceFile(Path file) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
   }
 
-  /**
-   * Forces the names in a directory.
-   *
-   * @param directory that exists.
-   * @throws IOException if that fails.
-   */
+  /** Fsyncs the entries of a directory. */
   public static void forceDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /** Forces all files right below a directory, then the directory. */
+  /** Fsyncs all files directly in a directory, and then the directory. */
   static void forceTree(Path directory) throws IOException {
     for (Path file : list(directory)) {
       forceFile(file);
@@ -107,13 +92,7 @@ public final class DurableFiles {
     forceDirectory(directory);
   }
 
-  /**
-   * What is in a directory.
-   *
-   * @param directory that exists.
-   * @return sorted by name.
-   * @throws IOException if it cannot be read.
-   */
+  /** Returns the entries of a directory, sorted by name. */
   public static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries.sorted().toList();

@@ -3,8 +3,8 @@ package io.hotpair.journal;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Which records belong to which epoch: the table of (epoch, first sequence) that KIP-101 of Apache
- * Kafka uses to find where two logs part. Plain code: no files, no threads; one thread at a time.
+ * Maps each epoch to its first sequence number. As in Apache Kafka's KIP-101, the table is used to
+ * find where two journals diverge. It does no I/O and is not thread-safe.
  */
 public final class EpochTable {
   private final LongArrayList epochs = new LongArrayList();
@@ -12,11 +12,12 @@ public final class EpochTable {
   private long lastSequence;
 
   /**
-   * Takes note of the next record.
+   * Adds the next record to the table.
    *
-   * @param epoch of the record; not below that of the one before it.
-   * @param sequence of the record; the one before it plus 1 (any, if it is the first).
-   * @throws IllegalArgumentException if either rule is broken.
+   * @param epoch the record's epoch, which must not be lower than the previous record's.
+   * @param sequence the previous record's sequence number plus 1, or any value for the first
+   *     record.
+   * @throws IllegalArgumentException if either argument is out of order.
    */
   public void onRecord(long epoch, long sequence) {
     long lastEpoch = lastEpoch();
@@ -35,9 +36,9 @@ public final class EpochTable {
   }
 
   /**
-   * Forgets every record behind a sequence.
+   * Truncates the table after a record.
    *
-   * @param sequence the last record to keep; 0 for none.
+   * @param sequence the last record to keep, or 0 to keep none.
    */
   public void cut(long sequence) {
     if (sequence >= lastSequence) {
@@ -53,11 +54,9 @@ public final class EpochTable {
   }
 
   /**
-   * Adds a row that was saved before; rows come in order, then {@link #restoreEnd}.
+   * Restores a saved row. Restore the rows in order, and then call {@link #restoreEnd}.
    *
-   * @param epoch above that of the row before.
-   * @param firstSequence of the epoch; above that of the row before.
-   * @throws IllegalArgumentException if either rule is broken.
+   * @throws IllegalArgumentException unless both values are greater than those of the previous row.
    */
   public void restore(long epoch, long firstSequence) {
     if (epoch <= lastEpoch() || (!epochs.isEmpty() && firstSequence <= lastFirstSequence())) {
@@ -69,10 +68,10 @@ public final class EpochTable {
   }
 
   /**
-   * Says which record was the last one of the table that was saved.
+   * Restores the end of a saved table.
    *
-   * @param sequence of the record; 0 if there was none.
-   * @throws IllegalArgumentException if the rows do not go with it.
+   * @param sequence the sequence number of the last record, or 0 if the table was empty.
+   * @throws IllegalArgumentException if the sequence number is inconsistent with the rows.
    */
   public void restoreEnd(long sequence) {
     if (epochs.isEmpty() ? sequence != 0 : sequence < lastFirstSequence()) {
@@ -81,7 +80,7 @@ public final class EpochTable {
     lastSequence = sequence;
   }
 
-  /** Takes over the rows of another table in place of its own. */
+  /** Replaces this table's contents with those of another table. */
   void resetTo(EpochTable other) {
     epochs.clear();
     firstSequences.clear();
@@ -91,10 +90,9 @@ public final class EpochTable {
   }
 
   /**
-   * The table of the records up to a sequence.
+   * Returns a copy of the table that ends at the given record.
    *
-   * @param sequence the last record; not above {@link #lastSequence()}.
-   * @return a table of its own.
+   * @param sequence the last record to include, at most {@link #lastSequence()}.
    */
   public EpochTable upTo(long sequence) {
     EpochTable table = copy();
@@ -102,23 +100,14 @@ public final class EpochTable {
     return table;
   }
 
-  /**
-   * Whether another table has the same rows and the same end.
-   *
-   * @param other table.
-   * @return true if the records of both have the same epochs.
-   */
+  /** Returns whether another table has the same rows and the same last sequence number. */
   public boolean isSameAs(EpochTable other) {
     return lastSequence == other.lastSequence
         && epochs.equals(other.epochs)
         && firstSequences.equals(other.firstSequences);
   }
 
-  /**
-   * A table of its own with the same rows.
-   *
-   * @return the copy.
-   */
+  /** Returns an independent copy of the table. */
   public EpochTable copy() {
     EpochTable copy = new EpochTable();
     copy.resetTo(this);
@@ -129,36 +118,29 @@ public final class EpochTable {
     return firstSequences.getLong(firstSequences.size() - 1);
   }
 
-  /**
-   * Epoch of the last record.
-   *
-   * @return 0 if there is none.
-   */
+  /** Returns the epoch of the last record, or 0 if the table is empty. */
   public long lastEpoch() {
     return epochs.isEmpty() ? 0 : epochs.getLong(epochs.size() - 1);
   }
 
-  /**
-   * Sequence of the last record.
-   *
-   * @return 0 if there is none.
-   */
+  /** Returns the sequence number of the last record, or 0 if the table is empty. */
   public long lastSequence() {
     return lastSequence;
   }
 
   /**
-   * The greatest epoch in the table that is not above the one given.
-   *
-   * @param epoch to look up.
-   * @return 0 if there is none.
+   * Returns the highest epoch in the table that does not exceed the given epoch, or 0 if there is
+   * none.
    */
   public long floorEpoch(long epoch) {
     int row = floor(epochs, epoch);
     return row < 0 ? 0 : epochs.getLong(row);
   }
 
-  /** The last row whose value is not above the one given; -1 if there is none. */
+  /**
+   * Returns the index of the last row whose value does not exceed the given value, or -1 if there
+   * is none.
+   */
   private static int floor(LongArrayList ascending, long value) {
     int row = ascending.size() - 1;
     while (row >= 0 && ascending.getLong(row) > value) {
@@ -168,10 +150,8 @@ public final class EpochTable {
   }
 
   /**
-   * Sequence of the last record of the epochs up to and including the one given.
-   *
-   * @param epoch to look up.
-   * @return 0 if there is none.
+   * Returns the sequence number of the last record in the given epoch or any earlier epoch, or 0 if
+   * there is no such record.
    */
   public long endOf(long epoch) {
     int row = floor(epochs, epoch);
@@ -182,40 +162,33 @@ public final class EpochTable {
   }
 
   /**
-   * Epoch of a record.
+   * Returns the epoch of a record, or 0 if the record precedes the table.
    *
-   * @param sequence of the record, up to the last.
-   * @return 0 if it is before the table begins.
+   * @param sequence the record's sequence number, at most {@link #lastSequence()}.
    */
   public long epochOf(long sequence) {
     int row = floor(firstSequences, sequence);
     return row < 0 ? 0 : epochs.getLong(row);
   }
 
-  /**
-   * How many epochs the table has.
-   *
-   * @return count.
-   */
+  /** Returns the number of epochs in the table. */
   public int size() {
     return epochs.size();
   }
 
   /**
-   * Epoch at a position of the table.
+   * Returns the epoch in a row. The rows are in ascending order.
    *
-   * @param index 0 to {@link #size()} - 1, in ascending order of epochs.
-   * @return the epoch.
+   * @param index the row, from 0 to {@link #size()} - 1.
    */
   public long epochAt(int index) {
     return epochs.getLong(index);
   }
 
   /**
-   * First sequence of the epoch at a position of the table.
+   * Returns the first sequence number of the epoch in a row.
    *
-   * @param index 0 to {@link #size()} - 1.
-   * @return its first sequence.
+   * @param index the row, from 0 to {@link #size()} - 1.
    */
   public long firstSequenceAt(int index) {
     return firstSequences.getLong(index);

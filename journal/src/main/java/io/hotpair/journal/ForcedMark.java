@@ -10,9 +10,10 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Up to which sequence a segment was surely forced: the file FORCED, 8 bytes. It is written after
- * the force and is not forced itself, so what is found is never too high. After a loss of power it
- * tells damage to records that were safe from the expected loss of those that were not.
+ * A segment's FORCED file, whose 8 bytes hold the last sequence number that is known to be fsynced.
+ * The mark is written after the fsync and is not fsynced itself, so it may be too low but is never
+ * too high. After a power failure, the mark distinguishes corruption of fsynced records from the
+ * expected loss of later records.
  */
 final class ForcedMark implements AutoCloseable {
   static final String FILE_NAME = "FORCED";
@@ -29,7 +30,7 @@ final class ForcedMark implements AutoCloseable {
     Files.write(segment.resolve(FILE_NAME), new byte[Long.BYTES]);
   }
 
-  /** Opens it; one that is missing begins at 0. */
+  /** Opens a segment's mark. A missing mark is created with the value 0. */
   static ForcedMark open(Path segment) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
@@ -41,7 +42,7 @@ final class ForcedMark implements AutoCloseable {
     }
   }
 
-  /** Up to which record a segment was surely forced; 0 if it has no mark. */
+  /** Returns the last record that is known to be fsynced, or 0 if the segment has no mark. */
   static long read(Path segment) throws IOException {
     Path file = segment.resolve(FILE_NAME);
     if (!Files.exists(file)) {
@@ -51,7 +52,7 @@ final class ForcedMark implements AutoCloseable {
     return bytes.length < Long.BYTES ? 0 : new UnsafeBuffer(bytes).getLong(0);
   }
 
-  /** Raises the mark; it never falls, whichever thread or mapping raises it. */
+  /** Raises the mark. The mark never decreases, even with concurrent threads or mappings. */
   void raise(long sequence) {
     long known = mark.getLongVolatile(0);
     while (known < sequence && !mark.compareAndSetLong(0, known, sequence)) {

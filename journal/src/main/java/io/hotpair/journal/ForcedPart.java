@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The records of a segment that were surely forced. They are whole, so a journal that is opened
- * need not read them all: it asks for some of them to find the epochs, which only rise, and goes on
- * behind them. One thread.
+ * Reads the records of a segment that are known to be fsynced. These records are complete, so
+ * recovery does not scan them all. Epochs only increase, so recovery finds the epoch boundaries by
+ * binary search and then scans the rest of the segment. Not thread-safe.
  */
 final class ForcedPart implements AutoCloseable {
   private final Path segment;
@@ -21,7 +21,7 @@ final class ForcedPart implements AutoCloseable {
     first = firstSequence;
   }
 
-  /** Takes note of all records up to one. */
+  /** Adds the epochs of all records up to the given record to a table. */
   void addTo(EpochTable epochs, long lastSequence) {
     long lastEpoch = epochOf(lastSequence);
     while (epochs.lastEpoch() < lastEpoch) {
@@ -56,7 +56,7 @@ final class ForcedPart implements AutoCloseable {
     return record;
   }
 
-  /** Where the entry of a record begins in the data file. */
+  /** Returns the position of a record's entry in the data file. */
   long positionOf(long sequence) {
     at(sequence);
     return tailer.position();

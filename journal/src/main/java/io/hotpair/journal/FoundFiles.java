@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The data files that a journal is opened with, before anything is read from them. Where the disk
- * refused a part of them, the system's memory still shows it; a journal must not count on that.
+ * Prepares the existing data files before recovery reads them. After a failed write, the page cache
+ * still shows data that the disk does not have, and recovery must not rely on that data.
  */
 final class FoundFiles {
   private final SegmentStore store;
@@ -19,10 +19,11 @@ final class FoundFiles {
   }
 
   /**
-   * Has the disk take what is not surely forced. If it refuses, or refused the process before, what
-   * is in memory is forgotten, so that what is read from now on is what the disk has.
+   * Fsyncs the files that may not be fully on disk. If a write fails now, or failed in an earlier
+   * process, the files are also evicted from the page cache. Later reads then return what the disk
+   * really holds.
    *
-   * @throws IOException if the disk refuses still.
+   * @throws IOException if the disk still fails.
    */
   void settle() throws IOException {
     if (!WrittenFile.isSupported()) {

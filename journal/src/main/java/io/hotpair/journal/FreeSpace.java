@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The free space of the disk that a journal is on, of which some is kept. It asks for a directory
- * that stays, because a segment may be removed while somebody asks. Any thread.
+ * Enforces a reserve of free space on the journal's disk. It queries a permanent directory, because
+ * a segment's directory may be removed at any time. Thread-safe.
  */
 final class FreeSpace {
   private final Path directory;
@@ -24,7 +24,7 @@ final class FreeSpace {
     return new FreeSpace(directory, Files.getFileStore(directory), minFreeBytes);
   }
 
-  /** Throws if the disk has less than is kept free. */
+  /** Throws if the free space is below the reserve. */
   void require() {
     try {
       long free = disk.getUsableSpace();
@@ -42,7 +42,7 @@ final class FreeSpace {
     }
   }
 
-  /** Whether the disk has so many bytes more than those that are kept free. */
+  /** Returns whether the given number of bytes can be written without touching the reserve. */
   boolean has(long bytes) throws IOException {
     return disk.getUsableSpace() - bytes >= minFreeBytes;
   }

@@ -8,15 +8,17 @@ import java.nio.file.Path;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 
 /**
- * What a reader may leave where a segment just was: Chronicle makes the data file of a queue anew,
- * with its directory and even if it only reads, when the file goes away between the look for it and
- * the opening. Such a directory has nothing but that empty file, and is no segment.
+ * Detects the empty directory that a reader can leave in place of a removed segment. If a queue's
+ * data file disappears just before Chronicle opens it, Chronicle recreates the file and its
+ * directory, even for a read-only queue. Such a directory contains only that empty file, and is not
+ * a segment.
  */
 final class GhostSegment {
   private GhostSegment() {}
 
   /**
-   * Whether a directory with a segment's name is none; a segment with damage is not taken for one.
+   * Returns whether a directory with a segment's name is a ghost. A damaged segment is not mistaken
+   * for a ghost.
    */
   static boolean is(Path directory) throws IOException {
     if (Files.exists(directory.resolve(SegmentHeader.FILE_NAME))) {
@@ -31,11 +33,11 @@ final class GhostSegment {
       }
       return true;
     } catch (NoSuchFileException e) {
-      return true; // it is just going
+      return true; // the directory is being removed
     }
   }
 
-  /** Removes a directory if it is a ghost; somebody else may be at it too. */
+  /** Removes a directory if it is a ghost. Tolerates concurrent removal. */
   static void remove(Path directory) throws IOException {
     if (!is(directory)) {
       return;
@@ -46,7 +48,7 @@ final class GhostSegment {
       }
       Files.deleteIfExists(directory);
     } catch (NoSuchFileException | DirectoryNotEmptyException e) {
-      // another reader undoes it, or is just making it: that one removes it
+      // Another reader is removing or creating the ghost, and that reader will clean up.
     }
   }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The durable counter of a node's starts: the file INCARNATION. */
+/** The INCARNATION file, which durably counts the starts of a node. */
 final class IncarnationFile {
   static final String FILE_NAME = "INCARNATION";
 
@@ -14,7 +14,7 @@ final class IncarnationFile {
     file = directory.resolve(FILE_NAME);
   }
 
-  /** A number above all that this directory gave out before, forced before it is returned. */
+  /** Increments the counter, fsyncs it, and returns the new value. */
   long next() throws IOException {
     long next = previous() + 1;
     DurableFiles.replace(file, next + "\n");

@@ -3,112 +3,98 @@ package io.hotpair.journal;
 import org.agrona.DirectBuffer;
 
 /**
- * A node's journal: records 1, 2, 3, ... in order, each as it travelled (see {@code record.xml}).
+ * A node's ordered log of records. Sequence numbers start at 1 and have no gaps. Each record is
+ * stored in the encoding in which it was replicated (see {@code record.xml}).
  *
- * <p>One thread, the owner, appends, cuts, forces and closes. Cursors may be used by other threads,
- * one thread each.
+ * <p>One thread, called the owner thread, appends, truncates, fsyncs and closes. Cursors may be
+ * used on other threads, but each cursor on only one thread.
  */
 public interface Journal extends AutoCloseable {
   /**
-   * Sequence of the first record that is still there.
-   *
-   * @return 1 unless older records were pruned.
+   * Returns the sequence number of the oldest retained record. This is 1 unless records have been
+   * pruned.
    */
   long firstSequence();
 
-  /**
-   * Sequence of the last record. Any thread may call it.
-   *
-   * @return 0 if the journal is empty.
-   */
+  /** Returns the sequence number of the last record, or 0 if the journal is empty. Thread-safe. */
   long lastSequence();
 
   /**
-   * The epochs of the records, for finding a common prefix. Owner thread only.
-   *
-   * @return the table; it follows appends and cuts.
+   * Returns a live view of the records' epochs, which is used to find the common prefix of two
+   * journals. Use it only on the owner thread.
    */
   EpochTable epochs();
 
   /**
-   * Appends one record. It survives the process when this returns, and the host once {@link #force}
-   * has returned.
+   * Appends one encoded record. When this method returns, the record survives a process crash.
+   * After {@link #force} has returned, the record also survives a power failure.
    *
-   * @param buffer that holds the encoded record.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @throws IllegalArgumentException if its sequence is not {@code lastSequence() + 1} or its epoch
-   *     is below that of the last record.
-   * @throws JournalException if the disk refuses, naming the file and what to do. The record is
-   *     then not there, and the journal takes no more.
+   * @throws IllegalArgumentException if the record's sequence number is not {@code lastSequence() +
+   *     1}, or its epoch is lower than the last record's.
+   * @throws JournalException if the disk fails. The record is not appended, and the journal accepts
+   *     no more records. The message names the file and the remedy.
    */
   void append(DirectBuffer buffer, int offset, int length);
 
   /**
-   * Drops every record behind a sequence. Safe against a crash of the process at any step: either
-   * all of them are still there afterwards, or none. A host that loses its power may bring them
-   * back, until {@link #force} has returned; but a record that was forced after the cut is never
-   * there without it.
+   * Truncates the journal after a record. The truncation is atomic if the process crashes. A power
+   * failure may undo the truncation until {@link #force} has returned. Fsyncing any later record
+   * also makes the truncation durable.
    *
-   * @param lastSequence the last record to keep; no effect if it is the last one.
-   * @throws IllegalArgumentException if it is below {@code firstSequence() - 1} or above {@link
-   *     #lastSequence()}.
+   * @param lastSequence the last record to keep. Nothing happens if it is already the last record.
+   * @throws IllegalArgumentException if the argument is below {@code firstSequence() - 1} or above
+   *     {@link #lastSequence()}.
    */
   void cut(long lastSequence);
 
-  /** Forces everything that was appended to the disk. */
+  /** Fsyncs all appended records. */
   void force();
 
   /**
-   * Forces the records up to a sequence, beside the owner, which goes on appending. Any thread but
-   * the owner's.
+   * Fsyncs the records up to a sequence number, while the owner thread keeps appending. Do not call
+   * this on the owner thread.
    *
-   * @param sequence not above {@link #lastSequence()}.
+   * @param sequence the last record to fsync, at most {@link #lastSequence()}.
    */
   default void forceUpTo(long sequence) {}
 
-  /**
-   * How many bytes were appended since the journal was opened. Any thread may call it.
-   *
-   * @return bytes, roughly.
-   */
+  /** Returns the approximate number of bytes appended since the journal was opened. Thread-safe. */
   default long appendedBytes() {
     return 0;
   }
 
   /**
-   * Lets old records go, where whole files of them can go. Any thread, one at a time. A crash on
-   * the way leaves some of them there.
+   * Removes old records, in whole segments only. A crash during the call may leave some of those
+   * segments in place. Any thread may call this, but only one at a time.
    *
-   * @param upToSequence the last record that is no longer needed: it must be in a snapshot.
+   * @param upToSequence the last record that is no longer needed. A snapshot must cover this
+   *     record.
    */
   default void prune(long upToSequence) {}
 
   /**
-   * Empties the journal, so that it goes on behind a snapshot from elsewhere, and forces that. Safe
-   * against a crash at any step: afterwards it is either as it was, or empty behind the snapshot.
+   * Empties the journal so that it continues after a snapshot from another node, and fsyncs the
+   * change. The reset is atomic: after a crash, the journal is either unchanged or fully reset.
    *
-   * @param history epochs of the records up to the last that is in the snapshot.
+   * @param history the epochs of all records that the snapshot covers.
    */
   default void resetTo(EpochTable history) {
     throw new UnsupportedOperationException("this journal cannot continue after a snapshot");
   }
 
   /**
-   * Opens a cursor that reads this journal while it is appended to.
+   * Opens a cursor, which can read while records are being appended. If a truncation removes only
+   * unread records, the cursor simply ends earlier. If it removes records before the cursor's
+   * position, {@link JournalCursor#next} throws.
    *
-   * @param fromSequence the first record to read, {@code firstSequence()} to {@code lastSequence()
-   *     + 1}.
-   * @return the cursor. A cut behind its position is seen as no more records; a cut before it makes
-   *     {@link JournalCursor#next} throw.
+   * @param fromSequence the first record to read, from {@code firstSequence()} to {@code
+   *     lastSequence() + 1}.
    */
   JournalCursor cursor(long fromSequence);
 
   /**
-   * Returns the corruption that a cursor has found in a record that the journal still has. Any
-   * thread.
-   *
-   * @return what the cursor threw, or null.
+   * Returns the exception that a cursor threw for a corrupt record that is still in the journal, or
+   * null if there is none. Thread-safe.
    */
   default JournalException corruption() {
     return null;

@@ -3,55 +3,46 @@ package io.hotpair.journal;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads records in order. One thread. Every record's checksum is verified before it is given out.
+ * Reads records in order, and verifies each record's checksum before returning it. Not thread-safe.
  */
 public interface JournalCursor extends AutoCloseable {
   /**
    * Moves to the next record.
    *
-   * @return false if there is none yet.
-   * @throws JournalException if the record is damaged, naming segment, sequence and what to do, or
-   *     if the journal was cut before this cursor's position.
+   * @return false if there is no next record yet.
+   * @throws JournalException if the record is corrupt, or if the journal was truncated before this
+   *     cursor's position. For a corrupt record, the message names the segment and the sequence
+   *     number.
    */
   boolean next();
 
   /**
-   * Goes on from another record.
+   * Repositions the cursor.
    *
-   * @param sequence of the record that the next call of {@link #next} moves to: any from which a
-   *     cursor could be opened now.
-   * @throws JournalException if it was cut or pruned, or is yet to come.
+   * @param sequence the record that the next call to {@link #next} moves to. The valid range is the
+   *     same as for opening a cursor.
+   * @throws JournalException if the record has been truncated or pruned, or lies beyond the end of
+   *     the journal.
    */
   default void seek(long sequence) {
     throw new UnsupportedOperationException("this cursor cannot skip records");
   }
 
   /**
-   * Sequence of the record that the cursor is on.
-   *
-   * @return 0 before the first {@link #next}.
+   * Returns the sequence number of the current record, or 0 before the first call to {@link #next}.
    */
   long sequence();
 
   /**
-   * Buffer that holds the record: read-only, valid until the next call on this cursor.
-   *
-   * @return the buffer.
+   * Returns the buffer that contains the current record. The buffer must not be modified, and is
+   * valid until the cursor moves or is closed.
    */
   DirectBuffer buffer();
 
-  /**
-   * Where the record begins.
-   *
-   * @return index in {@link #buffer()}.
-   */
+  /** Returns the offset of the current record in {@link #buffer()}. */
   int offset();
 
-  /**
-   * Its length.
-   *
-   * @return length in bytes.
-   */
+  /** Returns the length of the current record in bytes. */
   int length();
 
   @Override

@@ -6,26 +6,28 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A journal that cannot be opened, read or written. The message names the thing and what to do. */
+/**
+ * Thrown when a journal cannot be opened, read or written. The message names the file or record,
+ * and gives the remedy.
+ */
 public final class JournalException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean isCorruption;
 
   /**
-   * Creates it.
+   * Creates an exception.
    *
-   * @param message names the file or record, and what to do.
+   * @param message names the file or record, and gives the remedy.
    */
   public JournalException(String message) {
     this(message, null, false);
   }
 
   /**
-   * Creates it with a cause.
+   * Creates an exception with a cause.
    *
-   * @param message names the file or record, and what to do.
-   * @param cause beneath.
+   * @param message names the file or record, and gives the remedy.
    */
   public JournalException(String message, Throwable cause) {
     this(message, cause, false);
@@ -37,15 +39,17 @@ public final class JournalException extends RuntimeException {
   }
 
   /**
-   * Returns whether stored data is not as it was written.
-   *
-   * @return false for other failures, such as a full disk or a lack of file descriptors.
+   * Returns true if stored data is corrupt. Returns false for other failures, such as a full disk
+   * or a lack of file descriptors.
    */
   public boolean isCorruption() {
     return isCorruption;
   }
 
-  /** For a file that is not as it was written, unless the cause shows that it was not read. */
+  /**
+   * Creates an exception for a corrupt file. The exception does not count as corruption if its
+   * cause shows that the file could not be accessed.
+   */
   static JournalException ofCorruption(String message, Throwable cause) {
     return new JournalException(message, cause, !isAccessFailure(cause));
   }
@@ -63,10 +67,10 @@ public final class JournalException extends RuntimeException {
   }
 
   /**
-   * For a record that is not as it was written.
+   * Creates an exception for a corrupt record.
    *
-   * @param how it is damaged.
-   * @param cause beneath, or null.
+   * @param how a description of the damage.
+   * @param cause the underlying exception, or null.
    */
   static JournalException ofDamage(long sequence, Path segment, String how, Throwable cause) {
     return ofCorruption(

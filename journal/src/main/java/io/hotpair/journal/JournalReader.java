@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Reads a node's journal from outside the node, whether the node runs or not: takes no lock, writes
- * nothing. It shows the journal as it was when it was opened or last {@linkplain #refresh
- * refreshed}.
+ * Reads a node's journal from another process, whether or not the node is running. The reader takes
+ * no lock and writes nothing. It shows the journal as of the time it was opened or last {@linkplain
+ * #refresh refreshed}.
  *
- * <p>One thread refreshes; cursors may be used by other threads, one thread each.
+ * <p>Only one thread may refresh. Cursors may be used on other threads, but each cursor on only one
+ * thread.
  */
 public final class JournalReader {
   private static final int ATTEMPTS = 100;
@@ -25,11 +26,9 @@ public final class JournalReader {
   }
 
   /**
-   * Opens a journal directory.
+   * Opens a node's journal directory.
    *
-   * @param directory of a node's journal.
-   * @return the reader.
-   * @throws JournalException if there is no journal, or it is damaged.
+   * @throws JournalException if there is no journal, or the journal is corrupt.
    */
   public static JournalReader open(Path directory) {
     JournalReader reader = new JournalReader(directory);
@@ -38,14 +37,13 @@ public final class JournalReader {
   }
 
   /**
-   * Looks again at what the directory holds; verifies all records of the last segment.
+   * Rereads the directory, and verifies the end of the journal as recovery does.
    *
-   * @return sequence of the last record; 0 if there is none.
+   * @return the sequence number of the last record, or 0 if the journal is empty.
    */
   public long refresh() {
     try {
-      // A running node may replace a segment between the look at the directory and the look into
-      // it.
+      // A running node may replace a segment after the directory was listed, so retry.
       for (int i = 0; i < ATTEMPTS; i++) {
         SegmentMap segments = store.list();
         Recovery recovery = lookInto(segments);
@@ -61,7 +59,7 @@ public final class JournalReader {
         "the journal " + directory + " changes too fast to be opened. Try again");
   }
 
-  /** What the segments hold, or null if some of them went away meanwhile. */
+  /** Reads the segments. Returns null if reading failed because the segments changed meanwhile. */
   private Recovery lookInto(SegmentMap segments) throws IOException {
     try {
       return Recovery.of(store, segments);
@@ -78,57 +76,40 @@ public final class JournalReader {
         <= recovery.lastSequence();
   }
 
-  /**
-   * Name of the cluster that the node belongs to.
-   *
-   * @return name.
-   */
+  /** Returns the name of the node's cluster. */
   public String clusterName() {
     return owner.clusterName();
   }
 
-  /**
-   * Id of the node.
-   *
-   * @return id.
-   */
+  /** Returns the node's id. */
   public int nodeId() {
     return owner.nodeId();
   }
 
   /**
-   * Sequence of the first record.
-   *
-   * @return 1 unless older records were pruned.
+   * Returns the sequence number of the oldest retained record. This is 1 unless records have been
+   * pruned.
    */
   public long firstSequence() {
     return found.segments().firstSequence();
   }
 
-  /**
-   * Sequence of the last record.
-   *
-   * @return 0 if there is none.
-   */
+  /** Returns the sequence number of the last record, or 0 if the journal is empty. */
   public long lastSequence() {
     return found.lastSequence();
   }
 
-  /**
-   * The epochs of the records.
-   *
-   * @return a copy of the table.
-   */
+  /** Returns a copy of the journal's epoch table. */
   public EpochTable epochs() {
     return found.epochs().copy();
   }
 
   /**
-   * Opens a cursor. It reads up to {@link #lastSequence()}, and on after a {@link #refresh}.
+   * Opens a cursor that reads up to {@link #lastSequence()}. After a {@link #refresh}, the cursor
+   * also reads the new records.
    *
-   * @param fromSequence the first record to read, {@link #firstSequence()} to {@link
+   * @param fromSequence the first record to read, from {@link #firstSequence()} to {@link
    *     #lastSequence()} + 1.
-   * @return the cursor.
    */
   public JournalCursor cursor(long fromSequence) {
     return new SegmentCursor(new FoundView(), fromSequence);

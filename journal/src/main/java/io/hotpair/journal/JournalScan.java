@@ -48,38 +48,24 @@ public abstract class JournalScan implements JournalCursor {
   public void skipGaps(LongLongConsumer listener) {}
 
   /**
-   * The record that {@link #next} moved to.
-   *
-   * @return the record, verified; valid until the next call on this scan.
+   * Returns the current record, which has been verified. It is valid until the scan moves or is
+   * closed.
    */
   public abstract RecordFlyweight record();
 
-  /**
-   * Name of the cluster that the node belongs to.
-   *
-   * @return name.
-   */
+  /** Returns the name of the node's cluster. */
   public abstract String clusterName();
 
-  /**
-   * Id of the node.
-   *
-   * @return id.
-   */
+  /** Returns the node's id. */
   public abstract int nodeId();
 
   /**
-   * Sequence of the first record of the journal.
-   *
-   * @return 1 unless older records were pruned.
+   * Returns the sequence number of the oldest retained record. This is 1 unless records have been
+   * pruned.
    */
   public abstract long firstSequence();
 
-  /**
-   * Epoch of the record before the one that {@link #next} would move to, as far as it was looked.
-   *
-   * @return 0 if there is none.
-   */
+  /** Returns the epoch of the last record that the scan has passed, or 0 if there is none. */
   public abstract long lastEpoch();
 
   /**
@@ -90,32 +76,26 @@ public abstract class JournalScan implements JournalCursor {
   public abstract EpochTable epochs();
 
   /**
-   * Epoch of the record before the first one of the segment that is being read, as the segment's
-   * own header says.
-   *
-   * @return 0 if there is none.
+   * Returns the epoch of the record that precedes the current segment, according to the segment's
+   * header. Returns 0 if there is no such record.
    */
   public abstract long epochBeforeSegment();
 
-  /**
-   * Name of the segment that is being read.
-   *
-   * @return empty before the first record.
-   */
+  /** Returns the name of the current segment, or an empty string before the first record. */
   public abstract String segmentName();
 
   /**
-   * How far the scan is, to be held against the bytes that the journal has on the disk.
-   *
-   * @return bytes.
+   * Returns the number of bytes read so far. Compare it with the journal's size on disk to show
+   * progress.
    */
   public abstract long bytesRead();
 
   /**
-   * What is behind the last record that is no damage: a record that was being written when its
-   * process ended, or what a loss of power left behind a hole.
+   * Describes ignored data after the last record. Such data is not corruption. It is either a
+   * record that a crash left incomplete, or records after a hole from a power failure.
    *
-   * @return empty if there is nothing, or {@link #next} has not returned false.
+   * @return the description, or an empty string if there is no such data or {@link #next} has not
+   *     returned false.
    */
   public abstract String tail();
 }

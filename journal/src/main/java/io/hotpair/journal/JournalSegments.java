@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Looks into the segments of a node's journal one by one, from outside the node: takes no lock,
- * writes nothing. Damage in one does not hide the others.
+ * Inspects each segment of a node's journal from another process, without locking or writing.
+ * Damage in one segment does not prevent the inspection of the others.
  */
 public final class JournalSegments {
   private static final int RECORDS_PER_REPORT = 1024;
@@ -27,11 +27,10 @@ public final class JournalSegments {
   }
 
   /**
-   * Reads all segments.
+   * Reads all segments of a node's journal.
    *
-   * @param directory of a node's journal.
-   * @param progress is told now and then how many bytes were read so far.
-   * @return the segments by ordinal, those that hold nothing any more too.
+   * @param progress periodically receives the number of bytes read so far.
+   * @return a report for each segment in order of ordinal, including superseded segments.
    * @throws JournalException if there is no journal.
    */
   public static List<SegmentReport> read(Path directory, LongConsumer progress) {
@@ -52,7 +51,7 @@ public final class JournalSegments {
     for (SegmentId segment : all) {
       boolean isSuperseded = !map.effective().contains(segment);
       SegmentReport report = report(segment, isSuperseded);
-      // A running node may remove a segment while it is read; that is no damage.
+      // A running node may remove a segment during the read. Do not report that as damage.
       if (report.damage().isEmpty() || isUnchanged(segment, isSuperseded)) {
         reports.add(report);
       }

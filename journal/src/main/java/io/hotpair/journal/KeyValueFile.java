@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 
-/** A small text file of {@code key=value} lines that people can read. */
+/** A small, human-readable file of {@code key=value} lines. */
 final class KeyValueFile {
   private final Path path;
   private final Properties values = new Properties();

@@ -15,15 +15,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Keeps what lies beside it for one process: a file of its own, which nothing else may open, with
- * an operating system lock. Its text is the holder's pid. The system lets the lock go when the
- * process ends, however it ends; the file stays.
+ * A dedicated lock file that gives one process exclusive use of the files next to it. No other code
+ * may open the lock file. The file contains the holder's pid. The operating system releases the
+ * lock when the process exits or crashes, and the file stays in place.
  */
 public final class LockFile implements AutoCloseable {
   /*
-   * A POSIX lock belongs to the process, and closing any of the process's descriptors of the file lets it
-   * go. So a second opening from the same process must be turned away before it touches the file, and
-   * only state of the whole process can do that.
+   * A POSIX lock belongs to the process, and closing any of the process's descriptors for the file
+   * releases the lock. A second attempt from the same process must therefore be refused before it
+   * opens the file. That requires process-wide state.
    */
   private static final Set<Object> HELD_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
 
@@ -35,11 +35,11 @@ public final class LockFile implements AutoCloseable {
   }
 
   /**
-   * Takes the lock.
+   * Acquires the lock.
    *
-   * @param file of the lock, made if it is missing; its directory exists.
-   * @param refusal what to throw if it is held, given the holder's pid.
-   * @return the lock.
+   * @param file the lock file, which is created if it is missing. Its directory must exist.
+   * @param refusal creates the exception to throw if the lock is already held. It receives the
+   *     holder's pid.
    * @throws IOException if the file cannot be used.
    */
   public static LockFile acquire(Path file, Function<String, RuntimeException> refusal)
@@ -73,7 +73,7 @@ public final class LockFile implements AutoCloseable {
         String pid = Files.readString(file).strip();
         throw refusal.apply(pid.isEmpty() ? "(pid unknown)" : pid);
       }
-      // In this order it takes no space that a full disk would refuse.
+      // Overwrite before truncating, so that no new block is needed on a full disk.
       lock.channel.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII)));
       lock.channel.truncate(text.length());
       return lock;
@@ -83,13 +83,16 @@ public final class LockFile implements AutoCloseable {
     }
   }
 
-  /** What names the file by whatever path it is reached; found without opening it. */
+  /**
+   * Returns an identity of the file that does not depend on its path. An existing file is not
+   * opened.
+   */
   private static Object keyOf(Path file) throws IOException {
     if (!Files.exists(file)) {
       try {
         Files.createFile(file);
       } catch (FileAlreadyExistsException e) {
-        // Another one was faster, and may hold it already.
+        // Another thread or process created the file first, and may already hold the lock.
       }
     }
     Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();

@@ -8,8 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a node's directory knows of its place in the pair: the file MEMBERSHIP. It tells the
- * directory that served from another one, and from an earlier copy of itself. Any thread.
+ * The MEMBERSHIP file, which records a directory's cluster, register and last installed view. It
+ * distinguishes the directory that a member used from any other directory, and from an older copy
+ * of itself. Thread-safe.
  */
 public final class Membership {
   static final String FILE_NAME = "MEMBERSHIP";
@@ -32,10 +33,9 @@ public final class Membership {
   }
 
   /**
-   * Reads what a directory knows; a directory that has no such file gets one, and a volume id.
+   * Reads a directory's membership. If the file is missing, it is created with a new volume id.
    *
-   * @param directory of the node, which this process has locked.
-   * @return it.
+   * @param directory the node's directory, which this process must have locked.
    * @throws JournalException if the file cannot be read or written.
    */
   public static Membership open(Path directory) {
@@ -58,7 +58,10 @@ public final class Membership {
     return Files.exists(file) && KeyValueFile.read(file).number(VERSION) > 0;
   }
 
-  /** Leaves the pair that let the node in: where that was all, it may go into any pair. */
+  /**
+   * Clears the membership if the node was registered but never installed a view. The directory can
+   * then join any cluster.
+   */
   static void leaveIfUnused(Path directory) {
     if (Files.exists(directory.resolve(FILE_NAME)) && !hasAdoptedView(directory)) {
       open(directory).keep(0, 0, 0);
@@ -66,12 +69,11 @@ public final class Membership {
   }
 
   /**
-   * Keeps the directory's place; on the disk when this returns.
+   * Stores the membership, and fsyncs it before returning.
    *
-   * @param clusterId of the pair.
-   * @param registerId that the node follows.
-   * @param version of the last view that it adopted.
-   * @throws JournalException if the disk refuses.
+   * @param registerId the register that the node follows.
+   * @param version the version of the last view that the node installed.
+   * @throws JournalException if the disk fails.
    */
   public synchronized void keep(long clusterId, long registerId, long version) {
     Kept next = new Kept(clusterId, registerId, version);
@@ -95,46 +97,37 @@ public final class Membership {
     }
   }
 
-  /**
-   * The directory of which it knows this.
-   *
-   * @return its path.
-   */
+  /** Returns the node's directory. */
   public Path directory() {
     return file.getParent();
   }
 
   /**
-   * A number that the directory got when it was made, at random.
-   *
-   * @return the same in each copy of the directory.
+   * Returns the random id that the directory got when it was created. Copies of the directory have
+   * the same id.
    */
   public long volumeId() {
     return volumeId;
   }
 
   /**
-   * The pair that the directory belongs to.
-   *
-   * @return 0 if it never took part in one.
+   * Returns the id of the directory's cluster, or 0 if the directory has never joined a cluster.
    */
   public long clusterId() {
     return kept.clusterId;
   }
 
   /**
-   * The register that the node follows.
-   *
-   * @return 0 if it never took part in a pair.
+   * Returns the id of the register that the node follows, or 0 if the node has never joined a
+   * cluster.
    */
   public long registerId() {
     return kept.registerId;
   }
 
   /**
-   * The last view that the node is known to have adopted.
-   *
-   * @return its version, 0 for none.
+   * Returns the version of the last view that the node is known to have installed, or 0 if there is
+   * none.
    */
   public long version() {
     return kept.version;

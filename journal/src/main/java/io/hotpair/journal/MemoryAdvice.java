@@ -4,16 +4,22 @@ import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import net.openhft.chronicle.core.OS;
 
-/** madvise(2), which Java has no words for. 64-bit Linux; elsewhere it refuses. Any thread. */
+/**
+ * Calls madvise(2), which Java does not expose. It has no effect except on 64-bit Linux.
+ * Thread-safe.
+ */
 final class MemoryAdvice {
-  /** Addresses must be multiples of this: 4 KiB on x86, up to 64 KiB on ARM and POWER. */
+  /**
+   * The page size, to which addresses must be aligned. It is 4 KiB on x86, and up to 64 KiB on ARM
+   * and POWER.
+   */
   static final int PAGE_BYTES = OS.pageSize();
 
   private static final int NORMAL = 0;
   private static final int RANDOM = 1;
   private static final int NOT_NEEDED = 4;
 
-  /** Linux 5.14: page tables are made ready for writing, without writing. */
+  /** MADV_POPULATE_WRITE (Linux 5.14) pre-faults pages for writing, without modifying them. */
   private static final int POPULATE_WRITE = 23;
 
   private static final int INVALID_ARGUMENT = 22;
@@ -29,26 +35,33 @@ final class MemoryAdvice {
 
   private static native int madvise(long address, long length, int advice);
 
-  /** Whether a page fault there brings as many pages as a disk likes to read at once, or one. */
+  /** Enables or disables read-ahead for page faults in a range. */
   static void readAhead(long address, long length, boolean isWanted) {
     if (IS_LINUX) {
       madvise(address, length, isWanted ? NORMAL : RANDOM);
     }
   }
 
-  /** Takes pages of a mapped file out of this process's memory; what is in them stays. */
+  /**
+   * Drops pages of a mapped file from this process's resident memory. Their contents are preserved.
+   */
   static void leave(long address, long length) {
     if (IS_LINUX) {
       madvise(address, length, NOT_NEEDED);
     }
   }
 
-  /** False if the system does not do it, or not there, or has no room. */
+  /**
+   * Pre-faults a range for writing. Returns false if the kernel does not support this, the range is
+   * not mapped, or there is no space.
+   */
   static boolean populateForWriting(long address, long length) {
     return IS_LINUX && madvise(address, length, POPULATE_WRITE) == 0;
   }
 
-  /** Whether the last refusal that this thread met was of the advice itself. */
+  /**
+   * Returns whether this thread's last call failed because the kernel does not support the advice.
+   */
   static boolean isUnknown() {
     return !IS_LINUX || Native.getLastError() == INVALID_ARGUMENT;
   }

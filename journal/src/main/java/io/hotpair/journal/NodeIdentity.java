@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Whose journal a directory holds: the file NODE. A directory that has taken part in nothing may
- * become another node's.
+ * The NODE file, which names the node that owns a journal directory. A directory without records or
+ * installed views can be reassigned to another node.
  */
 record NodeIdentity(String clusterName, int nodeId) {
   static final String FILE_NAME = "NODE";
@@ -25,7 +25,7 @@ record NodeIdentity(String clusterName, int nodeId) {
     return new NodeIdentity(file.text("cluster"), (int) file.number("node"));
   }
 
-  /** Makes the directory this node's, or checks that it is. */
+  /** Assigns the directory to this node, or verifies that it already belongs to this node. */
   void claim(Path directory, boolean hasSegments) throws IOException {
     Path file = directory.resolve(FILE_NAME);
     if (Files.exists(file)) {

@@ -5,33 +5,37 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 
 /**
- * Has the system make the pages ready that the next records will go to, in this process's own
- * mapping, so that appending does not wait for that. A page fault on a file that is just being
- * forced may wait for the disk, milliseconds. One thread, any but the owner's; it may be slow, and
- * should run every few milliseconds. Without it all works, with more slow appends.
+ * Pre-faults the pages ahead of the append position in this process's mapping, so that appends do
+ * not take page faults. During an fsync, a page fault can wait milliseconds for the disk. Run this
+ * agent every few milliseconds on one background thread, never on the owner thread. The journal
+ * works without the agent, but more appends are slow.
  *
- * <p>The source is madvise(2), {@code MADV_POPULATE_WRITE}: it never writes, so it cannot harm the
- * appending thread, and if the mapping is gone or the disk is full it says so, where touching a
- * page would end the process. Linux 5.14 or later; elsewhere this does nothing.
+ * <p>The agent uses madvise(2) with {@code MADV_POPULATE_WRITE}. That call never modifies a page,
+ * so it cannot interfere with the appending thread. It returns an error if the mapping is gone or
+ * the disk is full, whereas touching the page would crash the process. The agent does nothing
+ * except on Linux 5.14 or later.
  */
 public final class PageToucher implements Agent {
   private static final long PAGE_BYTES = MemoryAdvice.PAGE_BYTES;
 
-  /** No more, as a force writes what is ready and unused to the disk, too. */
+  /**
+   * The minimum is small, because an fsync also writes the pre-faulted pages that are still unused.
+   */
   private static final long MIN_AHEAD_BYTES = 64 << 10;
 
   private static final long MAX_AHEAD_BYTES = 8 << 20;
   private static final int TURNS_AHEAD = 4;
 
   /**
-   * As many at a time. While the kernel makes pages ready, some 12 microseconds for each on a
-   * virtual machine, no other thread has the core; between two steps they may.
+   * Pages are pre-faulted in steps of this size, with a yield between steps. The kernel keeps the
+   * core for a whole step, at about 12 microseconds per page on a virtual machine.
    */
   private static final long STEP_BYTES = Math.max(32 << 10, PAGE_BYTES);
 
   /**
-   * From so much ahead on, some 12 MB a second, it counts more what pages cost than for how long a
-   * step keeps the core: read ahead they come in large folios, at a fifth of the price.
+   * Bulk mode starts at this distance, which corresponds to about 12 MB/s. At that rate, the cost
+   * per page matters more than the duration of a step. Read-ahead then allocates large folios, at a
+   * fifth of the cost.
    */
   private static final long BULK_BYTES = 512 << 10;
 
@@ -53,9 +57,10 @@ public final class PageToucher implements Agent {
   }
 
   /**
-   * Makes pages ready, as many as are filled in some turns, and takes full ones out.
+   * Pre-faults enough pages for the next few duty cycles, and drops the pages that are full.
    *
-   * @return 0 always, so that whoever runs this rests: no more are wanted before some are filled.
+   * @return always 0, so that the caller idles. No more pages are needed until some have been
+   *     filled.
    */
   @Override
   public int doWork() {
@@ -66,7 +71,7 @@ public final class PageToucher implements Agent {
     return 0;
   }
 
-  /** Returns how many pages more are ready than the turn before; 0 for none. */
+  /** Pre-faults pages, and returns how many of them were not covered by the previous call. */
   int makeReady() {
     SegmentAppender appender = current.get();
     if (isRefused || appender == null) {
@@ -84,13 +89,15 @@ public final class PageToucher implements Agent {
       address = appender.address();
     } while (position != appender.position());
     if (address == 0) {
-      return 0; // nothing was appended yet
+      return 0; // nothing has been appended yet
     }
     idleTurns = position == lastPosition ? idleTurns + 1 : 0;
     if (idleTurns > 1) {
-      return 0; // a page that a force protects meanwhile costs the next record some microseconds
+      // The journal is idle. If an fsync write-protects a page meanwhile, the next append is only a
+      // few microseconds slower.
+      return 0;
     }
-    // It falls slowly: a turn in which the appending thread had no core says little.
+    // Decay slowly, because the appending thread may have been descheduled during this cycle.
     wanted = Math.max((position - lastPosition) * TURNS_AHEAD, wanted - wanted / 4);
     lastPosition = position;
     long ahead = Math.max(MIN_AHEAD_BYTES, Math.min(MAX_AHEAD_BYTES, wanted));
@@ -98,7 +105,7 @@ public final class PageToucher implements Agent {
   }
 
   private int makeReady(SegmentAppender appender, long position, long address, long ahead) {
-    // Again and again the same pages: a page that was written to the disk meanwhile is protected.
+    // Pre-fault the same pages repeatedly, because writeback write-protects them again.
     long start = address / PAGE_BYTES * PAGE_BYTES;
     long mappedEnd = address + appender.mappedBehind(position);
     long end = Math.min(address + ahead, mappedEnd);
@@ -108,7 +115,7 @@ public final class PageToucher implements Agent {
         return 0;
       }
     } catch (IOException e) {
-      return 0; // the appending thread meets the same trouble, and reports it
+      return 0; // the appending thread will hit the same error and report it
     }
     long stepBytes = isBulk ? BULK_BYTES : STEP_BYTES;
     for (long from = start; from < end; from += stepBytes) {
@@ -127,8 +134,9 @@ public final class PageToucher implements Agent {
   }
 
   /*
-   * A fault in a part of the file that is not in memory yet reads around: read_ahead_kb of the disk,
-   * megabytes as a rule, all zeros here, in one go that no other thread of the core interrupts.
+   * Enables read-ahead only in bulk mode. A fault on an uncached part of the file otherwise reads
+   * the disk's read_ahead_kb, which is usually megabytes. Here the data is all zeros, and no other
+   * thread can use the core during the read.
    */
   private void advise(long start, long mappedEnd, boolean isFast) {
     if (start < advisedFrom || start >= advisedTo || isFast != isBulk) {

@@ -26,7 +26,10 @@ final class QueueMetadata {
   private QueueMetadata() {}
 
   /**
-   * @param isWritable whether the queue is opened for writing, which fills in an empty header.
+   * Checks the metadata header of a segment.
+   *
+   * @param isWritable true if the queue is being opened for writing, which fills in an empty
+   *     header.
    * @throws JournalException if the header is corrupt.
    */
   static void check(Path segment, boolean isWritable) {

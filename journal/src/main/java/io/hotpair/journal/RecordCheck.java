@@ -1,17 +1,17 @@
 package io.hotpair.journal;
 
-/** What {@link RecordFlyweight#verify} found. */
+/** The result of {@link RecordFlyweight#verify}. */
 public enum RecordCheck {
-  /** The record is whole. */
+  /** The record is intact. */
   OK,
-  /** There are fewer bytes than the smallest record has. */
+  /** The data is shorter than the smallest possible record. */
   TOO_SHORT,
-  /** The bytes are not a record of this schema, or one of a kind that it does not know. */
+  /** The data is not a record of this schema, or has an unknown record kind. */
   WRONG_SCHEMA,
-  /** The record was written under another version of the schema. */
+  /** The record was written with another version of the schema. */
   WRONG_VERSION,
-  /** The lengths inside the record do not add up to the length given. */
+  /** The lengths inside the record do not add up to the record's length. */
   WRONG_LENGTH,
-  /** The bytes are not those that were sealed. */
+  /** The record does not match its checksum. */
   BAD_CHECKSUM
 }

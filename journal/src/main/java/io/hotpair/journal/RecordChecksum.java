@@ -3,14 +3,14 @@ package io.hotpair.journal;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 
-/** Computes a record's CRC-32C without allocating. One thread. */
+/** Computes a record's CRC-32C without allocating. Not thread-safe. */
 final class RecordChecksum {
   private static final int SCRATCH_LENGTH = 4096;
 
   private final CRC32C crc = new CRC32C();
   private final byte[] scratch = new byte[SCRATCH_LENGTH];
 
-  /** Checksum of the record that begins at offset and is length bytes long. */
+  /** Returns the checksum of an encoded record. */
   int compute(DirectBuffer buffer, int offset, int length) {
     int index = offset + RecordLayout.CHECKED_OFFSET;
     int remaining = length - RecordLayout.CHECKED_OFFSET;
@@ -26,9 +26,9 @@ final class RecordChecksum {
   }
 
   /*
-   * java.util.zip takes memory outside the heap only as a ByteBuffer, whose position is shared state
-   * and which a buffer that wraps an address does not have. A copy through the first-level cache is
-   * cheaper than a duplicate per buffer, and right for every buffer.
+   * java.util.zip accepts off-heap memory only as a ByteBuffer. A ByteBuffer's position is shared
+   * state, and a buffer that wraps a raw address has no ByteBuffer. Copying through the L1 cache is
+   * cheaper than keeping a duplicate for each buffer, and works for every buffer.
    */
   private void updateByCopy(DirectBuffer buffer, int from, int count) {
     int index = from;

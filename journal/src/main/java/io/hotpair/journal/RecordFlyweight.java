@@ -8,11 +8,12 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads a record where it lies. {@link #wrap} looks at nothing; call {@link #verify} before the
- * accessors when the bytes come from a disk or a network. Allocates nothing. One thread.
+ * Reads an encoded record in place. {@link #wrap} does not validate the record. If the bytes come
+ * from a disk or the network, call {@link #verify} before any accessor. Not thread-safe. It does
+ * not allocate.
  */
 public final class RecordFlyweight {
-  /** Longest payload that a record may have, in bytes. */
+  /** The maximum payload length of a record in bytes. */
   public static final int MAX_PAYLOAD_LENGTH = (int) BytesDecoder.lengthMaxValue();
 
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -22,28 +23,14 @@ public final class RecordFlyweight {
   private int offset;
   private int length;
 
-  /**
-   * Whether a record is one of an output log.
-   *
-   * @param source that holds it.
-   * @param at index where it begins.
-   * @param recordLength its length in bytes.
-   * @return true if it says so.
-   */
+  /** Returns whether an encoded record belongs to an output log. The record is not verified. */
   public static boolean isOutput(DirectBuffer source, int at, int recordLength) {
     int kindOffset = RecordLayout.BLOCK_OFFSET + RecordDecoder.kindEncodingOffset();
     return recordLength >= RecordLayout.PAYLOAD_OFFSET
         && source.getByte(at + kindOffset) == RecordKind.OUTPUT.value();
   }
 
-  /**
-   * Points this at a record.
-   *
-   * @param source that holds it.
-   * @param at index where it begins.
-   * @param recordLength its length in bytes.
-   * @return this.
-   */
+  /** Points this flyweight at the record that starts at index {@code at}. */
   public RecordFlyweight wrap(DirectBuffer source, int at, int recordLength) {
     buffer = source;
     offset = at;
@@ -58,9 +45,9 @@ public final class RecordFlyweight {
   }
 
   /**
-   * Checks the whole record: header, lengths, checksum.
+   * Verifies the record's header, lengths and checksum.
    *
-   * @return OK, or the first thing that is wrong.
+   * @return OK, or the first check that failed.
    */
   public RecordCheck verify() {
     if (length < RecordLayout.PAYLOAD_OFFSET) {
@@ -86,110 +73,65 @@ public final class RecordFlyweight {
         : RecordCheck.OK;
   }
 
-  /**
-   * Its checksum, as it says.
-   *
-   * @return CRC-32C over everything behind the checksum.
-   */
+  /** Returns the stored checksum, which is a CRC-32C of all bytes after the checksum field. */
   public int checksum() {
     return (int) record.checksum();
   }
 
-  /**
-   * Kind of record.
-   *
-   * @return the kind.
-   */
+  /** Returns the kind of record. */
   public RecordKind kind() {
     return record.kind();
   }
 
-  /**
-   * Epoch in which it was sequenced.
-   *
-   * @return 0 if it was not stamped yet.
-   */
+  /** Returns the epoch in which the record was sequenced, or 0 if it has not been sequenced yet. */
   public long epoch() {
     return record.epoch();
   }
 
-  /**
-   * Its sequence.
-   *
-   * @return 0 if it was not stamped yet.
-   */
+  /** Returns the sequence number, or 0 if the record has not been sequenced yet. */
   public long sequence() {
     return record.sequence();
   }
 
   /**
-   * When it was sequenced.
-   *
-   * @return nanoseconds since 1970-01-01T00:00Z by the primary's clock.
+   * Returns the time at which the primary sequenced the record, in nanoseconds since
+   * 1970-01-01T00:00Z.
    */
   public long timestampNs() {
     return record.timestampNs();
   }
 
-  /**
-   * Session of the client.
-   *
-   * @return 0 for Hotpair's own records.
-   */
+  /** Returns the client's session id, or 0 for Hotpair's own records. */
   public long sessionId() {
     return record.sessionId();
   }
 
-  /**
-   * Sequence that the client gave, or a timer's correlation id.
-   *
-   * @return the client's sequence.
-   */
+  /** Returns the client sequence. For a timer, returns the timer's correlation id. */
   public long clientSequence() {
     return record.clientSequence();
   }
 
-  /**
-   * Buffer that holds the record.
-   *
-   * @return the buffer given to {@link #wrap}.
-   */
+  /** Returns the buffer that was passed to {@link #wrap}. */
   public DirectBuffer buffer() {
     return buffer;
   }
 
-  /**
-   * Where the record begins.
-   *
-   * @return index in {@link #buffer()}.
-   */
+  /** Returns the offset of the record in {@link #buffer()}. */
   public int offset() {
     return offset;
   }
 
-  /**
-   * Length of the whole record.
-   *
-   * @return length in bytes.
-   */
+  /** Returns the length of the whole record in bytes. */
   public int length() {
     return length;
   }
 
-  /**
-   * Where the payload begins.
-   *
-   * @return index in {@link #buffer()}.
-   */
+  /** Returns the offset of the payload in {@link #buffer()}. */
   public int payloadOffset() {
     return offset + RecordLayout.PAYLOAD_OFFSET;
   }
 
-  /**
-   * Length of the payload, as the record says.
-   *
-   * @return length in bytes.
-   */
+  /** Returns the payload length in bytes, as stored in the record. */
   public int payloadLength() {
     return buffer.getInt(offset + RecordLayout.PAYLOAD_LENGTH_OFFSET, ByteOrder.LITTLE_ENDIAN);
   }

@@ -3,9 +3,9 @@ package io.hotpair.journal;
 import io.hotpair.journal.sbe.MessageHeaderEncoder;
 import io.hotpair.journal.sbe.RecordEncoder;
 
-/** Where the fields of an encoded record are, in bytes from its beginning, as record.xml says. */
+/** The byte offsets of the fields of an encoded record, as defined in record.xml. */
 public final class RecordLayout {
-  /** Where the payload begins; also the length of a record without payload. */
+  /** The offset of the payload. This is also the length of a record without a payload. */
   public static final int PAYLOAD_OFFSET =
       MessageHeaderEncoder.ENCODED_LENGTH
           + RecordEncoder.BLOCK_LENGTH
@@ -20,12 +20,7 @@ public final class RecordLayout {
 
   private RecordLayout() {}
 
-  /**
-   * Length of a record.
-   *
-   * @param payloadLength in bytes.
-   * @return its whole length in bytes.
-   */
+  /** Returns the total length in bytes of a record with the given payload length. */
   public static int recordLength(int payloadLength) {
     return PAYLOAD_OFFSET + payloadLength;
   }

@@ -8,10 +8,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes records. A record is written in up to three steps, as it goes through the pipeline:
- * encode (what the client sent), {@link #stamp} (what the sequencing thread gives it), {@link
- * #seal} (its checksum). Allocates nothing. One thread at a time; another thread that stamps and
- * seals uses a writer of its own, after {@link #wrap}.
+ * Encodes records without allocating. The pipeline writes a record in up to three steps:
+ *
+ * <ol>
+ *   <li>{@code encode} writes the data from the client.
+ *   <li>{@link #stamp} adds the epoch, sequence number and timestamp.
+ *   <li>{@link #seal} adds the checksum.
+ * </ol>
+ *
+ * <p>Not thread-safe. To stamp and seal on another thread, {@link #wrap} the record with a separate
+ * writer.
  */
 public final class RecordWriter {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -22,17 +28,15 @@ public final class RecordWriter {
   private int length;
 
   /**
-   * Encodes a record whose payload is already, or will be, at {@code offset + }{@link
-   * RecordLayout#PAYLOAD_OFFSET}; the payload is not touched. Epoch, sequence, timestamp and
-   * checksum are 0 afterwards.
+   * Encodes a record without touching its payload. The caller writes the payload at {@link
+   * RecordLayout#PAYLOAD_OFFSET} within the record, before or after this call. The epoch, sequence
+   * number, timestamp and checksum are set to 0.
    *
-   * @param target to encode into.
-   * @param at index where the record begins.
-   * @param kind of record.
-   * @param sessionId of the client; 0 for Hotpair's own records.
-   * @param clientSequence of the client, or a timer's correlation id.
-   * @param payloadLength in bytes, 0 to 16 MiB.
-   * @return length of the record in bytes.
+   * @param at the index in {@code target} at which the record starts.
+   * @param sessionId the client's session id, or 0 for Hotpair's own records.
+   * @param clientSequence the client sequence, or a timer's correlation id.
+   * @param payloadLength the payload length in bytes, from 0 to 16 MiB.
+   * @return the length of the record in bytes.
    */
   public int encode(
       MutableDirectBuffer target,
@@ -67,18 +71,14 @@ public final class RecordWriter {
   }
 
   /**
-   * Encodes a record and copies its payload. Epoch, sequence, timestamp and checksum are 0
-   * afterwards.
+   * Encodes a record and copies its payload. The epoch, sequence number, timestamp and checksum are
+   * set to 0.
    *
-   * @param target to encode into.
-   * @param at index where the record begins.
-   * @param kind of record.
-   * @param sessionId of the client; 0 for Hotpair's own records.
-   * @param clientSequence of the client, or a timer's correlation id.
-   * @param payload that holds the payload.
-   * @param payloadOffset where the payload begins in it.
-   * @param payloadLength in bytes, 0 to 16 MiB.
-   * @return length of the record in bytes.
+   * @param at the index in {@code target} at which the record starts.
+   * @param sessionId the client's session id, or 0 for Hotpair's own records.
+   * @param clientSequence the client sequence, or a timer's correlation id.
+   * @param payloadLength the payload length in bytes, from 0 to 16 MiB.
+   * @return the length of the record in bytes.
    */
   public int encode(
       MutableDirectBuffer target,
@@ -94,14 +94,7 @@ public final class RecordWriter {
     return length;
   }
 
-  /**
-   * Takes up a record that was encoded before, to stamp and seal it.
-   *
-   * @param target that holds it.
-   * @param at index where it begins.
-   * @param recordLength its length in bytes.
-   * @return this.
-   */
+  /** Points this writer at an encoded record, so that the record can be stamped and sealed. */
   public RecordWriter wrap(MutableDirectBuffer target, int at, int recordLength) {
     buffer = target;
     offset = at;
@@ -111,28 +104,21 @@ public final class RecordWriter {
   }
 
   /**
-   * Gives the record its place in the order. {@link #seal} it afterwards.
+   * Sets the record's epoch, sequence number and timestamp. Call {@link #seal} afterwards.
    *
-   * @param epoch of the primary.
-   * @param sequence of the record.
    * @param timestampNs nanoseconds since 1970-01-01T00:00Z.
-   * @return this.
    */
   public RecordWriter stamp(long epoch, long sequence, long timestampNs) {
     record.epoch(epoch).sequence(sequence).timestampNs(timestampNs);
     return this;
   }
 
-  /** Computes the checksum and stores it. Nothing of the record may change after that. */
+  /** Computes and stores the checksum. The record must not change afterwards. */
   public void seal() {
     record.checksum(Integer.toUnsignedLong(checksum.compute(buffer, offset, length)));
   }
 
-  /**
-   * Length of the record that was last encoded or wrapped.
-   *
-   * @return length in bytes.
-   */
+  /** Returns the length in bytes of the record that was last encoded or wrapped. */
   public int length() {
     return length;
   }

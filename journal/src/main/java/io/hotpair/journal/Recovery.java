@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What a journal directory holds after its last process ended, however it ended. Only reads; the
- * records that were not surely forced are all verified, of the others that the last one is there.
+ * Determines the contents of a journal directory after a shutdown or a crash, without modifying the
+ * directory. Recovery verifies every record that is not known to be fsynced. For the fsynced
+ * records, it checks that the last record of each segment exists.
  */
 final class Recovery {
-  /** Fewer are verified, forced or not: it takes no time. */
+  /** A segment with fewer fsynced records than this is verified in full, because that is fast. */
   private static final int FEW = 1 << 16;
 
   private final SegmentMap segments;
@@ -22,10 +23,10 @@ final class Recovery {
   }
 
   /**
-   * Finds the last record. A node that appends meanwhile makes the end a later one, no damage.
+   * Finds the last record. A running node may append meanwhile, which only moves the end further.
    *
-   * @param segments that {@link SegmentStore#list} found.
-   * @throws JournalException if a record is damaged that must be whole.
+   * @param segments the result of {@link SegmentStore#list}.
+   * @throws JournalException if a record that must be intact is corrupt.
    */
   static Recovery of(SegmentStore store, SegmentMap segments) throws IOException {
     Recovery recovery = new Recovery(segments);
@@ -38,7 +39,7 @@ final class Recovery {
     return recovery;
   }
 
-  /** The last record that was surely forced, and with it all before it. */
+  /** Returns the last record that is known to be fsynced. All earlier records are fsynced too. */
   private long lastForced(SegmentStore store) throws IOException {
     long last = 0;
     for (SegmentId segment : segments.effective()) {
@@ -47,7 +48,7 @@ final class Recovery {
     return last;
   }
 
-  /** Looks at a segment; false if the journal ends in it. */
+  /** Checks a segment. Returns false if the journal ends in this segment. */
   private boolean look(Path path, SegmentId segment) throws IOException {
     long end = segments.end(segment);
     if (end != Long.MAX_VALUE && ForcedMark.read(path) >= end) {
@@ -67,12 +68,15 @@ final class Recovery {
     }
   }
 
-  /** Verifies what was not surely forced of a segment that is the last, or was not to its end. */
+  /**
+   * Verifies the records after the fsync mark, in a segment that is the last or was not fully
+   * fsynced.
+   */
   private boolean scan(Path path, SegmentId segment, long end) throws IOException {
     SegmentHeader header = SegmentHeader.read(path);
     try (SegmentScanner scanner = scanner(path, segment, Math.min(ForcedMark.read(path), end))) {
       while (scanner.nextSequence() <= end && scanner.nextOfLive(epochs)) {
-        // the scanner takes note of each record
+        // the scanner adds each record to the epoch table
       }
       lastSequence = scanner.nextSequence() - 1;
       if (lastSequence == end) {
@@ -92,7 +96,9 @@ final class Recovery {
     return false;
   }
 
-  /** Begins with the last record that was surely forced, if there are many before it. */
+  /**
+   * Opens a scanner. If many records are known to be fsynced, the scan starts at the last of them.
+   */
   private SegmentScanner scanner(Path path, SegmentId segment, long sure) throws IOException {
     long first = segment.firstSequence();
     Path data = SegmentQueues.dataFile(path);
@@ -102,7 +108,7 @@ final class Recovery {
         part.addTo(epochs, sure - 1);
         return new SegmentScanner(data, sure, part.positionOf(sure));
       } catch (Exception | AssertionError | InternalError e) {
-        // To look at all from the first on says which is damaged, and how.
+        // Fall back to a full scan, which reports the corrupt record precisely.
       }
     }
     epochs = SegmentHeader.read(path).epochs();
@@ -110,8 +116,8 @@ final class Recovery {
   }
 
   /*
-   * Mapped writes survive a process whole. Only a host's restart, or a disk that refused writes, can
-   * leave a hole before records that made it to the disk, and then only behind what was forced.
+   * Writes to a mapped file survive a process crash. Only a reboot or a failed write can leave a
+   * hole before intact records, and only after the last fsynced record.
    */
   private static void requireLossOfPower(Path path, SegmentHeader header, SegmentScanner scanner) {
     if (!WriteErrors.mayHaveLeftHoles(path, header)) {
@@ -127,17 +133,17 @@ final class Recovery {
     return segments;
   }
 
-  /** Epochs of all records found. */
+  /** Returns the epochs of all records that were found. */
   EpochTable epochs() {
     return epochs;
   }
 
-  /** Last record found; 0 if there is none. */
+  /** Returns the sequence number of the last record, or 0 if there is none. */
   long lastSequence() {
     return lastSequence;
   }
 
-  /** Whether records behind a hole, which a loss of power left, are given up. */
+  /** Returns whether records were discarded because they follow a hole from a power failure. */
   boolean holeAtEnd() {
     return holeAtEnd;
   }

@@ -3,11 +3,13 @@ package io.hotpair.journal;
 /**
  * Decides at which record the active segment ends.
  *
- * <p>A roll is only cheap if the next segment was created in advance, and that needs its first
- * sequence. A limit in bytes is therefore turned into a sequence: from the size of the records in
- * the previous segment, and again when this segment is half full. If the next segment is not ready
- * in time, the roll is postponed, but not past a hard limit. Owner thread, unless a method says
- * otherwise.
+ * <p>A roll is cheap only if the next segment was created in advance, which requires knowing its
+ * first sequence number. A size limit is therefore converted into a sequence number. The first
+ * estimate uses the record sizes of the previous segment, and is revised when the active segment is
+ * half full. If the next segment is not ready in time, the roll is postponed, but never past a hard
+ * limit.
+ *
+ * <p>Use it only on the owner thread, unless a method is marked thread-safe.
  */
 final class RollPlan {
   /** The hard limit of a segment's size, as a multiple of its target size. */
@@ -20,7 +22,7 @@ final class RollPlan {
   private long bytes;
   private boolean isHalfFull;
 
-  /** Records from one attempt to roll early to the next; 0 while no early roll is planned. */
+  /** The number of records between two attempts to roll early, or 0 if no early roll is planned. */
   private long step;
 
   private boolean isRequestSeen;
@@ -28,10 +30,10 @@ final class RollPlan {
   private volatile Next next;
 
   /**
-   * The planned roll.
+   * A planned roll.
    *
-   * @param firstSequence first record of the next segment.
-   * @param prepareAt last sequence from which on that segment should be ready.
+   * @param firstSequence the first record of the next segment.
+   * @param prepareAt the append position from which the next segment should be ready.
    */
   record Next(long firstSequence, long prepareAt) {}
 
@@ -57,7 +59,7 @@ final class RollPlan {
     }
   }
 
-  /** How many records of this segment's average length make up the target size. */
+  /** Returns how many records of this segment's average length add up to the target size. */
   private long recordsForTarget() {
     return Math.max(1, targetBytes / (bytes / records));
   }
@@ -70,24 +72,27 @@ final class RollPlan {
       plan(sequence, 1);
     } else if (!isHalfFull && bytes >= targetBytes / 2) {
       isHalfFull = true;
-      // A new plan makes the prepared segment useless, so only a poor one is replaced.
+      // A new plan makes the prepared segment useless, so replace only a badly wrong estimate.
       if (step == 0 || next.firstSequence() - sequence > 3 * records) {
         plan(sequence, records);
       }
     }
   }
 
-  /** Whether this record must begin a new segment, even if the owner has to create it. */
+  /**
+   * Returns whether this record must begin a new segment, even if the owner thread has to create
+   * the segment.
+   */
   boolean mustRoll(long sequence) {
     return sequence - first >= maxRecords || bytes / MAX_OVERSHOOT >= targetBytes;
   }
 
-  /** Whether this record should begin a new segment, provided that the segment is ready. */
+  /** Returns whether this record should begin a new segment, provided that the segment is ready. */
   boolean shouldRoll(long sequence) {
     return sequence >= next.firstSequence();
   }
 
-  /** The next segment was not ready for this record. */
+  /** Postpones the roll, because the next segment was not ready for this record. */
   void postpone(long sequence) {
     plan(sequence - 1, 2 * step);
   }
@@ -97,12 +102,12 @@ final class RollPlan {
     next = new Next(Math.min(first + maxRecords, lastSequence + 1 + count), lastSequence);
   }
 
-  /** Asks for a roll within the next few records. Any thread. */
+  /** Requests a roll within the next few records. Thread-safe. */
   void request() {
     isRequested = true;
   }
 
-  /** The planned roll. Any thread. */
+  /** Returns the planned roll. Thread-safe. */
   Next next() {
     return next;
   }

@@ -15,11 +15,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends to the one segment that is open for it. Any thread may make it and close it, as long as
- * nobody else has it then; in between it is for the owner thread only.
+ * Appends to the active segment. Any thread may open or close an appender while no other thread is
+ * using it. Only the owner thread may append.
  */
 final class SegmentAppender implements AutoCloseable {
-  /** How many bytes are appended between two looks at the free space of the disk. */
+  /** The number of bytes appended between two checks of the free disk space. */
   static final long SPACE_CHECK_BYTES = 8L << 20;
 
   private static final ReferenceOwner PAGES = ReferenceOwner.temporary("full pages");
@@ -29,7 +29,7 @@ final class SegmentAppender implements AutoCloseable {
   private final ChronicleQueue queue;
   private final ExcerptAppender appender;
 
-  /** Of the thread that takes full pages out. */
+  /** Used only by the thread that calls {@link #leaveFullPages}. */
   private final DonePages donePages = new DonePages();
 
   private final UnsafeBuffer target = new UnsafeBuffer(0, 0);
@@ -56,9 +56,9 @@ final class SegmentAppender implements AutoCloseable {
   }
 
   /**
-   * Opens a segment that was made.
+   * Opens an existing segment.
    *
-   * @throws IOException if that fails; then nothing of it is left open.
+   * @throws IOException if that fails. No files are left open in that case.
    */
   static SegmentAppender open(Path segment, int blockBytes, FreeSpace space, WriteErrors errors)
       throws IOException {
@@ -77,7 +77,9 @@ final class SegmentAppender implements AutoCloseable {
     }
   }
 
-  /** Makes a segment's files, so that they can be forced before it gets its name. */
+  /**
+   * Creates a segment's files, so that they can be fsynced before the segment gets its final name.
+   */
   static void initialise(Path segment, int blockBytes) {
     try (ChronicleQueue queue = SegmentQueues.writable(segment, blockBytes);
         ExcerptAppender appender = appender(queue)) {
@@ -92,8 +94,8 @@ final class SegmentAppender implements AutoCloseable {
   }
 
   /*
-   * A metadata entry, which readers skip, makes the file and takes the whole path of an append once,
-   * so that the first record does not pay for it.
+   * Writes a metadata entry, which readers skip. This creates the data file and warms up the append
+   * path, so that the first record is not slow.
    */
   private static void writeMetadata(ExcerptAppender appender) {
     try (DocumentContext entry = appender.writingDocument(true)) {
@@ -131,38 +133,41 @@ final class SegmentAppender implements AutoCloseable {
     checkedPosition = end + SPACE_CHECK_BYTES;
   }
 
-  /** The segment has another name from now on; its files stay open. */
+  /** Updates the path after the segment has been renamed. The segment's files stay open. */
   void onRenamed(Path segment) {
     dataPath = segment.resolve(dataPath.getFileName());
   }
 
-  /** The data file. Any thread. */
+  /** Returns the path of the data file. Thread-safe. */
   Path dataPath() {
     return dataPath;
   }
 
-  /** Where the next record goes in the data file, roughly. Any thread. */
+  /** Returns the approximate position of the next record in the data file. Thread-safe. */
   long position() {
     return position.getAcquire();
   }
 
   /**
-   * Where that is in memory, at the time of a position that {@link #position()} gives before and
-   * after. Any thread.
+   * Returns the memory address of {@link #position()}. Any thread may call this. The address is
+   * valid only if the position is the same before and after the call.
    */
   long address() {
     return address.getAcquire();
   }
 
-  /** How many bytes behind a position are in the part of the file that is mapped with it. */
+  /** Returns how many bytes after a position belong to the same mapping. */
   long mappedBehind(long at) {
     return blockBytes - at % blockBytes + SegmentQueues.overlapBytes(blockBytes);
   }
 
-  /** Takes full pages out of this process's memory. One thread, any but the owner's. */
+  /**
+   * Drops full pages from this process's resident memory. Call this from a single thread that is
+   * not the owner thread.
+   */
   void leaveFullPages() {
     BytesStore<?, ?> block = mapped.getAcquire();
-    // Held, so that no other memory can be there instead by the time that the system is asked.
+    // Reserve the block, so that its addresses cannot be remapped before the system call.
     if (block != null && block.tryReserve(PAGES)) {
       try {
         donePages.leave(block, position());
@@ -172,17 +177,20 @@ final class SegmentAppender implements AutoCloseable {
     }
   }
 
-  /** As {@link DonePages#doneTo}. Any thread. */
+  /**
+   * Returns the position up to which pages have been dropped (see {@link DonePages#doneTo}).
+   * Thread-safe.
+   */
   long leftTo() {
     return donePages.doneTo();
   }
 
-  /** The data file as the disk has it. Any thread. */
+  /** Returns the handle that fsyncs the data file. Thread-safe. */
   SegmentFile file() {
     return file;
   }
 
-  /** Ends appending, and leaves {@link #file()} open: it is yet to be forced. */
+  /** Closes the queue, but leaves {@link #file()} open because the file still has to be fsynced. */
   void leave() {
     CloseHelper.closeAll(appender::close, queue::close);
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * Moves pruned segments to an archive, which is a journal directory that the tools can read.
  *
  * <p>Several nodes may be configured with the same directory. The first node that archives there
- * owns it, and every other node uses a subdirectory of its own. One thread at a time.
+ * owns the directory, and every other node uses its own subdirectory. Not thread-safe.
  */
 public final class SegmentArchive {
   private static final String BEFORE = "before-";
@@ -27,8 +27,8 @@ public final class SegmentArchive {
   }
 
   /**
-   * Archives a segment. On the same file system the segment is moved, otherwise it is copied and
-   * the caller deletes it. Can be repeated after a failure or a crash.
+   * Archives a segment. On the same file system, the segment is moved. Otherwise it is copied, and
+   * the caller deletes the original. The call can be repeated after a failure or a crash.
    */
   void add(SegmentId segment) throws IOException {
     SegmentStore archive = new SegmentStore(claimDirectory());
@@ -69,8 +69,6 @@ public final class SegmentArchive {
    * Finds a node's archived journal.
    *
    * @param configured the archive directory in the node's settings.
-   * @param clusterName the node's cluster.
-   * @param nodeId the node's id.
    * @return a journal directory, or empty if nothing has been archived yet.
    * @throws JournalException if the directory does not exist or belongs to another cluster.
    */
@@ -84,7 +82,7 @@ public final class SegmentArchive {
     if (!Files.exists(archive.resolve(NodeIdentity.FILE_NAME))) {
       return Optional.empty();
     }
-    // Another node's archive serves as well: all nodes have the same committed records.
+    // Another node's archive works too, because all nodes have the same committed records.
     NodeIdentity owner = NodeIdentity.read(archive);
     if (!owner.clusterName().equals(clusterName)) {
       throw new JournalException(
@@ -118,8 +116,8 @@ public final class SegmentArchive {
   }
 
   /**
-   * Whether the segment directly follows what is archived. It does not after the node was
-   * re-initialized or installed a snapshot, and readers would then skip records or find a gap.
+   * Returns whether a segment directly follows the archived segments. It does not if the node was
+   * re-initialized or has installed a snapshot. Readers would then skip records or find a gap.
    */
   private static boolean continues(SegmentStore archive, SegmentId segment) throws IOException {
     SegmentMap archived = archive.list();
@@ -134,7 +132,10 @@ public final class SegmentArchive {
         && segment.firstSequence() <= ForcedMark.read(archive.path(last)) + 1;
   }
 
-  /** Moves the archived segments to the next free {@code before-N}, a journal of its own. */
+  /**
+   * Moves the archived segments to the next unused {@code before-N} directory, which becomes a
+   * separate journal.
+   */
   private void setAside(Path archive) throws IOException {
     int number = 1;
     while (Files.exists(archive.resolve(BEFORE + number))) {
@@ -147,7 +148,7 @@ public final class SegmentArchive {
     DurableFiles.createDirectories(segments);
   }
 
-  /** Whether an earlier attempt copied the segment but did not get to delete it. */
+  /** Returns whether an earlier attempt copied the segment but did not delete the original. */
   private boolean isCopied(SegmentId segment, Path target) throws IOException {
     for (Path file : DurableFiles.list(store.path(segment))) {
       Path copy = target.resolve(file.getFileName().toString());

@@ -4,7 +4,10 @@ import java.util.function.ObjLongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The cursor over a journal's segments. One thread, which need not be the owner's. */
+/**
+ * A cursor over a journal's segments. Use it on a single thread, which need not be the owner
+ * thread.
+ */
 final class SegmentCursor implements JournalCursor {
   private static final int INITIAL_FRAME_BYTES = 4096;
 
@@ -24,7 +27,10 @@ final class SegmentCursor implements JournalCursor {
     this(view, fromSequence, (corruption, sequence) -> {});
   }
 
-  /** {@code onCorruption} receives each corrupt record before {@link #next} throws for it. */
+  /**
+   * Creates a cursor that passes each corrupt record to {@code onCorruption} before {@link #next}
+   * throws.
+   */
   SegmentCursor(
       SegmentView view, long fromSequence, ObjLongConsumer<JournalException> onCorruption) {
     this.view = view;
@@ -70,7 +76,7 @@ final class SegmentCursor implements JournalCursor {
     int read = read();
     if (read < 0) {
       if (view.segments() != map || view.lastSequence() < nextSequence) {
-        return false; // it was cut after the first look above
+        return false; // the journal was truncated during this call
       }
       throw damaged("it is not there", null);
     }
@@ -94,14 +100,17 @@ final class SegmentCursor implements JournalCursor {
     }
     boolean isHere =
         tailer != null && now == map && to >= segment.firstSequence() && to <= segmentEnd;
-    map = now; // what lies behind segments that this cursor passed over was not cut
+    map = now; // a seek accepts any truncation that happened before it
     if (!isHere || !tailer.seek(to - segment.firstSequence())) {
       closeTailer();
     }
     nextSequence = to;
   }
 
-  /** Takes over a changed map, unless it says that records this cursor gave out are gone. */
+  /**
+   * Switches to a changed segment map. Throws if a truncation or pruning has invalidated the
+   * cursor's position.
+   */
   private void follow(SegmentMap now) {
     long least = now.leastFirstSequenceAfter(map.lastOrdinal());
     if (least < nextSequence) {
@@ -143,7 +152,7 @@ final class SegmentCursor implements JournalCursor {
       if (e instanceof JournalException known && !view.isGone(segment)) {
         throw known;
       }
-      // Chronicle trusts what it reads; on damaged bytes it ends in any of these.
+      // Chronicle does not validate what it reads, so corrupt data can cause any of these errors.
       throw damaged(e.toString(), e);
     }
   }

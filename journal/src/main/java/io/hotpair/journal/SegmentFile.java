@@ -7,19 +7,20 @@ import java.nio.file.StandardOpenOption;
 import org.agrona.CloseHelper;
 
 /**
- * A segment's data file on its way to the disk, and the mark that says how far it got there. One
- * descriptor, open from before the first record until the last one is forced: the system tells each
- * descriptor once of a page that the disk refused, whoever opens the file later hears nothing of
- * it, and the page counts as written from then on. Any thread.
+ * Fsyncs a segment's data file and maintains its {@link ForcedMark}. Thread-safe.
+ *
+ * <p>One descriptor stays open from before the first append until after the last fsync. The kernel
+ * reports a failed write once to each open descriptor, and then treats the page as clean. A
+ * descriptor that is opened later would never see the error.
  */
 final class SegmentFile implements AutoCloseable {
   private final WriteErrors errors;
   private final ForcedMark forced;
 
-  /** On Linux; closed by no interrupt, as Java's own channel is. */
+  /** Used on Linux. Unlike a FileChannel, this file is not closed by an interrupt. */
   private final WrittenFile file;
 
-  /** Elsewhere. */
+  /** Used on other platforms. */
   private final FileChannel channel;
 
   private boolean isClosed;
@@ -32,7 +33,7 @@ final class SegmentFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Opens it; nothing stays open if that fails. */
+  /** Opens a segment's data file and mark. No files are left open if this fails. */
   static SegmentFile open(Path segment, WriteErrors errors) throws IOException {
     Path data = SegmentQueues.dataFile(segment);
     ForcedMark forced = ForcedMark.open(segment);
@@ -47,11 +48,12 @@ final class SegmentFile implements AutoCloseable {
   }
 
   /**
-   * Forces all that is in the file.
+   * Fsyncs the file and raises the mark.
    *
-   * @param sequence of the last record that is surely in it.
-   * @return false if the file was closed: all was forced then, or is void.
-   * @throws IOException if the disk refuses, or has refused something of this journal before.
+   * @param sequence the last record that is known to be in the file.
+   * @return false if the file is already closed. Its records have then been either fsynced or
+   *     superseded.
+   * @throws IOException if the fsync fails, or if an earlier write to this journal failed.
    */
   synchronized boolean force(long sequence) throws IOException {
     if (isClosed) {
@@ -72,8 +74,8 @@ final class SegmentFile implements AutoCloseable {
   }
 
   /**
-   * Returns once the disk has a part of the file, as {@link WrittenFile#write}; at once if the file
-   * is closed.
+   * Writes back a range of the file (see {@link WrittenFile#write}). Returns immediately if the
+   * file is closed.
    */
   synchronized boolean write(long offset, long bytes) throws IOException {
     try {

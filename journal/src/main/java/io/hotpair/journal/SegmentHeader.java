@@ -8,18 +8,22 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What a segment knows of itself: the file SEGMENT, written before the segment gets its name.
+ * A segment's SEGMENT file, which is written before the segment gets its final name.
  *
- * @param blockBytes size of Chronicle's mappings, which readers share.
- * @param bootId of the host's run in which it was written; empty if the host has no such thing.
- * @param epochs table of the records before the segment's first.
+ * @param blockBytes the size of Chronicle's mappings. Readers use the same size.
+ * @param bootId the host's boot id when the segment was written, or an empty string if the host has
+ *     none.
+ * @param epochs the epochs of all records before this segment.
  */
 record SegmentHeader(int blockBytes, String bootId, EpochTable epochs) {
   static final String FILE_NAME = "SEGMENT";
   private static final long FORMAT = 1;
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
-  /** The host's run now: memory-mapped writes survive within it, and only within it. */
+  /**
+   * Returns the host's current boot id. Mapped writes that were not fsynced survive only until the
+   * boot id changes.
+   */
   static String currentBootId() {
     try {
       return Files.readString(BOOT_ID).trim();
@@ -32,7 +36,7 @@ record SegmentHeader(int blockBytes, String bootId, EpochTable epochs) {
     Path path = segment.resolve(FILE_NAME);
     KeyValueFile file = asCorruption(() -> KeyValueFile.read(path));
     asCorruption(() -> file.number("format"));
-    file.requireFormat(FORMAT); // another format is no corruption: a newer build wrote it
+    file.requireFormat(FORMAT); // not corruption: a newer build may have written it
     return asCorruption(() -> parse(path, file));
   }
 

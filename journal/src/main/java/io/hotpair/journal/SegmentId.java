@@ -5,15 +5,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A segment's name.
+ * The name of a segment.
  *
- * @param ordinal 1, 2, 3, ...; later ones win.
- * @param epoch of the record before its first; 0 if there is none.
- * @param firstSequence sequence of its first record.
- * @param isBase whether the journal begins with it, whatever lies in earlier ordinals: the records
- *     before it are in a snapshot.
- * @param name of its directory. What lists a journal keeps the name that it found: one that was
- *     written under another locale may have the digits of another script.
+ * @param ordinal the segment's number, starting at 1. Where segments overlap, the higher ordinal
+ *     wins.
+ * @param epoch the epoch of the record that precedes the segment, or 0 if there is none.
+ * @param firstSequence the sequence number of the segment's first record.
+ * @param isBase true if the journal begins with this segment, regardless of lower ordinals. A
+ *     snapshot covers the earlier records.
+ * @param name the directory name as found on disk. A name that was written under another locale may
+ *     contain non-ASCII digits.
  */
 record SegmentId(long ordinal, long epoch, long firstSequence, boolean isBase, String name) {
   private static final String BASE = "-base";
@@ -30,7 +31,7 @@ record SegmentId(long ordinal, long epoch, long firstSequence, boolean isBase, S
             Locale.ROOT, "%08d-e%d-s%d%s", ordinal, epoch, firstSequence, isBase ? BASE : ""));
   }
 
-  /** The segment that a directory's name stands for, or null. */
+  /** Parses a directory name. Returns null if it is not the name of a segment. */
   static SegmentId parse(String name) {
     Matcher matcher = NAME.matcher(name);
     if (!matcher.matches()) {

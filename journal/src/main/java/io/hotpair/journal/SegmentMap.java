@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which segment holds which records, by the reading rule: later ordinals win, and a segment holds
- * its first sequence up to the next segment's first minus 1; a base supersedes all before it.
- * Immutable.
+ * Maps sequence numbers to segments. A segment holds the records from its first sequence number
+ * until the next segment begins. Where segments overlap, the higher ordinal wins. A base segment
+ * supersedes all earlier segments. Immutable.
  */
 final class SegmentMap {
   private final List<SegmentId> effective = new ArrayList<>();
@@ -31,21 +31,21 @@ final class SegmentMap {
     lastOrdinal = descending.isEmpty() ? 0 : descending.get(0).ordinal();
   }
 
-  /** This map with one more segment, without those that hold nothing any more. */
+  /** Returns a copy with one more segment, and without the segments that are then superseded. */
   SegmentMap with(SegmentId segment) {
     List<SegmentId> segments = new ArrayList<>(effective);
     segments.add(segment);
     return new SegmentMap(new SegmentMap(segments).effective);
   }
 
-  /** This map without some segments. */
+  /** Returns a copy without the given segments. */
   SegmentMap without(List<SegmentId> segments) {
     List<SegmentId> left = new ArrayList<>(effective);
     left.removeAll(segments);
     return new SegmentMap(left);
   }
 
-  /** The first segments, all of whose records have a sequence up to the one given. */
+  /** Returns the oldest segments that contain no record after the given sequence number. */
   List<SegmentId> wholeUpTo(long sequence) {
     return effective.stream().filter(segment -> end(segment) <= sequence).toList();
   }
@@ -54,14 +54,15 @@ final class SegmentMap {
     return effective.isEmpty();
   }
 
-  /** Segments that hold at least their first sequence, in order. */
+  /** Returns the segments that are not superseded, in order. */
   List<SegmentId> effective() {
     return List.copyOf(effective);
   }
 
   /**
-   * Segments that hold nothing, because later ones begin at or before their first sequence; oldest
-   * first, the order in which they must go: a base is the last that keeps older ones void.
+   * Returns the superseded segments, oldest first. A segment is superseded if a later segment
+   * begins at or before its first record. Remove them in this order, because removing a base
+   * segment first would revive older segments.
    */
   List<SegmentId> superseded() {
     return List.copyOf(superseded);
@@ -79,7 +80,7 @@ final class SegmentMap {
     return effective.isEmpty() ? 1 : effective.get(0).firstSequence();
   }
 
-  /** The segment that holds a sequence, or null if it is before the first. */
+  /** Returns the segment that holds a record, or null if the record precedes the first segment. */
   SegmentId holding(long sequence) {
     for (int i = effective.size() - 1; i >= 0; i--) {
       if (effective.get(i).firstSequence() <= sequence) {
@@ -89,7 +90,10 @@ final class SegmentMap {
     return null;
   }
 
-  /** Last sequence that a segment may hold; Long.MAX_VALUE for the last segment. */
+  /**
+   * Returns the last sequence number that a segment may hold, or Long.MAX_VALUE for the last
+   * segment.
+   */
   long end(SegmentId segment) {
     int index = effective.indexOf(segment);
     return index == effective.size() - 1
@@ -97,7 +101,10 @@ final class SegmentMap {
         : effective.get(index + 1).firstSequence() - 1;
   }
 
-  /** Least first sequence of the segments behind an ordinal; Long.MAX_VALUE if there are none. */
+  /**
+   * Returns the lowest first sequence number among the segments after an ordinal, or Long.MAX_VALUE
+   * if there are none.
+   */
   long leastFirstSequenceAfter(long ordinal) {
     long least = Long.MAX_VALUE;
     for (SegmentId segment : effective) {

@@ -7,9 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Deletes segments that are no longer needed, or moves them to an archive. One thread at a time.
- */
+/** Deletes or archives the segments that are no longer needed. Not thread-safe. */
 final class SegmentPruner {
   private final SegmentStore store;
 
@@ -25,8 +23,8 @@ final class SegmentPruner {
   }
 
   /**
-   * Lets segments go, the oldest first, each in one step: a crash leaves a journal that begins with
-   * one of them, or the one behind them.
+   * Removes segments, oldest first. Each removal is atomic, so a crash leaves a journal without
+   * gaps.
    */
   void dispose(List<SegmentId> segments) throws IOException {
     pending.addAll(segments);
@@ -34,8 +32,8 @@ final class SegmentPruner {
   }
 
   /**
-   * Finishes what a failure left undone. Skipping a segment would leave a gap in both the journal
-   * and the archive.
+   * Finishes any removals that failed earlier. Skipping a segment would leave a gap in both the
+   * journal and the archive.
    */
   void resume() throws IOException {
     while (!pending.isEmpty()) {

@@ -14,23 +14,25 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.queue.rollcycles.SparseRollCycles;
 
 /**
- * How Chronicle Queue is used here: one queue per segment, and one file per queue, because the time
- * that it sees never moves. So entry i of the file is record first + i.
+ * Configures Chronicle Queue for the journal. Each segment is one queue. The queue's clock never
+ * advances, so the queue never rolls and has only one file. Entry i of that file is the segment's
+ * first record plus i.
  */
 final class SegmentQueues {
   /**
-   * 2^34 entries, one in 1024 of them indexed: cheap to write, a seek walks at most 1023 entries.
+   * Allows 2^34 entries and indexes every 1024th. Writes are cheap, and a seek scans at most 1023
+   * entries.
    */
   private static final RollCycle ROLL_CYCLE = SparseRollCycles.LARGE_HOURLY_SPARSE;
 
-  /** Most records that a segment can take. */
+  /** The maximum number of records in a segment. */
   static final long MAX_RECORDS = ROLL_CYCLE.maxMessagesPerCycle();
 
   private static final TimeProvider NO_TIME = () -> 0L;
 
   static {
-    // Chronicle reads these once. Without them it starts a thread that polls the disk and one that
-    // unmaps files some time after they were closed.
+    // Chronicle reads these properties once. Without them, it starts one thread that polls the
+    // disk, and another that unmaps files some time after they are closed.
     setDefault("chronicle.disk.monitor.disable", "true");
     setDefault("background.releaser", "false");
     setDefault("chronicle.analytics.disable", "true");
@@ -59,17 +61,20 @@ final class SegmentQueues {
     return ROLL_CYCLE.toIndex(0, entry);
   }
 
-  /** How far beyond a block's end Chronicle maps it. */
+  /** Returns how many bytes Chronicle maps beyond the end of a block. */
   static int overlapBytes(int blockBytes) {
     return blockBytes / 4;
   }
 
-  /** Longest record that fits: it may begin at the end of a block. */
+  /**
+   * Returns the maximum record length. A record must fit in the overlap, because it may begin at
+   * the very end of a block.
+   */
   static int maxRecordLength(int blockBytes) {
     return overlapBytes(blockBytes) - 64;
   }
 
-  /** The file that holds a segment's records. */
+  /** Returns the file that holds a segment's records. */
   static Path dataFile(Path segment) throws IOException {
     try (Stream<Path> files = Files.list(segment)) {
       List<Path> data =
@@ -92,8 +97,8 @@ final class SegmentQueues {
   }
 
   /**
-   * The directory of a queue that is only read. Chronicle makes the directory of such a queue too
-   * where it is missing; so a reader would bring a segment back, empty, that its node just removed.
+   * A directory that refuses to be created. Chronicle creates a missing directory even for a
+   * read-only queue, so a reader could otherwise recreate a segment that the node has just removed.
    */
   private static final class ExistingDirectory extends File {
     private static final long serialVersionUID = 1L;

@@ -3,20 +3,24 @@ package io.hotpair.journal;
 import java.nio.file.Path;
 
 /**
- * What one segment of a journal holds.
+ * Describes one segment of a journal. Truncated records are excluded, except in {@code cutRecords}.
  *
- * @param path directory of the segment.
- * @param previousEpoch epoch of the record before its first; 0 if there is none.
- * @param firstEpoch epoch of its first record; the previous epoch if it has none.
- * @param lastEpoch epoch of its last record; the previous epoch if it has none.
- * @param firstSequence sequence of its first record.
- * @param lastSequence sequence of the last record that counts; the first minus 1 if none does.
- * @param cutRecords records in its file that do not count, because a later segment begins before
- *     them.
- * @param isSuperseded whether none of its records counts and the node may remove it.
- * @param firstTimestampNs of its first record, nanoseconds since 1970-01-01T00:00Z; 0 if none.
- * @param lastTimestampNs of its last record that counts; 0 if none.
- * @param damage the first damage found in it; empty if it is whole.
+ * @param path the segment's directory.
+ * @param previousEpoch the epoch of the record that precedes the segment, or 0 if there is none.
+ * @param firstEpoch the epoch of the first record, or {@code previousEpoch} if the segment is
+ *     empty.
+ * @param lastEpoch the epoch of the last record, or {@code previousEpoch} if the segment is empty.
+ * @param firstSequence the sequence number of the first record.
+ * @param lastSequence the sequence number of the last record, or {@code firstSequence - 1} if the
+ *     segment is empty.
+ * @param cutRecords the number of truncated records that are still in the file. A later segment
+ *     overrides them.
+ * @param isSuperseded true if none of the records is still part of the journal, so the node may
+ *     remove the segment.
+ * @param firstTimestampNs the first record's timestamp in nanoseconds since 1970-01-01T00:00Z, or 0
+ *     if the segment is empty.
+ * @param lastTimestampNs the last record's timestamp, or 0 if the segment is empty.
+ * @param damage a description of the first corruption, or an empty string if the segment is intact.
  */
 public record SegmentReport(
     Path path,
@@ -31,11 +35,7 @@ public record SegmentReport(
     long lastTimestampNs,
     String damage) {
 
-  /**
-   * How many of its records count.
-   *
-   * @return 0 or more.
-   */
+  /** Returns the number of records in the segment, excluding truncated records. */
   public long records() {
     return lastSequence - firstSequence + 1;
   }

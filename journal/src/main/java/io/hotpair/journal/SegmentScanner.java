@@ -11,9 +11,11 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Walks a segment's data file from entry to entry, without Chronicle and without mapping it, and
- * verifies every record: what a crash or a bad disk left there cannot hurt it. Entries are a length
- * word and that many bytes, padded to 4; a word that is 0 or not complete ends the file.
+ * Reads and verifies every record in a segment's data file. The scanner uses neither Chronicle nor
+ * a memory mapping, so corrupt data cannot crash it.
+ *
+ * <p>Each entry is a length word followed by that many bytes, padded to a multiple of 4. A length
+ * word that is 0 or marked incomplete ends the data.
  */
 final class SegmentScanner implements AutoCloseable {
   private static final int WINDOW_BYTES = 1 << 20;
@@ -31,14 +33,16 @@ final class SegmentScanner implements AutoCloseable {
   private RecordCheck check = RecordCheck.OK;
   private boolean isRecordBehind;
 
-  /** A running node has appended a record since this scanner was opened. */
+  /** True once a running node has appended a record since this scanner was opened. */
   private boolean isGrowing;
 
   SegmentScanner(Path dataFile, long firstSequence) throws IOException {
     this(dataFile, firstSequence, 0);
   }
 
-  /** Begins with the entry at a position, which is that of the record. */
+  /**
+   * Creates a scanner that starts at the given record, whose entry is at the given file position.
+   */
   SegmentScanner(Path dataFile, long sequence, long position) throws IOException {
     segment = dataFile.getParent();
     file = FileChannel.open(dataFile, StandardOpenOption.READ);
@@ -47,16 +51,16 @@ final class SegmentScanner implements AutoCloseable {
   }
 
   /**
-   * Moves to the next record and takes note of it.
+   * Moves to the next record and adds it to the epoch table.
    *
-   * @return false if no whole record follows; see {@link #check()}.
+   * @return false if no intact record follows. {@link #check()} gives the reason.
    */
   boolean next(EpochTable epochs) throws IOException {
     if (step(epochs)) {
       return true;
     }
     if (check != RecordCheck.OK) {
-      // A live writer may have completed it while the window was read: look once more.
+      // A running node may have completed the record during the read, so read it again.
       windowLength = 0;
       return step(epochs);
     }
@@ -97,12 +101,14 @@ final class SegmentScanner implements AutoCloseable {
   }
 
   /**
-   * Moves to the next record as {@link #next}, and where there is none looks behind that place too.
-   * Between those two looks a running node may have appended both, so it then looks for the first
-   * once more. It does so only until it has seen the file grow: searching the rest of the file can
-   * take longer than the time between two records, so the scan would never end.
+   * Moves to the next record, like {@link #next}. If there is none, searches the rest of the file
+   * for a later record, which would indicate a hole.
    *
-   * @return false if no whole record follows; see {@link #check()} and {@link #isRecordBehind()}.
+   * <p>A running node may append both records during that search, so the method then tries the next
+   * record again. It stops searching once it has seen the file grow. The search can take longer
+   * than the interval between two appends, so the scan would otherwise never end.
+   *
+   * @return false if no intact record follows. See {@link #check()} and {@link #isRecordBehind()}.
    */
   boolean nextOfLive(EpochTable epochs) throws IOException {
     isRecordBehind = false;
@@ -119,7 +125,7 @@ final class SegmentScanner implements AutoCloseable {
     return false;
   }
 
-  /** Whether {@link #nextOfLive} found a whole record behind a place that has none. */
+  /** Returns whether {@link #nextOfLive} found an intact record after a hole. */
   boolean isRecordBehind() {
     return isRecordBehind;
   }
@@ -149,7 +155,8 @@ final class SegmentScanner implements AutoCloseable {
   }
 
   /**
-   * Bytes in the window that are 0 from there on, in whole header words: most are, behind the end.
+   * Returns the number of consecutive zero bytes at a position in the window, rounded down to whole
+   * length words. After the last record, the file is mostly zeros.
    */
   private int zerosFrom(long at) {
     int from = at(at);
@@ -173,7 +180,7 @@ final class SegmentScanner implements AutoCloseable {
       return RecordCheck.TOO_SHORT;
     }
     int needed = HEADER_BYTES + length;
-    // A damaged length is held against the file before room is made for it.
+    // Check the length against the file size before allocating, because the length may be corrupt.
     if (!isLoaded(at, needed) && (at + needed > file.size() || !load(at, needed))) {
       return RecordCheck.WRONG_LENGTH;
     }
@@ -208,22 +215,22 @@ final class SegmentScanner implements AutoCloseable {
     return length <= windowLength;
   }
 
-  /** The record that {@link #next} moved to; valid until the next call. */
+  /** Returns the current record, which is valid until the scanner moves. */
   RecordFlyweight record() {
     return record;
   }
 
-  /** Why the walk ended: OK if there is just nothing more. */
+  /** Returns why the scan stopped. OK means that it reached the end of the data. */
   RecordCheck check() {
     return check;
   }
 
-  /** Where in the file the walk is, in bytes. */
+  /** Returns the current byte position in the file. */
   long position() {
     return position;
   }
 
-  /** Sequence of the record that would come next. */
+  /** Returns the sequence number that the next record must have. */
   long nextSequence() {
     return nextSequence;
   }

@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The directory {@code segments}: lists, creates and removes segments. */
+/** Lists, creates and removes the segments in a journal's {@code segments} directory. */
 final class SegmentStore {
   static final String DIRECTORY_NAME = "segments";
 
@@ -31,10 +31,12 @@ final class SegmentStore {
     return directory.resolve(segment.toString());
   }
 
-  /** Segments that are there, the superseded ones too; a running node may change them meanwhile. */
+  /**
+   * Lists all segments, including superseded segments. A running node may change them at any time.
+   */
   SegmentMap list() throws IOException {
-    // One look may miss a name and still show a newer one. What two looks agree on was there at
-    // once.
+    // A listing is not atomic, and may miss one name but include a newer one. Two equal listings
+    // show a consistent state.
     List<SegmentId> segments = look();
     List<SegmentId> again = look();
     for (int i = 0; i < MOST_LOOKS && !again.equals(segments); i++) {
@@ -44,7 +46,7 @@ final class SegmentStore {
     return new SegmentMap(again);
   }
 
-  /** Whether a segment is there and holds records. */
+  /** Returns whether a segment exists and is not superseded. */
   boolean isEffective(SegmentId segment) throws IOException {
     return list().effective().contains(segment);
   }
@@ -62,7 +64,10 @@ final class SegmentStore {
     return segments;
   }
 
-  /** Deletes what a crash left half made. */
+  /**
+   * Creates the directory, and deletes the temporary and ghost directories that a crash left
+   * behind.
+   */
   void prepare() throws IOException {
     DurableFiles.createDirectories(directory);
     for (Path entry : DurableFiles.list(directory)) {
@@ -75,8 +80,8 @@ final class SegmentStore {
   }
 
   /**
-   * Creates a segment. It is there, whole and forced, or not at all: it is made under another name,
-   * and renaming it is the one step that counts.
+   * Creates a segment atomically. The segment is built and fsynced under a temporary name, and then
+   * renamed.
    */
   void create(SegmentId segment, SegmentHeader header) throws IOException {
     Path aside = directory.resolve(DurableFiles.ASIDE_PREFIX + segment);
@@ -85,9 +90,9 @@ final class SegmentStore {
   }
 
   /**
-   * Makes a segment, whole and forced, that has no name yet; in place of one made before.
+   * Creates and fsyncs the spare segment under its temporary name, replacing any previous spare.
    *
-   * @return where it is.
+   * @return the spare's directory.
    */
   Path createSpare(SegmentHeader header) throws IOException {
     if (Files.exists(spare)) {
@@ -105,26 +110,26 @@ final class SegmentStore {
     DurableFiles.forceTree(aside);
   }
 
-  /** Writes another header into the segment that has no name yet, and forces it. */
+  /** Replaces and fsyncs the header of the spare segment. */
   void rewriteSpare(SegmentHeader header) throws IOException {
     header.write(spare);
   }
 
   /**
-   * Gives the segment that was made before its name; this is not forced.
+   * Renames the spare segment to its final name, without an fsync.
    *
-   * @return where it is now.
+   * @return the segment's new directory.
    */
   Path revealSpare(SegmentId segment) throws IOException {
     return Files.move(spare, path(segment), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** Forces the names of the segments. */
+  /** Fsyncs the directory that contains the segments. */
   void forceNames() throws IOException {
     DurableFiles.forceDirectory(directory);
   }
 
-  /** Gives a segment a name that is none, so that it can go file by file. */
+  /** Renames a segment to a temporary name, so that its files can be deleted one by one. */
   Path setAside(SegmentId segment) throws IOException {
     Path aside = directory.resolve(DurableFiles.ASIDE_PREFIX + "pruned-" + segment);
     DurableFiles.rename(path(segment), aside);
@@ -132,13 +137,13 @@ final class SegmentStore {
   }
 
   /**
-   * Removes segments that hold nothing, each in one step for whoever reads; a crash on the way
-   * leaves some that hold nothing still.
+   * Removes superseded segments. Readers see each removal as atomic. After a crash, the remaining
+   * segments are still superseded.
    */
   void remove(List<SegmentId> superseded) throws IOException {
     for (SegmentId segment : superseded) {
       if (segment.isBase()) {
-        DurableFiles.forceDirectory(directory); // it is all that keeps the older ones void
+        DurableFiles.forceDirectory(directory); // only this base supersedes the older segments
       }
       Path aside = directory.resolve(DurableFiles.ASIDE_PREFIX + "void-" + segment);
       Files.move(path(segment), aside, StandardCopyOption.ATOMIC_MOVE);

@@ -11,8 +11,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads one segment through mappings of its own, so that no other thread can unmap what it reads.
- * Copies each record out. One thread.
+ * Reads one segment and copies out each record. The tailer has its own mappings, so no other thread
+ * can unmap the memory that it reads. Not thread-safe.
  */
 final class SegmentTailer implements AutoCloseable {
   private final Path segment;
@@ -37,7 +37,10 @@ final class SegmentTailer implements AutoCloseable {
     tailer.singleThreadedCheckDisabled(true);
   }
 
-  /** Moves before an entry, and so opens the data file; false if it is not there. */
+  /**
+   * Positions the tailer before an entry, and opens the data file if necessary. Returns false if
+   * the entry does not exist.
+   */
   boolean seek(long entry) {
     boolean isThere = false;
     try {
@@ -51,7 +54,8 @@ final class SegmentTailer implements AutoCloseable {
   }
 
   /**
-   * If the node removed the segment just before the data file was opened, Chronicle made another.
+   * Removes the empty file that Chronicle creates if the node deleted the segment just before it
+   * was opened.
    */
   private void removeGhost() {
     try {
@@ -61,7 +65,10 @@ final class SegmentTailer implements AutoCloseable {
     }
   }
 
-  /** Copies the next entry to the beginning of a buffer; its length, or -1 if there is none. */
+  /**
+   * Copies the next entry to the start of a buffer. Returns the entry's length, or -1 if there is
+   * no entry.
+   */
   int read(UnsafeBuffer frame) {
     try (DocumentContext entry = tailer.readingDocument()) {
       if (!entry.isPresent()) {
@@ -85,7 +92,7 @@ final class SegmentTailer implements AutoCloseable {
     }
   }
 
-  /** Where the entry that was read last begins in the data file, with its length word. */
+  /** Returns the file position of the last entry that was read, starting at its length word. */
   long position() {
     return position;
   }

@@ -2,23 +2,23 @@ package io.hotpair.journal;
 
 import java.nio.file.Path;
 
-/** What a cursor sees of a journal. Any thread. */
+/** A cursor's view of a journal. Thread-safe. */
 interface SegmentView {
-  /** Last record that may be read now. Read it before {@link #segments()}. */
+  /** Returns the last record that may be read now. Call this before {@link #segments()}. */
   long lastSequence();
 
-  /** Which segment holds which record; another object after every change. */
+  /** Returns the current segment map. Every change produces a new object. */
   SegmentMap segments();
 
-  /** Directory of a segment. */
+  /** Returns a segment's directory. */
   Path path(SegmentId segment);
 
-  /** Whether a segment that is in the map is there no more, because another process removed it. */
+  /** Returns whether another process has removed a segment that is still in the map. */
   boolean isGone(SegmentId segment);
 
   /**
-   * Takes a tailer that its cursor has done with, and closes it: at once, or, where somebody
-   * maintains the journal, there, because unmapping what was read takes milliseconds.
+   * Closes a tailer that its cursor no longer needs. Unmapping takes milliseconds, so the
+   * maintenance thread closes the tailer if the journal has such a thread.
    */
   void release(SegmentTailer tailer);
 }

@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * One segment's records from the first to the last that counts, each verified; tells damage from
- * the end of the journal by the rules of {@link Recovery}. Only reads. One thread.
+ * Reads and verifies the records of one segment, up to its truncation point. It distinguishes
+ * corruption from the end of the journal by the same rules as {@link Recovery}. It never writes.
+ * Not thread-safe.
  */
 final class SegmentWalk implements AutoCloseable {
   private final Path path;
@@ -19,9 +20,10 @@ final class SegmentWalk implements AutoCloseable {
   private String tail = "";
 
   /**
-   * Opens it.
+   * Opens a segment.
    *
-   * @param end last sequence that it holds; Long.MAX_VALUE for the last segment of the journal.
+   * @param end the last sequence number that the segment holds, or Long.MAX_VALUE for the journal's
+   *     last segment.
    */
   SegmentWalk(Path path, SegmentId segment, long end) throws IOException {
     this.path = path;
@@ -36,7 +38,7 @@ final class SegmentWalk implements AutoCloseable {
               + epochs.lastEpoch()
               + ", which does not match its name");
     }
-    // Before the records: a running node forces ever more of them.
+    // Read the mark before the records, because a running node keeps raising it.
     forcedTo = ForcedMark.read(path);
     scanner = new SegmentScanner(SegmentQueues.dataFile(path), segment.firstSequence());
   }
@@ -44,8 +46,8 @@ final class SegmentWalk implements AutoCloseable {
   /**
    * Moves to the next record.
    *
-   * @return false behind the last one; another call may find one that was appended meanwhile.
-   * @throws JournalException if a record is damaged that must be whole.
+   * @return false after the last record. A later call may find a newly appended record.
+   * @throws JournalException if a record that must be intact is corrupt.
    */
   boolean next() throws IOException {
     tail = "";
@@ -83,7 +85,7 @@ final class SegmentWalk implements AutoCloseable {
     return check + " at byte " + scanner.position();
   }
 
-  /** Counts what is in the file behind the last record that counts; stops at the first damage. */
+  /** Counts the truncated records that are still in the file, up to the first corrupt record. */
   long countCut() throws IOException {
     EpochTable rest = epochs.copy();
     long count = 0;
@@ -93,7 +95,7 @@ final class SegmentWalk implements AutoCloseable {
     return count;
   }
 
-  /** Checks that this segment continues what was read before it. */
+  /** Checks that this segment's epoch table matches the preceding records. */
   void requireEpochs(EpochTable before) {
     if (!before.isSameAs(epochs)) {
       throw new JournalException(
@@ -113,12 +115,15 @@ final class SegmentWalk implements AutoCloseable {
     return segment;
   }
 
-  /** Epochs of the records up to {@link #sequence()}, those of earlier segments too. */
+  /**
+   * Returns the epochs of all records up to {@link #sequence()}, including those in earlier
+   * segments.
+   */
   EpochTable epochs() {
     return epochs;
   }
 
-  /** Sequence of the record that {@link #next} moved to; 0 before. */
+  /** Returns the sequence number of the current record, or 0 before the first record. */
   long sequence() {
     return sequence;
   }
@@ -131,7 +136,7 @@ final class SegmentWalk implements AutoCloseable {
     return scanner.position();
   }
 
-  /** What is behind the last record and does not count; empty if nothing is. */
+  /** Describes any ignored data after the last record. Returns an empty string if there is none. */
   String tail() {
     return tail;
   }

@@ -10,13 +10,15 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * What a node had and may not go on from, kept beside its journal: {@code given-up/1}, {@code
- * given-up/2}, ..., each of which journal tools read like a node's directory. A running node only
- * orders it (file SET-ASIDE); it is carried out when its journal is opened next, before anything is
- * read.
+ * Moves aside a journal that the node must no longer use. The files are kept in {@code given-up/1},
+ * {@code given-up/2} and so on, and the journal tools can read each of these like a node's
+ * directory.
+ *
+ * <p>A running node only schedules the move, by writing the SET-ASIDE file. The move happens the
+ * next time that the journal is opened, before any record is read.
  */
 public final class SetAside {
-  /** Name of the directory, in the node's. */
+  /** The name of the subdirectory that holds the journals that were moved aside. */
   public static final String DIRECTORY_NAME = "given-up";
 
   static final String ORDER_NAME = "SET-ASIDE";
@@ -27,12 +29,13 @@ public final class SetAside {
   private SetAside() {}
 
   /**
-   * Has the journal set aside at the next opening.
+   * Schedules the journal to be moved aside the next time that it is opened.
    *
-   * @param directory of the node, which this process has locked.
-   * @param besides names of what goes with the journal; they need not exist.
-   * @return where all that will be.
-   * @throws JournalException if the disk refuses.
+   * @param directory the node's directory, which this process must have locked.
+   * @param besides the names of other files and directories to move with the journal. They need not
+   *     exist.
+   * @return the directory to which the files will be moved.
+   * @throws JournalException if the disk fails.
    */
   public static Path order(Path directory, List<String> besides) {
     try {
@@ -48,18 +51,19 @@ public final class SetAside {
   }
 
   /**
-   * Orders the same for a journal that is not open, if a condition holds. The directory is locked
-   * while the condition is evaluated, so no process of this node can use it meanwhile.
+   * Schedules a closed journal to be moved aside, if a condition holds. The directory is locked
+   * while the condition is evaluated, so the node cannot start meanwhile.
    *
-   * @param directory of the node.
-   * @param clusterName of the cluster that the directory must belong to.
-   * @param nodeId of the node that the directory must belong to.
-   * @param besides names of what goes with the journal; they need not exist.
-   * @param condition decides; it may block.
-   * @return where the files will be, or empty if the condition did not hold.
-   * @throws JournalException if the directory is in use or another node's, or the disk fails.
+   * @param clusterName the cluster that the directory must belong to.
+   * @param nodeId the node that the directory must belong to.
+   * @param besides the names of other files and directories to move with the journal. They need not
+   *     exist.
+   * @param condition the condition, which may block.
+   * @return the directory to which the files will be moved, or empty if the condition was false.
+   * @throws JournalException if the directory is in use or belongs to another node, or if the disk
+   *     fails.
    */
-  @SuppressWarnings("try") // the lock is only held
+  @SuppressWarnings("try") // the lock is held but never referenced
   public static Optional<Path> orderIf(
       Path directory,
       String clusterName,
@@ -90,7 +94,7 @@ public final class SetAside {
             .toList();
   }
 
-  /** Carries out what was ordered; after a crash on the way, the rest of it. */
+  /** Performs a scheduled move, or finishes a move that a crash interrupted. */
   static void carryOut(Path directory) throws IOException {
     Path order = directory.resolve(ORDER_NAME);
     if (!Files.exists(order)) {

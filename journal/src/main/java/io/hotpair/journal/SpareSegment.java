@@ -1,13 +1,13 @@
 package io.hotpair.journal;
 
 /**
- * A segment made ahead of its time, forced and open, under a name that is none. It fits if the
- * journal comes to its first record without a change of epoch or a cut; if not, another is made in
- * its place, or it gets another header.
+ * A segment that was created, fsynced and opened in advance, under a temporary name. The spare fits
+ * if the journal reaches its first record without an epoch change or a truncation. Otherwise the
+ * spare is replaced, or gets a new header.
  *
- * @param id that it will have.
- * @param header that is in it.
- * @param appender that is open for it: to open one takes many times as long as to rename it.
+ * @param id the name that the segment will get.
+ * @param header the header that the segment contains.
+ * @param appender an open appender. Opening an appender takes much longer than the rename.
  */
 record SpareSegment(SegmentId id, SegmentHeader header, SegmentAppender appender) {
   boolean fits(SegmentId wanted, EpochTable epochs) {

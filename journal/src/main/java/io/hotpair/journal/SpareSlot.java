@@ -5,12 +5,13 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The segment that is made ahead of its time. One thread makes it, the owner takes it; neither ever
- * waits for the other.
+ * Hands a spare segment from the maintenance thread to the owner thread. Neither thread ever waits
+ * for the other.
  */
 final class SpareSlot implements AutoCloseable {
   /**
-   * Whose the spare's files are: nobody's, the maker's, anybody's, the owner's; none ever again.
+   * Determines which thread may use the spare's files. IN_THE_MAKING reserves them for the
+   * maintenance thread, and TAKEN for the owner thread. In READY, either thread may claim them.
    */
   private enum State {
     EMPTY,
@@ -33,11 +34,10 @@ final class SpareSlot implements AutoCloseable {
   }
 
   /**
-   * Makes a spare if there is none.
+   * Creates a spare segment if there is none.
    *
-   * @param next that it is for.
-   * @param header that goes into it.
-   * @param mustFit whether one that is for another segment is made anew.
+   * @param next the segment that the spare will become.
+   * @param mustFit true to replace an existing spare that was created for another segment.
    */
   void make(SegmentId next, SegmentHeader header, boolean mustFit) throws IOException {
     State now = state.get();
@@ -67,20 +67,20 @@ final class SpareSlot implements AutoCloseable {
   private void handOver(boolean isMade) {
     boolean isWanted = state.compareAndSet(State.IN_THE_MAKING, isMade ? State.READY : State.EMPTY);
     if (isMade && !isWanted) {
-      made.appender().close(); // the owner closed the journal meanwhile
+      made.appender().close(); // the journal was closed meanwhile
     }
   }
 
-  /** Whether there is one that fits. Owner. */
+  /** Returns whether a matching spare is ready. Call this on the owner thread. */
   boolean fits(SegmentId next, EpochTable epochs) {
     return state.get() == State.READY && made.fits(next, epochs);
   }
 
   /**
-   * Gives the spare its name, after writing another header into it if it was made for another
-   * segment; the name is not forced. Owner.
+   * Renames the spare to its final name, without an fsync. The header is rewritten first if the
+   * spare was created for another segment. Call this on the owner thread.
    *
-   * @return what appends to it, the caller's from now on; null if there is no spare now.
+   * @return the spare's appender, which the caller now owns, or null if no spare is ready.
    */
   SegmentAppender reveal(SegmentId next, SegmentHeader header) throws IOException {
     if (!state.compareAndSet(State.READY, State.TAKEN)) {
@@ -103,7 +103,7 @@ final class SpareSlot implements AutoCloseable {
     return appender;
   }
 
-  /** Lets the spare go; there is none from now on. Owner. */
+  /** Closes the spare, and prevents any further spares. Call this on the owner thread. */
   @Override
   public void close() {
     if (state.getAndSet(State.CLOSED) == State.READY) {

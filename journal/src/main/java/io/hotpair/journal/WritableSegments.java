@@ -15,8 +15,8 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * The segments as the owner has them: the map of all, and the one that is appended to. Owner thread
- * only, but for what says otherwise.
+ * Manages the segments of an open journal: the segment map and the active segment. Use it only on
+ * the owner thread, unless a method states otherwise.
  */
 final class WritableSegments implements AutoCloseable {
   private final SegmentStore store;
@@ -36,9 +36,7 @@ final class WritableSegments implements AutoCloseable {
   private volatile SegmentAppender appender;
   private volatile Exception preallocationFailure;
 
-  /**
-   * A segment that the owner has gone on from, and its file, which stays open until it is forced.
-   */
+  /** A former active segment. Its file stays open until it has been fsynced. */
   private record Unforced(SegmentId segment, SegmentFile file) {}
 
   WritableSegments(
@@ -58,7 +56,7 @@ final class WritableSegments implements AutoCloseable {
     spare = new SpareSlot(store, space, errors);
   }
 
-  /** Forces what was found when the journal was opened and is not known to be forced. */
+  /** Fsyncs the existing segments that are not known to be fsynced, when the journal is opened. */
   void forceFound(long lastSequence) throws IOException {
     for (SegmentId segment : map.get().effective()) {
       long end = Math.min(map.get().end(segment), lastSequence);
@@ -72,10 +70,11 @@ final class WritableSegments implements AutoCloseable {
   }
 
   /**
-   * Goes on in a new segment, which by its first sequence cuts every record behind the last one.
+   * Creates a new active segment. Its first sequence number truncates any later records in older
+   * segments.
    *
-   * @param epochs table of the records to keep.
-   * @param lastSequence last record to keep.
+   * @param epochs the epochs of the records to keep.
+   * @param lastSequence the last record to keep.
    */
   void begin(EpochTable epochs, long lastSequence) throws IOException {
     SegmentAppender former = appender;
@@ -90,8 +89,8 @@ final class WritableSegments implements AutoCloseable {
   }
 
   /**
-   * Goes on in the segment that was made ahead, if it fits, and leaves the forcing and closing to
-   * {@link #maintain}; else as {@link #begin}.
+   * Rolls to the spare segment if it fits, and leaves fsyncing and closing the old segment to
+   * {@link #maintain}. Otherwise falls back to {@link #begin}.
    */
   void roll(EpochTable epochs, long lastSequence) throws IOException {
     if (isNextReady(epochs, lastSequence)) {
@@ -101,20 +100,21 @@ final class WritableSegments implements AutoCloseable {
     }
   }
 
-  /** Whether a roll after this record would not have to wait for the disk. */
+  /** Returns whether a roll after this record could complete without waiting for the disk. */
   boolean isNextReady(EpochTable epochs, long lastSequence) {
     return spare.fits(nextId(epochs, lastSequence, false), epochs) && unforced.get().isEmpty();
   }
 
   /**
-   * Goes on in a new segment, which by its first sequence cuts every record behind the last one.
-   * What was appended before is forced later, as after a roll, and what is superseded is removed
-   * later: either can take the disk seconds, and the owner must not be silent for so long. The cut
-   * itself is one renaming; whatever is forced after it forces it first.
+   * Truncates the journal by starting a new segment after the given record. The truncation itself
+   * is one rename, and any later fsync makes that rename durable first.
+   *
+   * <p>Fsyncing the old segment and removing superseded segments are deferred. Either can take
+   * seconds, and the owner thread must not stall for that long.
    */
   void cut(EpochTable epochs, long lastSequence) throws IOException {
     if (!isMaintained) {
-      // By the last cut, as nobody else does it.
+      // There is no maintenance thread, so finish the work that the previous truncation deferred.
       closeLeft();
       forceBefore();
     }
@@ -136,7 +136,8 @@ final class WritableSegments implements AutoCloseable {
       store.create(next, header);
       made = SegmentAppender.open(store.path(next), blockBytes, space, errors);
     }
-    // Before the map, so that whoever forces the new segment sees what must be forced first.
+    // Queue the old segment before updating the map. A thread that fsyncs the new segment then sees
+    // what it must fsync first.
     SegmentAppender former = appender;
     unforced.updateAndGet(list -> append(list, new Unforced(before, former.file())));
     left.add(former::leave);
@@ -151,12 +152,13 @@ final class WritableSegments implements AutoCloseable {
   }
 
   /**
-   * Does what would hold the owner up: closes and forces what is behind it, removes what is
-   * superseded, makes the next segment. Any thread, one at a time.
+   * Closes and fsyncs old segments, removes superseded segments, and creates the spare segment. Any
+   * thread may call this, but only one at a time.
    *
-   * @param epochs of the records so far; another object after every change of epoch.
-   * @param nextFirst first record of the next segment.
-   * @param isNear whether that one is wanted soon; otherwise any spare will do, for a cut.
+   * @param epochs the epochs of the records so far. Each epoch change produces a new object.
+   * @param nextFirst the first record of the next segment.
+   * @param isNear true if the next segment is needed soon. Otherwise any spare is kept, for use by
+   *     a truncation.
    */
   void maintain(EpochTable epochs, long nextFirst, boolean isNear) throws IOException {
     isMaintained = true;
@@ -165,7 +167,7 @@ final class WritableSegments implements AutoCloseable {
     removeSuperseded();
     space.require();
     if (epochs.size() == 0 || epochs.lastSequence() >= nextFirst) {
-      return; // there is no record yet, or the owner has gone on to another segment meanwhile
+      return; // there is no record yet, or the journal has already rolled
     }
     EpochTable table = epochs.copy();
     table.restoreEnd(nextFirst - 1);
@@ -178,17 +180,17 @@ final class WritableSegments implements AutoCloseable {
     }
   }
 
-  /** Why the spare segment could not be created, or null. Any thread. */
+  /** Returns why the spare segment could not be created, or null. Thread-safe. */
   Exception preallocationFailure() {
     return preallocationFailure;
   }
 
-  /** The segments and their sizes, oldest first. Any thread. */
+  /** Returns the segments and their sizes, oldest first. Thread-safe. */
   List<SegmentUsage> usage(long lastSequence) {
     SegmentMap now = map.get();
     List<SegmentUsage> usage = new ArrayList<>();
     for (SegmentId segment : now.effective()) {
-      // Null, and lengths of 0, if a truncation has just removed the segment.
+      // If a truncation has just removed the segment, the listing is null or the lengths are 0.
       File[] files = store.path(segment).toFile().listFiles();
       long bytes = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
       long last = segment.equals(now.last()) ? lastSequence : now.end(segment);
@@ -197,7 +199,7 @@ final class WritableSegments implements AutoCloseable {
     return usage;
   }
 
-  /** Closes what the owner has gone on from, and what cursors have done with. */
+  /** Closes old appenders, and the tailers that cursors have released. */
   private void closeLeft() {
     AutoCloseable next = left.poll();
     while (next != null) {
@@ -206,10 +208,10 @@ final class WritableSegments implements AutoCloseable {
     }
   }
 
-  /** Removes segments that a cut or a reset left without records. */
+  /** Removes the segments that a truncation or a reset has superseded. */
   void removeSuperseded() throws IOException {
     if (!isRemovalDue || !removal.tryLock()) {
-      return; // nothing is to be done, or somebody is at it
+      return; // nothing is due, or another thread is removing segments
     }
     try {
       removeSupersededLocked();
@@ -222,16 +224,16 @@ final class WritableSegments implements AutoCloseable {
     if (isRemovalDue) {
       isRemovalDue = false;
       List<SegmentId> superseded = new ArrayList<>(store.list().superseded());
-      // Those that a cut leaves just now wait for the next time: a cursor which misses a segment
-      // must find the map changed.
+      // Leave the segments of a concurrent truncation for the next call. The map must change before
+      // a cursor can find a segment missing.
       superseded.removeAll(map.get().effective());
-      // What supersedes them must be on the disk before they go.
+      // The superseding segment must be durable before the old segments are removed.
       store.forceNames();
       store.remove(superseded);
     }
   }
 
-  /** Forces the segments before the last, if a roll or a cut left that undone. */
+  /** Fsyncs the old segments whose fsync was deferred by a roll or a truncation. */
   private void forceBefore() throws IOException {
     List<Unforced> before = unforced.get();
     if (before.isEmpty()) {
@@ -240,7 +242,7 @@ final class WritableSegments implements AutoCloseable {
     SegmentMap now = map.get();
     List<Unforced> done = new ArrayList<>();
     for (Unforced one : before) {
-      // The map may not show yet what comes behind it; then the next call does it.
+      // If the map does not show the segment's successor yet, leave the segment for the next call.
       if (!one.segment().equals(now.last())) {
         if (now.effective().contains(one.segment())) {
           one.file().force(now.end(one.segment()));
@@ -260,9 +262,10 @@ final class WritableSegments implements AutoCloseable {
   }
 
   /**
-   * Goes on in a new segment, which makes all before it void: their records are in a snapshot.
+   * Starts a base segment, which supersedes all earlier segments because a snapshot covers their
+   * records.
    *
-   * @param history table of the records in the snapshot.
+   * @param history the epochs of the records that the snapshot covers.
    */
   void beginAnew(EpochTable history) throws IOException {
     unforced.getAndSet(List.of()).forEach(one -> one.file().close());
@@ -282,21 +285,21 @@ final class WritableSegments implements AutoCloseable {
     return next;
   }
 
-  /** Forces up to a record. Any thread, and the owner may go on. */
+  /** Fsyncs up to a record. Any thread may call this while the owner thread appends. */
   void forceUpTo(long sequence) throws IOException {
     while (!tryForce(map.get(), sequence)) {
       Thread.onSpinWait();
     }
   }
 
-  /** Forces all that is appended by now, and says up to which record. Any thread. */
+  /** Fsyncs all records appended so far, and returns the last sequence number. Thread-safe. */
   long forceAppended(LongSupplier lastSequence) throws IOException {
     while (true) {
       SegmentMap now = map.get();
       long sequence = lastSequence.getAsLong();
-      // While the map is the same the record is in the last segment, and never one that a cut will
-      // have replaced: a mark above what a segment holds would make its later loss look like
-      // damage.
+      // An unchanged map proves that the record is in the last segment and was not replaced by a
+      // truncation. A mark beyond the segment's records would make a later loss look like
+      // corruption.
       if (map.get() == now && tryForce(now, sequence)) {
         return sequence;
       }
@@ -304,7 +307,10 @@ final class WritableSegments implements AutoCloseable {
     }
   }
 
-  /** Forces, unless the segments have changed meanwhile: false, and it is to be tried again. */
+  /**
+   * Fsyncs up to a record. Returns false if the segments changed meanwhile, in which case the
+   * caller must retry.
+   */
   private boolean tryForce(SegmentMap now, long sequence) throws IOException {
     SegmentId last = now.last();
     forceBefore();
@@ -312,7 +318,7 @@ final class WritableSegments implements AutoCloseable {
       return true;
     }
     SegmentAppender current = appender;
-    // The owner may just be going on from one to the next.
+    // The owner thread may be in the middle of a roll.
     boolean isSame = current.dataPath().startsWith(store.path(last));
     if (isSame && current.file().force(sequence)) {
       return true;
@@ -323,7 +329,10 @@ final class WritableSegments implements AutoCloseable {
     return false;
   }
 
-  /** Lets segments go that hold nothing behind a record. Any thread but the owner's. */
+  /**
+   * Removes the segments that contain no record after the given record. Do not call this on the
+   * owner thread.
+   */
   void prune(long upToSequence) throws IOException {
     removal.lock();
     try {
@@ -331,9 +340,11 @@ final class WritableSegments implements AutoCloseable {
       List<SegmentId> gone = map.get().wholeUpTo(upToSequence);
       if (!gone.isEmpty()) {
         forceBefore(); // an archived segment must be complete on disk
-        // A segment that goes may be all that keeps an older one void: that goes before it.
+        // Remove superseded segments first. Pruning the segment that supersedes them would revive
+        // them.
         removeSupersededLocked();
-        // Before the files go, so that a cursor which misses a segment finds the map changed.
+        // Update the map first, so that a cursor that finds a segment missing also sees a changed
+        // map.
         map.updateAndGet(now -> now.without(gone));
         pruner.dispose(gone);
       }
@@ -351,22 +362,22 @@ final class WritableSegments implements AutoCloseable {
     appender.file().force(lastSequence);
   }
 
-  /** Which segment holds which record. Any thread. */
+  /** Returns the current segment map. Thread-safe. */
   SegmentMap map() {
     return map.get();
   }
 
-  /** The free space of the disk. Any thread. */
+  /** Returns the free-space guard of the journal's disk. Thread-safe. */
   FreeSpace space() {
     return space;
   }
 
-  /** The segment that is appended to. Any thread. */
+  /** Returns the appender of the active segment. Thread-safe. */
   SegmentAppender appender() {
     return appender;
   }
 
-  /** What cursors see, up to the last sequence that the supplier knows. */
+  /** Returns a view for cursors that ends at the supplied sequence number. */
   SegmentView view(LongSupplier lastSequence) {
     return new SegmentView() {
       @Override
@@ -386,7 +397,7 @@ final class WritableSegments implements AutoCloseable {
 
       @Override
       public boolean isGone(SegmentId segment) {
-        return false; // only the owner removes segments, and it changes the map first
+        return false; // only this journal removes segments, after updating the map
       }
 
       @Override

@@ -5,20 +5,21 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 
 /**
- * Has the system write what was appended to the disk a piece at a time, well behind the appends.
- * Left to itself Linux writes a file when its oldest page has waited for half a minute (see {@code
- * vm.dirty_expire_centisecs}), and then all of it at once, hundreds of megabytes, with the page
- * that is being appended to among them: the appending thread waits for that page, and the threads
- * that write keep a core for milliseconds at a time.
+ * Writes appended data to the disk in small chunks, at a distance behind the append position.
  *
- * <p>One thread, any but the owner's; it waits for the disk. It promises no durability, but what
- * the disk refuses here is lost as much as elsewhere, so that ends the journal's use. Elsewhere
- * than on Linux it does nothing.
+ * <p>By default, Linux writes back a file once its oldest dirty page is 30 s old (see {@code
+ * vm.dirty_expire_centisecs}). It then writes hundreds of megabytes at once, including the page
+ * that is being appended to. The appending thread blocks on that page, and the writeback threads
+ * occupy a core for milliseconds at a time.
+ *
+ * <p>This agent blocks on the disk, so run it on one background thread and never on the owner
+ * thread. It does not guarantee durability. A write that fails here still loses data, and therefore
+ * fails the journal. The agent does nothing except on Linux.
  */
 public final class WriteBehind implements Agent {
   /**
-   * How far it stays behind: whoever writes a page to the disk protects it from being changed, and
-   * interrupts every core for each one that this process still has in its memory.
+   * The distance behind the append position. Writing back a page write-protects it, which
+   * interrupts every core if the page is still resident in this process.
    */
   private static final long DISTANCE_BYTES = 3 * DonePages.STEP_BYTES;
 
@@ -34,25 +35,25 @@ public final class WriteBehind implements Agent {
   }
 
   /**
-   * Writes a piece, if one is full.
+   * Writes one chunk if a full chunk is available, and waits for the disk.
    *
-   * @return 1 if so, as the next may be full as well, else 0. Whoever runs this rests in both
-   *     cases: a piece is waited for until the disk has it.
-   * @throws JournalException if the disk refuses, once; the journal takes no more then.
+   * @return 1 if a chunk was written, because another may be ready, or 0 otherwise. The wait for
+   *     the disk keeps the caller from spinning.
+   * @throws JournalException on the first failed write. The journal then accepts no more records.
    */
   @Override
   public int doWork() {
     return writePiece() > 0 ? 1 : 0;
   }
 
-  /** Returns how many bytes were given to the disk, which has them now. */
+  /** Writes one chunk if a full chunk is available, and returns the number of bytes written. */
   long writePiece() {
     SegmentAppender appender = current.get();
     if (isOver || !WrittenFile.isSupported()) {
       return 0;
     }
     if (appender == null || appender.position() == 0) {
-      return 0; // it does not know its end before something is appended
+      return 0; // the position is unknown before the first append
     }
     if (appender != segment) {
       follow(appender);
@@ -79,7 +80,10 @@ public final class WriteBehind implements Agent {
     return pieceBytes;
   }
 
-  /** What is in a segment that was found is on the disk already. */
+  /**
+   * Switches to a new segment, and starts at its current position. Data that the segment contained
+   * when it was opened is already on disk.
+   */
   private void follow(SegmentAppender appender) {
     segment = appender;
     writtenTo = appender.position() / pieceBytes * pieceBytes;

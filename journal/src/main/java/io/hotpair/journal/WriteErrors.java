@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whether the disk has refused something that was written to a journal. What it refused is lost
- * though it can still be read: it stays in memory as if it were written, and the next force
- * succeeds. So one refusal ends the journal's use, and the file LOST-WRITES tells the next
- * processes, which then read what the disk has ({@link FoundFiles}). Any thread.
+ * Tracks failed writes to a journal. Thread-safe.
+ *
+ * <p>The data of a failed write is lost, although it can still be read. The page stays in the page
+ * cache, marked clean, and the next fsync succeeds. A single failure therefore makes the journal
+ * unusable. The LOST-WRITES file warns later processes, which then reread the data from the disk
+ * ({@link FoundFiles}).
  */
 final class WriteErrors {
   static final String FILE_NAME = "LOST-WRITES";
@@ -20,36 +22,40 @@ final class WriteErrors {
     note = journalDirectory.resolve(FILE_NAME);
   }
 
-  /** A refusal, which is returned: nothing may be forced any more. */
+  /** Records a failed write and returns its exception. All later fsyncs of this journal fail. */
   IOException onError(IOException error) {
     first = error;
     note(error);
     return error;
   }
 
-  /** Takes note of a refusal for the next opening. */
+  /** Writes the LOST-WRITES file, for the next time that the journal is opened. */
   void note(IOException error) {
     try {
-      // Not forced: it is for the time in which memory says more than the disk has.
+      // No fsync is needed, because the file matters only while the page cache is ahead of the
+      // disk.
       Files.writeString(note, SegmentHeader.currentBootId() + "\n" + error + "\n");
     } catch (IOException e) {
-      error.addSuppressed(e); // nothing can be written here: no journal opens before that is mended
+      error.addSuppressed(e); // an unwritable directory also prevents opening the journal
     }
   }
 
-  /** Throws if there was a refusal since this was made. */
+  /** Throws if a write has failed since this object was created. */
   void requireNone() throws IOException {
     if (first != null) {
       throw new IOException("an earlier write to the disk failed", first);
     }
   }
 
-  /** Whether there was a refusal since this was made. */
+  /** Returns whether a write has failed since this object was created. */
   boolean wereMet() {
     return first != null;
   }
 
-  /** What to add to an error: some kernels let nobody read where a write was refused. */
+  /**
+   * Returns a remedy to append to an error message, or an empty string if no write has failed. Some
+   * kernels refuse to read a range after a write to it has failed.
+   */
   String wayOut() {
     return Files.exists(note) && areNoted()
         ? ". Writes to its disk have failed. Repair the disk and remount the file system, or start"
@@ -57,7 +63,7 @@ final class WriteErrors {
         : "";
   }
 
-  /** Whether there was one since the host started. */
+  /** Returns whether a write has failed since the host booted. */
   boolean areNoted() {
     try {
       return Files.exists(note) && Files.readString(note).startsWith(SegmentHeader.currentBootId());
@@ -67,7 +73,8 @@ final class WriteErrors {
   }
 
   /**
-   * A note from before the host started says nothing any more: what is read is what the disk has.
+   * Deletes a LOST-WRITES file from before the last boot. After a reboot, reads return what the
+   * disk holds.
    */
   void forgetOld() throws IOException {
     if (!areNoted()) {
@@ -76,8 +83,8 @@ final class WriteErrors {
   }
 
   /**
-   * Whether a segment may have holes before whole records: memory that is mapped survives a process
-   * whole, so only a host that was restarted since, or a disk that refused writes, leaves them.
+   * Returns whether a segment may have holes before intact records. Mapped writes survive a process
+   * crash, so only a reboot or a failed write can leave a hole.
    */
   static boolean mayHaveLeftHoles(Path segment, SegmentHeader header) {
     boolean isSameRun =

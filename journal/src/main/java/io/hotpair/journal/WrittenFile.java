@@ -10,23 +10,28 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * A file that is given to the disk as a whole by fdatasync(2), in parts by sync_file_range(2), and
- * out of memory by posix_fadvise(2). Java has no words for the latter two, and closes a file whose
- * forcing thread is interrupted. A part is written and nothing else: where forcing has the file
- * system commit its journal and the disk empty its cache, this costs a fraction, and promises no
- * durability. 64-bit Linux. One thread at a time.
+ * A native file descriptor that supports fdatasync(2), sync_file_range(2) and posix_fadvise(2).
+ * Java does not expose the last two calls, and closes a channel if the fsyncing thread is
+ * interrupted.
+ *
+ * <p>Writing a range is much cheaper than an fsync, but does not guarantee durability. It neither
+ * commits the file system's journal nor flushes the disk's cache. This class requires 64-bit Linux
+ * and is not thread-safe.
  */
 final class WrittenFile implements AutoCloseable {
   private static final boolean IS_SUPPORTED = Platform.isLinux() && Platform.is64Bit();
   private static final int READ_WRITE = 2;
   private static final int CLOSE_ON_EXEC = 0x80000;
 
-  /** Waits for what is being written, writes, and waits again. */
+  /** SYNC_FILE_RANGE_WAIT_BEFORE, SYNC_FILE_RANGE_WRITE and SYNC_FILE_RANGE_WAIT_AFTER. */
   private static final int WRITE_AND_WAIT = 1 | 2 | 4;
 
   private static final int DONT_NEED = 4;
 
-  /** EPERM, EINVAL, ESPIPE, ENOSYS: sandboxes and some file systems. None is said of a disk. */
+  /**
+   * EPERM, EINVAL, ESPIPE and ENOSYS. Sandboxes and some file systems return these errors, and none
+   * of them indicates a disk failure.
+   */
   private static final Set<Integer> NOT_DONE_HERE = Set.of(1, 22, 29, 38);
 
   static {
@@ -52,12 +57,12 @@ final class WrittenFile implements AutoCloseable {
 
   private static native int close(int file);
 
-  /** Whether the system can do this. */
+  /** Returns whether this platform supports the native calls. */
   static boolean isSupported() {
     return IS_SUPPORTED;
   }
 
-  /** Opens a file that is there. */
+  /** Opens an existing file. */
   static WrittenFile open(Path path) throws IOException {
     try {
       return new WrittenFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
@@ -66,7 +71,7 @@ final class WrittenFile implements AutoCloseable {
     }
   }
 
-  /** As the system has it, whatever the locale: a path's URI has its very bytes. */
+  /** Returns a path as a C string. The path's URI preserves its exact bytes in any locale. */
   private static byte[] nameOf(Path path) {
     String escaped = path.toUri().getRawPath().replace("+", "%2B");
     String name = URLDecoder.decode(escaped, StandardCharsets.ISO_8859_1);
@@ -74,10 +79,10 @@ final class WrittenFile implements AutoCloseable {
   }
 
   /**
-   * Returns once the disk has all that was in the file.
+   * Fsyncs the file's data.
    *
-   * @throws IOException if the disk refuses, or has refused a part of the file since this was
-   *     opened; it is said once.
+   * @throws IOException if any write to the file has failed since it was opened. Each failure is
+   *     reported only once.
    */
   void force() throws IOException {
     try {
@@ -88,10 +93,11 @@ final class WrittenFile implements AutoCloseable {
   }
 
   /**
-   * Returns once the disk has what was in that part, as far as the file reaches.
+   * Writes back a range of the file and waits for completion. The range may extend past the end of
+   * the file.
    *
-   * @return false if the system does not do such a thing here.
-   * @throws IOException as {@link #force}.
+   * @return false if the system does not support this call.
+   * @throws IOException if a write has failed, as in {@link #force}.
    */
   boolean write(long offset, long bytes) throws IOException {
     try {
@@ -107,8 +113,8 @@ final class WrittenFile implements AutoCloseable {
   }
 
   /**
-   * The system need not keep a part in memory that the disk has. Pages that are mapped or that the
-   * disk does not have yet stay; so do parts of pages at both ends.
+   * Evicts a range from the page cache. Mapped pages, dirty pages and partial pages at either end
+   * are not evicted.
    */
   void forget(long offset, long bytes) {
     posix_fadvise(descriptor, offset, bytes, DONT_NEED);
