@@ -1,8 +1,8 @@
-# Rules for Prometheus. Each says what to do, and those that wake somebody which page says more.
+# Prometheus rules. Every alert has an action, and every paging alert names its runbook in "page".
 groups:
   - name: hotpair
     rules:
-      # The clusters that at least one console reports on. A process that was stopped in order leaves
+      # The clusters that at least one console reports on. A process that was shut down cleanly leaves
       # no series, and an aggregate over no series is empty, not 0: the rules below start from this.
       - record: hotpair:clusters
         expr: group by (cluster) (hotpair_cluster_nodes or hotpair_process_up)
@@ -35,16 +35,16 @@ groups:
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.cluster }}: clients wait, no node serves"
-          action: Start the nodes and the watchdog; the console shows which are missing.
+          summary: "{{ $labels.cluster }}: no node is serving, so clients wait"
+          action: Run 'hotpair status' on the watchdog's host, and start the missing nodes and the watchdog.
           page: docs/paged/nobody-serves.md
       - alert: HotpairNoSpare
         expr: hotpair:serving_nodes == 1
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.cluster }}: the primary has no hot standby; if it dies, clients wait"
-          action: Start the other node, or see on its host what keeps it out.
+          summary: "{{ $labels.cluster }}: the primary has no hot standby; if it fails, clients wait"
+          action: Start the other node, or run 'hotpair status' on its host to see why it cannot join.
           page: docs/paged/no-spare.md
       # A member does not hear the watchdog, or there is no sign of a watchdog at all.
       - alert: HotpairNoWatchdog
@@ -57,8 +57,8 @@ groups:
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.cluster }}: no watchdog, so nobody takes the primary's place"
-          action: Start the watchdog; if its host is gone, anywhere, with an empty directory.
+          summary: "{{ $labels.cluster }}: no watchdog is active, so there is no failover"
+          action: Start the watchdog. If its host is lost, start it on another host with an empty directory.
           page: docs/paged/no-watchdog.md
       # All consoles of a cluster are down, or Prometheus has no metrics of any cluster.
       - alert: HotpairNoConsole
@@ -69,7 +69,7 @@ groups:
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: "{{ or $labels.cluster \"Hotpair\" }}: no console answers, so the cluster may be down"
+          summary: "{{ or $labels.cluster \"Hotpair\" }}: no console responds, so the cluster may be down"
           action: Check the hosts and the network, then start the consoles.
           page: docs/paged/no-console.md
       - alert: HotpairWatchdogMissing
@@ -86,23 +86,23 @@ groups:
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.cluster }} {{ $labels.process }}: its disk does not answer"
-          action: See to the disk; if it stays so, end the process, the other node carries on.
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: its disk is stalled"
+          action: Check the disk. If it does not recover, kill the process and restart it on another disk.
           page: docs/paged/disk-hangs.md
       - alert: HotpairDiskLow
         expr: hotpair_disk_low == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.cluster }} {{ $labels.process }}: disk nearly full, intake has stopped"
-          action: Make room on the disk; intake goes on by itself.
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: the disk is nearly full; as primary, this node pauses intake"
+          action: Free space on the disk. Intake resumes without a restart.
           page: docs/paged/disk-low.md
       - alert: HotpairDiskFills
         expr: predict_linear(hotpair_disk_free_bytes[1h], 6 * 3600) < 2e9
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.cluster }} {{ $labels.process }}: the disk is full in some hours"
-          action: Make room, or keep less (hotpair.retention, hotpair.output.log.bytes).
+          summary: "{{ $labels.cluster }} {{ $labels.process }}: the disk will be nearly full within 6 hours"
+          action: Free disk space, or keep less data (hotpair.retention, hotpair.output.log.bytes).
       - alert: HotpairSnapshotFails
         expr: hotpair_snapshot_failing == 1
         for: 1m
@@ -123,18 +123,18 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.cluster }}: one operation in a hundred takes more than 0.1 s"
-          action: Look for a slow disk or network, or for others on the nodes' cores.
+          summary: "{{ $labels.cluster }}: p99 latency is above 100 ms"
+          action: Check for a slow disk or network, and for other processes on the nodes' cores.
       - alert: HotpairFalseSuspicions
         expr: increase(hotpair_watchdog_false_suspicions_total[1h]) > 3
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.cluster }}: nodes are taken for dead that are not"
-          action: Give them cores of their own, or raise hotpair.patience.floor.us.
+          summary: "{{ $labels.cluster }}: the watchdog suspects healthy nodes, which causes needless failovers"
+          action: Give the nodes dedicated cores, or raise hotpair.patience.floor.us.
       - alert: HotpairConsoleGone
         expr: up{job="hotpair"} == 0
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: the console does not answer"
-          action: Start it, or see to the host. The pair does not need it.
+          summary: "{{ $labels.instance }}: the console does not respond"
+          action: Start the console, or check its host. The cluster keeps serving without it.

@@ -8,7 +8,8 @@ import picocli.CommandLine.Command;
 /** The command {@code hotpair bench}. */
 @Command(
     name = "hotpair bench",
-    description = "Measures Hotpair, its floor and its peers on this machine.",
+    description =
+        "Measures Hotpair's performance on this machine, and compares it with other systems.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {

@@ -23,7 +23,7 @@ abstract class RateCommand extends RigCommand {
       names = "--rate",
       split = ",",
       paramLabel = "RATE",
-      description = "Operations per second; a list. Default: ${DEFAULT-VALUE}.",
+      description = "Operations per second, as a list. Default: ${DEFAULT-VALUE}.",
       defaultValue = "10000,50000")
   List<Long> rates;
 
@@ -36,7 +36,8 @@ abstract class RateCommand extends RigCommand {
   /** Hotpair alone. */
   @Command(
       name = "latency",
-      description = "Round trip of a pair's client at given rates, from intended send times.")
+      description =
+          "Measures a client's round-trip latency at given rates, from the intended send time.")
   static final class Latency extends RateCommand {
     @Override
     public void run() {
@@ -48,7 +49,8 @@ abstract class RateCommand extends RigCommand {
   @Command(
       name = "cost",
       description =
-          "CPU time, memory, bytes on the wire and on disk per operation, of all processes.")
+          "Measures CPU time, memory, network bytes and disk bytes per operation, over all"
+              + " processes.")
   static final class Cost extends RateCommand {
     @Override
     public void run() {
@@ -60,8 +62,8 @@ abstract class RateCommand extends RigCommand {
   @Command(
       name = "floor",
       description =
-          "What Aeron's hops and the journal appends cost with no logic in between, in turn with"
-              + " Hotpair: the ratio is its overhead.")
+          "Compares Hotpair with its floor: the same Aeron hops and journal appends without any"
+              + " logic. The ratio is Hotpair's overhead.")
   static final class Floor extends RateCommand {
     @Override
     public void run() {
@@ -73,8 +75,8 @@ abstract class RateCommand extends RigCommand {
   @Command(
       name = "durability",
       description =
-          "Round trip with each way of forcing the journal, in turn: a pair, and a node that is"
-              + " alone. Put --dir on the disk that you mean to use.")
+          "Measures latency under each fsync policy, with two nodes and with one. Put --dir on the"
+              + " disk that you plan to use.")
   static final class Durability extends RateCommand {
     private static final String DURABILITY = Setting.DURABILITY.key();
 
@@ -99,8 +101,8 @@ abstract class RateCommand extends RigCommand {
   @Command(
       name = "outputs",
       description =
-          "A service that says each operation twice, to its owner, who listens, and on a stream,"
-              + " beside the same one that only answers.")
+          "Measures the cost of outputs. Compares a service that publishes each operation to its"
+              + " owner and on a stream with one that only answers.")
   static final class Outputs extends RateCommand {
     @Override
     public void run() {
@@ -120,10 +122,9 @@ abstract class RateCommand extends RigCommand {
   @Command(
       name = "embedded",
       description = {
-        "An engine with its gateway and the primary in one process: latency at given rates, from"
-            + " intended times, and then as many operations as it takes (answers/s).",
-        "As a pair, and alone: with the other node dead. Beside them a Chronicle Queue that is"
-            + " only appended to, and a Disruptor ring."
+        "Measures latency and throughput with the client in the primary's process.",
+        "It runs with two nodes and with one. A bare Chronicle Queue and a bare Disruptor ring are"
+            + " measured for comparison."
       })
   static final class Embedded extends RateCommand {
 

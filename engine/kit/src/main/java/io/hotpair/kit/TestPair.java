@@ -122,7 +122,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    */
   public TestPair start() {
     if (watchdog != null) {
-      throw new IllegalStateException("this pair runs already");
+      throw new IllegalStateException("this pair is already running");
     }
     JvmOptions.requireAll();
     requireOwnDrivers();
@@ -193,9 +193,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   private static IllegalStateException noPorts() {
     return new IllegalStateException(
-        "no 100 free UDP ports in "
+        "no 100 consecutive UDP ports are free in "
             + PortRange.ofEnvironment()
-            + ": name another range in HOTPAIR_PORTS");
+            + ". Set another range in HOTPAIR_PORTS");
   }
 
   /**
@@ -212,7 +212,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     if (client == null) {
       client = new AskingClient(this);
     }
-    await("the operation is taken", () -> client.offer(operation));
+    await("the operation is accepted", () -> client.offer(operation));
     await("there is an answer", () -> client.poll() != null);
     return client.poll();
   }
@@ -394,10 +394,10 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private void link(int one, int other, boolean isCut) {
     Topology topology = Host.of(settings()).topology();
     if (topology.mode() != Topology.Mode.MULTICAST) {
-      throw new IllegalStateException("a link can be cut with hotpair.channel = multicast only");
+      throw new IllegalStateException("a link can be cut only with hotpair.channel = multicast");
     }
     if (one == other) {
-      throw new IllegalArgumentException("a link has two ends");
+      throw new IllegalArgumentException("a link needs two different ends");
     }
     hear(topology, one, other, isCut);
     hear(topology, other, one, isCut);
@@ -431,7 +431,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    */
   public void awaitLevel() {
     await(
-        "both nodes are level",
+        "both nodes are caught up",
         () -> nodes[0].isLevelWith(nodes[1]) && nodes[1].isLevelWith(nodes[0]));
   }
 
@@ -444,7 +444,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
         client.poll();
       }
       if (System.nanoTime() - startNs > PATIENCE_NS) {
-        throw new AssertionError("not within a minute: " + what + "; " + state());
+        throw new AssertionError("timed out after a minute waiting until " + what + "; " + state());
       }
       LockSupport.parkNanos(LOOK_NS);
     }
@@ -468,7 +468,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private void requireStarted() {
     if (watchdog == null) {
       throw new IllegalStateException(
-          "this pair does not run: annotate the field with @RegisterExtension, or call start()");
+          "this pair is not running: annotate the field with @RegisterExtension, or call start()");
     }
   }
 
@@ -483,7 +483,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   private TestNode running(int nodeId) {
     TestNode node = node(nodeId);
     if (!node.isRunning()) {
-      throw new IllegalStateException("node " + nodeId + " does not run");
+      throw new IllegalStateException("node " + nodeId + " is not running");
     }
     return node;
   }

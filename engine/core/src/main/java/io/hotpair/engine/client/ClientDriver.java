@@ -79,11 +79,11 @@ public final class ClientDriver implements AutoCloseable {
 
   private synchronized void add(Object user) {
     if (isClosed) {
-      throw new IllegalStateException("this ClientDriver was closed: launch another one");
+      throw new IllegalStateException("this ClientDriver is closed. Launch another one");
     }
     String lack = launcher.lackForClients();
     if (lack != null) {
-      throw new TransportException("this program has no room for another client: " + lack);
+      throw new TransportException("this process cannot open another client: " + lack);
     }
     users.add(user);
   }

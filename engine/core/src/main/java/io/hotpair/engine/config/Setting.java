@@ -234,7 +234,7 @@ public enum Setting {
       choice(ThreadingMode.class),
       "shared",
       "One duty thread for the whole node (`shared`), or one thread for each stage (`dedicated`).",
-      "the service is slow, and the node has six isolated cores"),
+      "applying operations takes most of the time, and the node has six cores to itself"),
   IDLE(
       Task.THREADS,
       "hotpair.idle",

@@ -350,8 +350,7 @@ public enum NoticeCode {
       "None: the setting is ignored.",
       "Remove the setting."),
   SERVICE_UPGRADE_PENDING(
-      "The primary supports a newer service version, but a node is missing or runs an"
-          + " older build.",
+      "The primary supports a newer rules version, but a node is missing or runs an older build.",
       "The older version stays in effect, so a rollback is still possible.",
       "Start the new build on the nodes that the notice names. If a node is"
           + " permanently lost, run the `hotpair rules` command in the notice."),

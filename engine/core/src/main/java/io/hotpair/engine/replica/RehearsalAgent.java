@@ -71,7 +71,7 @@ final class RehearsalAgent implements Agent {
     } finally {
       IoUtil.delete(directory.toFile(), true);
     }
-    throw new AgentTerminationException("rehearsed, or not able to");
+    throw new AgentTerminationException("the warm-up has finished or failed");
   }
 
   private void rehearse() throws IOException {

@@ -3,6 +3,7 @@ package io.hotpair.engine.replica;
 import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.events.EventLog;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.adapter.AdapterLog;
 import io.hotpair.engine.internal.adapter.AdapterParts;
 import io.hotpair.engine.internal.adapter.AdapterSettings;
@@ -342,11 +343,13 @@ public final class Replica implements AutoCloseable {
           kept.toString());
       log.notices()
           .raise(
+              NoticeCode.HISTORY_DISCARDED,
               "historyGivenUp",
-              "this node had records that its primary's history does not contain, and begins anew;"
-                  + " what it had is kept in "
+              "Operations may be LOST: this node had records that the primary does not have. It"
+                  + " re-initializes itself from the primary, and keeps its old files in "
                   + kept
-                  + ": 'hotpair journal diff' with the primary's journal names what is lost");
+                  + ". To list the lost operations, run 'hotpair journal diff' on that directory"
+                  + " and the primary's journal.");
     }
   }
 

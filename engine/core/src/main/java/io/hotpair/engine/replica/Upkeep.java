@@ -104,11 +104,11 @@ final class Upkeep {
       return "not raised: this node is not the primary. Run the command on the primary's host";
     }
     if (!next.equals(node.applicable())) {
-      return "not raised: this build supports version " + node.applicable() + ", not " + next;
+      return "not raised: this build supports rules version " + node.applicable() + ", not " + next;
     }
     node.protocol().peers().giveUp(next, without);
     log.event("rulesWithout", "rules", next, "nodes", Long.toBinaryString(without));
-    return "the upgrade to version " + next + " no longer waits for the nodes that you named";
+    return "the upgrade to rules version " + next + " no longer waits for the nodes that you named";
   }
 
   /** Shows what is on the disk. Sequencing thread. */

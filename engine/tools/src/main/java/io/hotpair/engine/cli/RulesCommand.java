@@ -29,7 +29,9 @@ final class RulesCommand extends Subcommand {
 
   @Mixin private SettingsOptions options;
 
-  @Parameters(paramLabel = "RULES", description = "The new version, as in the notice, such as 6.2.")
+  @Parameters(
+      paramLabel = "RULES",
+      description = "The new rules version, as in the notice, such as 6.2.")
   private String rules;
 
   @Option(
@@ -51,7 +53,7 @@ final class RulesCommand extends Subcommand {
   public Integer call() {
     Matcher versions = VERSIONS.matcher(rules);
     if (!versions.matches()) {
-      throw new CommandException("'" + rules + "' is not a version such as 6.2");
+      throw new CommandException("'" + rules + "' is not a rules version such as 6.2");
     }
     RuleVersions next =
         new RuleVersions(Integer.parseInt(versions.group(1)), Integer.parseInt(versions.group(2)));

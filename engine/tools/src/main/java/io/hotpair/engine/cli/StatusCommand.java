@@ -141,8 +141,8 @@ final class StatusCommand extends Subcommand {
 
   private void printNode(NodeStatus own) {
     printf(
-        ": %s in view %s, epoch %s (%s, Hotpair rules %d, service version %d); appended %s,"
-            + " committed %s, applied %s, lag %s; watchdog %s%n",
+        ": %s in view %s, epoch %s (%s, rules version %d.%d); appended %s, committed %s, applied"
+            + " %s, lag %s; watchdog %s%n",
         own.role(),
         shortForm(own, "version"),
         shortForm(own, "epoch"),

@@ -15,14 +15,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "ls",
     description = {
-      "Lists the segments of a journal: epochs, sequences, times, sizes, and which records were"
-          + " cut.",
-      "Exit code 1 if a segment is damaged."
+      "Lists a journal's segments. Shows epochs, sequences, times, sizes and truncations.",
+      "The exit code is 1 if a segment is damaged."
     })
 final class ListCommand extends Tool.OfNode {
   private static final String ROW = "%-22s %9s %12s %12s %11s %9s %11s %11s  %-27s %-27s %s";
 
-  @Option(names = "--json", description = "one JSON object for each segment")
+  @Option(names = "--json", description = "Print one JSON object per segment.")
   private boolean isJson;
 
   @Override
@@ -60,7 +59,7 @@ final class ListCommand extends Tool.OfNode {
     Path outputs = Records.outputsIn(directory);
     if (!isJson && Files.isDirectory(outputs)) {
       String size = Sizes.text(DiskUsage.realBytes(outputs));
-      lines.print("outputs (" + size + ") are a journal of their own, in " + outputs);
+      lines.print("outputs (" + size + ") are in a separate journal, in " + outputs);
     }
     return segments.stream().allMatch(segment -> segment.damage().isEmpty()) ? FINE : FAILED;
   }
@@ -94,7 +93,7 @@ final class ListCommand extends Tool.OfNode {
     if (segment.isSuperseded()) {
       return "superseded";
     }
-    return segment.cutRecords() > 0 ? "cut behind " + segment.lastSequence() : "";
+    return segment.cutRecords() > 0 ? "truncated after " + segment.lastSequence() : "";
   }
 
   private static Json json(SegmentReport segment) throws IOException {

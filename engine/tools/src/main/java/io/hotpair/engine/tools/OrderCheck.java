@@ -36,7 +36,7 @@ final class OrderCheck {
     } else if (record.kind() == RecordKind.EPOCH_START) {
       onEpochStart(scan);
     } else if (record.epoch() != epoch) {
-      throw damage(scan, "is the first of epoch %d but no EpochStart", record.epoch());
+      throw damage(scan, "is the first of epoch %d, but is not an EpochStart", record.epoch());
     }
     epochs += record.epoch() == epoch ? 0 : 1;
     epoch = record.epoch();
@@ -60,7 +60,7 @@ final class OrderCheck {
     if (named != epoch) {
       throw damage(
           scan,
-          "begins epoch %d after %d, but the record before is of %d",
+          "begins epoch %d after %d, but the previous record has epoch %d",
           record.epoch(),
           named,
           epoch);
@@ -75,7 +75,8 @@ final class OrderCheck {
     if (last != null && (number != last.number + 1 || named != last.epoch)) {
       throw damage(
           scan,
-          "is output %d behind one of epoch %d, but the one before it in its stream is %d of epoch %d",
+          "is output %d and follows epoch %d, but the previous output of its stream is %d of epoch"
+              + " %d",
           number,
           named,
           last.number,

@@ -24,56 +24,57 @@ abstract class RecordTool extends Tool.OfNode {
 
   @Mixin private ServiceOption whose;
 
-  @Option(names = "--from", paramLabel = "N", description = "first sequence")
+  @Option(names = "--from", paramLabel = "N", description = "First sequence number.")
   private Long from;
 
-  @Option(names = "--to", paramLabel = "N", description = "last sequence")
+  @Option(names = "--to", paramLabel = "N", description = "Last sequence number.")
   private Long to;
 
   @Option(
       names = "--since",
       paramLabel = "T",
       converter = Moments.class,
-      description = "records at or after a moment: 2026-01-31T12:00:00Z, or nanoseconds since 1970")
+      description =
+          "Only records at or after this time: 2026-01-31T12:00:00Z, or nanoseconds since 1970.")
   private Long since;
 
   @Option(
       names = "--until",
       paramLabel = "T",
       converter = Moments.class,
-      description = "records at or before a moment")
+      description = "Only records at or before this time.")
   private Long until;
 
-  @Option(names = "--session", paramLabel = "S", description = "records of a session")
+  @Option(names = "--session", paramLabel = "S", description = "Only records of this session.")
   private Long session;
 
   @Option(
       names = "--stream",
       paramLabel = "NAME",
-      description = "what was said on a public stream, by its name or number")
+      description = "Only outputs on this public stream, by name or number.")
   private String stream;
 
-  @Option(names = "--owner", paramLabel = "N", description = "what an owner was told")
+  @Option(names = "--owner", paramLabel = "N", description = "Only outputs to this owner.")
   private Long owner;
 
   @Option(
       names = "--number",
       paramLabel = "N[-M]",
-      description = "numbers within a stream, or a client's own sequences")
+      description = "Only these output numbers, or these client sequence numbers: 17, or 17-20.")
   private String numbers;
 
   @Option(
       names = "--order",
       paramLabel = "ID",
-      description = "operations that name an order (order book)")
+      description = "Only operations on this order (order book).")
   private Long order;
 
   @Option(
       names = "--symbol",
       paramLabel = "N",
       description =
-          "operations of a symbol (order book); those that name only an order belong to the symbol"
-              + " of the last new order with that id")
+          "Only operations on this symbol (order book). An operation that has only an order id"
+              + " belongs to the symbol of the last new order with that id.")
   private Integer symbol;
 
   private Path journal;
@@ -92,7 +93,7 @@ abstract class RecordTool extends Tool.OfNode {
     refuseIf(
         (order != null || symbol != null) && service != ServiceKind.ORDERBOOK,
         "--order and --symbol need --service orderbook, not " + service.name());
-    refuseIf(from != null && from < 1, "--from " + from + ": a sequence is 1 or more");
+    refuseIf(from != null && from < 1, "--from " + from + ": must be 1 or more");
     refuseIf(from != null && to != null && to < from, "--to " + to + " is below --from " + from);
     refuseIf(since != null && until != null && until < since, "--until is before --since");
     checkOutputs();
@@ -107,7 +108,7 @@ abstract class RecordTool extends Tool.OfNode {
           service == ServiceKind.UNKNOWN,
           "--stream "
               + stream
-              + ": say with --service or --jar whose it is, or give the stream's number");
+              + ": give the service with --service or --jar, or give the stream's number");
       refuseIf(
           !names.contains(stream),
           "--stream " + stream + ": service " + service.name() + " has " + names);
@@ -142,7 +143,7 @@ abstract class RecordTool extends Tool.OfNode {
           journal
               + " begins with record "
               + first
-              + ": older ones were pruned; another node, or an archive (hotpair.retention), may"
+              + ": older records were pruned. Another node or an archive (hotpair.retention) may"
               + " have them";
       if (to != null && to < first) {
         scan.close();
@@ -181,9 +182,7 @@ abstract class RecordTool extends Tool.OfNode {
     }
     if (count == 0) {
       long first = scan.firstSequence();
-      err()
-          .println(
-              "note: none of the records that there are, from " + first + " on, was asked for");
+      err().println("note: no record from " + first + " on matches");
     }
     return count;
   }

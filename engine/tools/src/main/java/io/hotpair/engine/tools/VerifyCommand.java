@@ -47,7 +47,7 @@ final class VerifyCommand extends Tool.OfNode {
     }
     together.finish(lastOutput);
     if (!snapshots.isEmpty()) {
-      lines.print("snapshots whole: " + snapshots.size());
+      lines.print("snapshots intact: " + snapshots.size());
     }
     if (manifest != null) {
       lines.print(BackupListing.summary(directory, manifest));
@@ -80,7 +80,7 @@ final class VerifyCommand extends Tool.OfNode {
       throw new JournalException(what + e.getMessage(), e);
     }
     lines.format(
-        "%swhole: %s, %d epochs, %d segments, %s, node %d of cluster %s",
+        "%sintact: %s, %d epochs, %d segments, %s, node %d of cluster %s",
         what,
         found.range(),
         found.epochs(),
@@ -90,7 +90,7 @@ final class VerifyCommand extends Tool.OfNode {
         found.cluster());
     found.gaps().forEach(gap -> lines.print("note: the backup lacks " + what + "records " + gap));
     if (!found.tail().isEmpty()) {
-      lines.print("note: behind record " + found.lastSequence() + " " + found.tail());
+      lines.print("note: after record " + found.lastSequence() + ", " + found.tail());
     }
     return found;
   }

@@ -67,7 +67,7 @@ class RegisterErrorsTest {
     try (FileChannel channel = FileChannel.open(register, StandardOpenOption.WRITE)) {
       channel.truncate(PAGE_LENGTH + 100);
     }
-    assertRefused(watchdog(), "no valid header", "damaged", "empty hotpair.dir", "nothing is lost");
+    assertRefused(watchdog(), "no valid header", "corrupt", "empty hotpair.dir", "nothing is lost");
   }
 
   @Test

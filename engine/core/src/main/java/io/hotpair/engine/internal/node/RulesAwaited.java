@@ -23,9 +23,9 @@ public record RulesAwaited(RuleVersions next, RuleVersions inForce, long away, l
     List<String> nodes = new ArrayList<>();
     ids(away).forEach(id -> nodes.add("node " + id + " (missing)"));
     ids(older).forEach(id -> nodes.add("node " + id + " (older build)"));
-    return "The upgrade to version "
+    return "The upgrade to rules version "
         + next
-        + " (Hotpair.service) waits for "
+        + " waits for "
         + String.join(", ", nodes)
         + ". Version "
         + inForce

@@ -235,9 +235,9 @@ public final class ReplicatedState implements ServiceContext {
     RuleVersions applicable = new RuleVersions(RULES, service.rulesVersion());
     if (!applicable.covers(next)) {
       throw new IllegalStateException(
-          "the next records need version "
+          "the next records need rules version "
               + next
-              + " (Hotpair.service), but this build supports only up to "
+              + ", but this build supports only up to "
               + applicable
               + "; run the newer build on this node");
     }

@@ -181,8 +181,8 @@ public final class SnapshotStore {
       throw new SnapshotException(
           "snapshot "
               + file.path()
-              + " continues another history than the journal beside it: one of them was put there"
-              + " by hand; let the node begin anew with an empty directory");
+              + " belongs to another history than the journal, so one of them was copied there."
+              + " Start this node with an empty hotpair.dir while the other node serves");
     }
   }
 
