@@ -58,9 +58,9 @@ final class NodeScan extends JournalScan {
         throw new JournalException(
             "the journal "
                 + directory
-                + " was cut to record "
+                + " was truncated to record "
                 + (least - 1)
-                + " while it was read: run this again");
+                + " while it was read. Run this again");
       }
       map = now;
       if (least == Long.MAX_VALUE) {
@@ -130,7 +130,7 @@ final class NodeScan extends JournalScan {
         what
             + " of the journal "
             + directory
-            + " went away: the node cut or pruned it while it was read; run this again");
+            + " was truncated or pruned while it was read. Run this again");
   }
 
   @Override

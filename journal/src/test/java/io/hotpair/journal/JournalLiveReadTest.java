@@ -168,7 +168,7 @@ class JournalLiveReadTest {
   }
 
   private static void assertIsNoDamage(JournalException e) {
-    if (e.getMessage().contains("damaged") || !e.getMessage().matches(".*(cut|truncated).*")) {
+    if (e.getMessage().contains("damaged") || !e.getMessage().contains("truncated")) {
       throw new AssertionError("damage in a whole journal: " + e.getMessage(), e);
     }
   }

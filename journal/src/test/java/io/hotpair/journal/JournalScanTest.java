@@ -195,7 +195,7 @@ class JournalScanTest {
       fixture.append(journal, 2, 100, 5);
       JournalException e =
           assertThrows(JournalException.class, () -> JournalFixture.readEpochs(scan));
-      assertTrue(e.getMessage().contains("cut to record 30"), e.getMessage());
+      assertTrue(e.getMessage().contains("truncated to record 30"), e.getMessage());
     }
   }
 }

@@ -49,7 +49,7 @@ class BadPairTest {
   void shouldSayThatItWasNotStarted() {
     TestPair pair = TestPair.of(TallyService::new);
     assertEquals(
-        "this pair does not run: annotate the field with @RegisterExtension, or call start()",
+        "this pair is not running: annotate the field with @RegisterExtension, or call start()",
         assertThrows(IllegalStateException.class, pair::primary).getMessage());
   }
 }

@@ -2,6 +2,7 @@ package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.ClientStatus.State;
 import io.hotpair.engine.client.NotAppliedException.Reason;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.SessionName;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +123,9 @@ final class AsyncSession {
     try {
       connection = reconnector.poll(nextAttempt, nowNs);
     } catch (CompletionException e) {
-      lastProblem = "CONNECT_FAILED: Requests wait, and the client retries. Cause: " + e.getCause();
+      lastProblem =
+          NoticeCode.CONNECT_FAILED.message(
+              "Requests wait, and the client retries. Cause: " + e.getCause());
     }
   }
 
@@ -285,9 +288,11 @@ final class AsyncSession {
         endWith(
             State.FAILED,
             OperationQueue.UNKNOWN,
-            ("HISTORY_LOST: The cluster has LOST this session's acknowledged operations %s to %s,"
-                    + " for example in a forced promotion. The client has stopped. Reconcile those"
-                    + " operations, then start a new client.")
+            NoticeCode.HISTORY_LOST
+                .message(
+                    "The cluster has LOST this session's acknowledged operations %s to %s, for"
+                        + " example in a forced promotion. The client has stopped. Reconcile those"
+                        + " operations, then start a new client.")
                 .formatted(session.lastApplied() + 1, history.settled()));
         return;
       }
@@ -312,9 +317,9 @@ final class AsyncSession {
       endWith(
           State.CONNECTING,
           OperationQueue.UNKNOWN,
-          "SESSION_LOST: The client has no session and is opening a new one. Requests wait."
-              + " Cause: "
-              + reason);
+          NoticeCode.SESSION_LOST.message(
+              "The client has no session and is opening a new one. Requests wait. Cause: "
+                  + reason));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.events.NoticeCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,10 +78,11 @@ final class Completer {
   }
 
   private static String saturation() {
-    return "CALLBACKS_BLOCKED: "
-        + MAX_BUSY_THREADS
-        + " or more continuations have not returned. New requests are refused until some do. Run"
-        + " slow continuations on an executor of your own, for example with thenApplyAsync.";
+    return NoticeCode.CALLBACKS_BLOCKED.message(
+        MAX_BUSY_THREADS
+            + " or more continuations have not returned. New requests are refused until some do."
+            + " Run slow continuations on an executor of your own, for example with"
+            + " thenApplyAsync.");
   }
 
   /** Queues the completion of an admitted request. */

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import io.hotpair.engine.events.NoticeCode;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -14,14 +15,16 @@ final class Silence {
       " Run 'hotpair status' on the cluster's hosts, and check this client's settings and network.";
 
   static final String NO_PRIMARY =
-      "NO_PRIMARY: No primary has responded for more than 5 seconds. Operations wait, and the"
-          + " client keeps trying."
-          + ACTION;
+      NoticeCode.NO_PRIMARY.message(
+          "No primary has responded for more than 5 seconds. Operations wait, and the client keeps"
+              + " trying."
+              + ACTION);
 
   static final String NO_NODE =
-      "NO_NODE: No node has responded for more than 5 seconds. No outputs arrive, and the"
-          + " subscriber keeps trying."
-          + ACTION;
+      NoticeCode.NO_NODE.message(
+          "No node has responded for more than 5 seconds. No outputs arrive, and the subscriber"
+              + " keeps trying."
+              + ACTION);
 
   private static final long PROBE_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long MAX_POLL_GAP_NS = TimeUnit.SECONDS.toNanos(1);

@@ -5,6 +5,7 @@ import io.hotpair.engine.client.NotAppliedException.Reason;
 import io.hotpair.engine.client.Request.Kind;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.session.SessionName;
 import java.time.Duration;
@@ -221,7 +222,8 @@ final class ThreadedClient implements AsyncClient {
     } catch (Throwable e) {
       errors.onError(e);
       session.stop(
-          State.FAILED, "CLIENT_FAILED: The client has stopped. Start a new one. Cause: " + e);
+          State.FAILED,
+          NoticeCode.CLIENT_FAILED.message("The client has stopped. Start a new one. Cause: " + e));
     } finally {
       shutDown();
     }

@@ -1,6 +1,7 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.client.SubscriberStatus.State;
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.threads.CallbackThreads;
 import io.hotpair.engine.internal.threads.CloseOnce;
@@ -40,8 +41,9 @@ public final class TransactionalSubscriber implements AutoCloseable {
 
   private static final long SINK_BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
   private static final String SINK_BLOCKED =
-      "SINK_BLOCKED: A call of the sink has not returned for more than 10 seconds. No outputs are"
-          + " being committed. Check the store, and give its calls a timeout.";
+      NoticeCode.SINK_BLOCKED.message(
+          "A call of the sink has not returned for more than 10 seconds. No outputs are being"
+              + " committed. Check the store, and give its calls a timeout.");
 
   private final OutputSink sink;
   private final FollowerContext followerContext;
@@ -191,9 +193,10 @@ public final class TransactionalSubscriber implements AutoCloseable {
   private void onFailure(Throwable failure) {
     stopReason = null; // outputs before the stop were not committed; the retry meets it again
     String problem =
-        "SUBSCRIBER_RETRYING: No outputs are being committed. The subscriber retries from the"
-            + " sink's position. Cause: "
-            + failure;
+        NoticeCode.SUBSCRIBER_RETRYING.message(
+            "No outputs are being committed. The subscriber retries from the sink's position."
+                + " Cause: "
+                + failure);
     status =
         new SubscriberStatus(State.RETRYING, status.position(), status.failures() + 1, problem);
     errors.onError(failure);

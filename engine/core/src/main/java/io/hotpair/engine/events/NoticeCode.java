@@ -6,6 +6,9 @@ import org.jspecify.annotations.NullMarked;
  * The stable code of a {@link Notice}, with its runbook. Match on the code: the wording of a notice
  * can change between releases, but a code is never renamed. Later releases may add codes.
  *
+ * <p>Some errors, and the problems that clients and subscribers report in their status, start with
+ * a code in the same way.
+ *
  * <p>The runbooks are published as {@code docs/notices.md}, which is generated from this enum.
  */
 @NullMarked
@@ -369,6 +372,47 @@ public enum NoticeCode {
       "This watchdog's build does not support the cluster's wire protocol version.",
       "This watchdog cannot become active.",
       "Run a build that supports the cluster's version."),
+
+  // Problems in the status of a client or a subscriber
+  CONNECT_FAILED(
+      "A client could not start its media driver or open its connection.",
+      "Requests wait, and the client retries.",
+      "Fix the cause that the text names."),
+  NO_PRIMARY(
+      "No primary has responded to a client for more than 5 seconds.",
+      "Operations wait, and the client keeps trying.",
+      "Check that the watchdog and the nodes are running, and that this host can reach them with"
+          + " the same cluster name, ports and key."),
+  NO_NODE(
+      "No node has responded to a subscriber for more than 5 seconds.",
+      "No outputs arrive, and the subscriber keeps trying.",
+      "Check that the nodes are running, and that this host can reach them with the same cluster"
+          + " name, ports and key."),
+  SESSION_LOST(
+      "A client has lost its session, and is opening a new one.",
+      "Requests wait until the new session is open.",
+      "None, if the client recovers. Otherwise fix the cause that the text names."),
+  HISTORY_LOST(
+      "The cluster no longer has operations that it acknowledged to this client, for example after"
+          + " a forced promotion.",
+      "Those operations are LOST. The client has stopped.",
+      "Reconcile the operations that the text names, then start a new client."),
+  CLIENT_FAILED(
+      "A client's thread has failed.",
+      "The client has stopped.",
+      "Fix the cause that the text names, and start a new client."),
+  CALLBACKS_BLOCKED(
+      "Too many continuations of a client's futures have not returned.",
+      "The client refuses new requests until some of them return.",
+      "Run slow continuations on your own executor, for example with `thenApplyAsync`."),
+  SINK_BLOCKED(
+      "A call of a transactional subscriber's sink has not returned for more than 10 seconds.",
+      "No outputs are being committed.",
+      "Check the sink's store, and give its calls a timeout."),
+  SUBSCRIBER_RETRYING(
+      "A transactional subscriber or its sink has failed.",
+      "No outputs are being committed. The subscriber retries from the sink's position.",
+      "Fix the cause that the text names."),
 
   // Other
   OTHER(

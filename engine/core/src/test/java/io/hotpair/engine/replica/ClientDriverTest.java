@@ -41,7 +41,7 @@ class ClientDriverTest {
         driver.close();
 
         assertEquals(
-            "this ClientDriver was closed: launch another one",
+            "this ClientDriver is closed. Launch another one",
             assertThrows(IllegalStateException.class, () -> HotpairClient.connect(context))
                 .getMessage());
         load.offer(last, 10);

@@ -219,7 +219,7 @@ class UpgradeIT {
     awaitStatus(
         "node-1",
         "The watchdog refuses to register this node, so it does not serve: node 1 (",
-        "and the pair's version is " + VERSION);
+        "but the cluster uses version " + VERSION);
     awaitStatus(WATCHDOG, "'hotpair wire " + NEXT + " --without 1,watchdog-1'");
     String[] wire = {
       "wire", "" + NEXT, "--without", "1,watchdog-1", "--config", settings(WATCHDOG).toString()

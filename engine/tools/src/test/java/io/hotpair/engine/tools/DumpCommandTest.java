@@ -65,7 +65,7 @@ class DumpCommandTest {
     ToolRun none = ToolRun.of("dump", directory, "--from", 11);
     assertEquals(0, none.exitCode());
     assertEquals("", none.out());
-    assertTrue(none.err().startsWith("note: none of the records"), none.err());
+    assertTrue(none.err().startsWith("note: no record from"), none.err());
   }
 
   @Test

@@ -48,7 +48,7 @@ class JournalKillIT {
         journal.prune(recovered - KEPT_RECORDS);
       }
       String verified = ToolRun.fine("verify", directory);
-      assertTrue(verified.startsWith("whole: ") || recovered == 0, verified);
+      assertTrue(verified.startsWith("intact: ") || recovered == 0, verified);
       assertTrue(recovered == 0 || verified.contains("to " + recovered + ")"), verified);
       assertEquals(recovered, told.last());
     }

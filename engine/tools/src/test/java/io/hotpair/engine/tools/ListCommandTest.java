@@ -32,7 +32,7 @@ class ListCommandTest {
     assertEquals(3, lines.size());
     assertTrue(lines.get(0).startsWith("segment"), lines.get(0));
     assertTrue(
-        lines.get(1).matches("00000001-e0-s1 +1 +1 +4 +4 +6 .*00:00:00.004Z +cut behind 4"),
+        lines.get(1).matches("00000001-e0-s1 +1 +1 +4 +4 +6 .*00:00:00.004Z +truncated after 4"),
         lines.get(1));
     assertTrue(lines.get(2).matches("00000002-e1-s5 +2 +5 +6 +2 +0 .*"), lines.get(2));
   }

@@ -29,7 +29,7 @@ class LiveJournalTest {
       begun.await();
       int rounds = 0;
       do {
-        assertTrue(ToolRun.fine("verify", temp).startsWith("whole: "));
+        assertTrue(ToolRun.fine("verify", temp).startsWith("intact: "));
         ToolRun.fine("stat", temp);
         ToolRun.fine("ls", temp);
         ToolRun.fine("dump", temp, "--to", 50);

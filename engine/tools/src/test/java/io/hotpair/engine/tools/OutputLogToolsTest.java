@@ -78,7 +78,7 @@ class OutputLogToolsTest {
     assertTrue(ToolRun.fine("ls", directory).contains("in " + outputs));
     assertEquals(2, ToolRun.fine("ls", outputs).lines().count());
     String verified = ToolRun.fine("verify", outputs);
-    assertTrue(verified.startsWith("whole: " + count + " records"), verified);
+    assertTrue(verified.startsWith("intact: " + count + " records"), verified);
     assertTrue(verified.contains(" 2 epochs"), verified);
     String statistics = ToolRun.fine("stat", outputs);
     assertTrue(statistics.contains("owner     9 "), statistics);
@@ -95,7 +95,7 @@ class OutputLogToolsTest {
         ToolRun.fine("dump", directory, "--stream", "trades"));
     assertEquals(2, ToolRun.fine("dump", directory, "--stream", 1).lines().count());
     String verified = ToolRun.fine("verify", directory);
-    assertTrue(verified.contains("\noutputs whole: " + dump().size() + " records"), verified);
+    assertTrue(verified.contains("\noutputs intact: " + dump().size() + " records"), verified);
     ToolRun.damage(outputs, 8);
     ToolRun.failing(1, List.of("outputs DAMAGED after "), "verify", directory);
   }
@@ -129,7 +129,10 @@ class OutputLogToolsTest {
       maker.journal().append(record, 0, writer.length());
     }
     ToolRun.failing(
-        1, List.of("record " + sequence, "is output 4", "in its stream is 2"), "verify", outputs);
+        1,
+        List.of("record " + sequence, "is output 4", "previous output of its stream is 2"),
+        "verify",
+        outputs);
   }
 
   @Test

@@ -20,7 +20,7 @@ class VerifyCommandTest {
   void shouldSayWhatAWholeJournalHolds() {
     String text = ToolRun.fine("verify", Journals.small(temp));
     assertTrue(
-        text.startsWith("whole: 10 records (sequences 1 to 10), 2 epochs, 1 segments"), text);
+        text.startsWith("intact: 10 records (sequences 1 to 10), 2 epochs, 1 segments"), text);
     assertTrue(text.contains("node 0 of cluster test"), text);
   }
 
@@ -33,7 +33,7 @@ class VerifyCommandTest {
   @Test
   void shouldFindAnEmptyJournalWhole() {
     JournalMaker.open(temp, 0).close();
-    assertTrue(ToolRun.fine("verify", temp).startsWith("whole: no records, 0 epochs"));
+    assertTrue(ToolRun.fine("verify", temp).startsWith("intact: no records, 0 epochs"));
   }
 
   @Test
@@ -73,7 +73,8 @@ class VerifyCommandTest {
     try (JournalMaker maker = JournalMaker.open(temp, 0)) {
       maker.epoch().epoch().epochAfter(1);
     }
-    ToolRun.failing(1, List.of("record 3", "begins epoch 3 after 1", "is of 2"), "verify", temp);
+    ToolRun.failing(
+        1, List.of("record 3", "begins epoch 3 after 1", "has epoch 2"), "verify", temp);
   }
 
   @Test

@@ -169,7 +169,7 @@ public final class SnapshotStore {
               + firstSequence
               + ", and "
               + directory
-              + " has no whole snapshot of the records before it",
+              + " has no intact snapshot of the records before it",
           null);
     }
     return null;

@@ -46,7 +46,7 @@ class RealTimeOrderTest {
     assertEquals(
         Optional.of(
             "operation 1 of session 2 (record 11) was offered after the answer to operation 1 of"
-                + " session 1 (record 12) was heard"),
+                + " session 1 (record 12) was received"),
         violation());
   }
 

@@ -17,18 +17,19 @@ public record WireVersions(int oldest, int newest) {
     }
     String wayOut =
         oldest > pairVersion
-            ? "start a build there that speaks "
+            ? "Run a build there that supports version "
                 + pairVersion
-                + ", and this one once the pair's version is "
+                + ", and return to this build once the cluster uses version "
                 + oldest
-                + "; 'hotpair status' on the deciding watchdog's host says what that waits for"
-            : "start a build there that speaks " + pairVersion;
+                + ". 'hotpair status' on the active watchdog's host shows what that upgrade waits"
+                + " for"
+            : "Run a build there that supports version " + pairVersion;
     return process
-        + " speaks "
+        + " supports "
         + this
-        + ", and the pair's version is "
+        + ", but the cluster uses version "
         + pairVersion
-        + ": "
+        + ". "
         + wayOut;
   }
 
@@ -36,6 +37,6 @@ public record WireVersions(int oldest, int newest) {
   public String toString() {
     return (oldest == newest ? "version " : "versions " + oldest + " to ")
         + newest
-        + " of the wire";
+        + " of the wire protocol";
   }
 }

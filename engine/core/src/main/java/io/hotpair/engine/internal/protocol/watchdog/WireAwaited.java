@@ -35,7 +35,7 @@ public record WireAwaited(int version, int next, long away, long older) {
             next, String.join(", ", processes()), version)
         + (away == 0
             ? ""
-            : " If the absent processes are gone for good, run '" + command + "' on this host.");
+            : " If the absent processes are permanently lost, run '" + command + "' on this host.");
   }
 
   private static IntStream speakers(long set) {

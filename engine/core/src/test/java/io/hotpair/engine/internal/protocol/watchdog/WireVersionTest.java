@@ -138,7 +138,8 @@ class WireVersionTest {
     assertTrue(early.refusal.startsWith("node 1 ("), early.refusal);
     assertTrue(
         early.refusal.contains(
-            "speaks versions 5 to 6 of the wire, and the pair's version is 4: start a build there that speaks 4"),
+            "supports versions 5 to 6 of the wire protocol, but the cluster uses version 4. Run a"
+                + " build there that supports version 4"),
         early.refusal);
     replace(0, FIVE);
     raise(5, 1L << 1);
