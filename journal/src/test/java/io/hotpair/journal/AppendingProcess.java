@@ -2,15 +2,15 @@ package io.hotpair.journal;
 
 import java.nio.file.Path;
 
-/** A process of its own that appends until it is killed, or until it halts itself. */
+/** A separate process that appends until it is killed or halts itself. */
 final class AppendingProcess {
   private AppendingProcess() {}
 
   /**
-   * Appends records and prints how far it got.
+   * Appends records and prints its progress.
    *
-   * @param args directory, epoch, and after how many records to halt from another thread (0:
-   *     never).
+   * @param args the directory, the epoch, and the number of records after which another thread
+   *     halts the process (0 for never).
    */
   public static void main(String[] args) {
     long epoch = Long.parseLong(args[1]);

@@ -261,7 +261,7 @@ class ChronicleJournalTest {
                 RecordFlyweight record = new RecordFlyweight();
                 long seen = 0;
                 while (seen < count) {
-                  // What append returned for must be there: lastSequence() says so.
+                  // Every record up to lastSequence() must be readable.
                   long last = journal.lastSequence();
                   while (seen < last) {
                     assertTrue(cursor.next());
@@ -360,7 +360,7 @@ class ChronicleJournalTest {
   @Test
   void shouldBecomeAnotherNodesUntilItHasTakenPart() {
     open().close();
-    Membership.open(directory).keep(7, 8, 0); // it was let in, and no more
+    Membership.open(directory).keep(7, 8, 0); // registered, but no view installed
     ChronicleJournal.open(JournalFixture.context(directory).nodeId(2)).close();
     assertEquals(0, Membership.open(directory).clusterId());
     Membership.open(directory).keep(7, 8, 1);
@@ -379,7 +379,7 @@ class ChronicleJournalTest {
     try (ChronicleJournal journal = open()) {
       assertEquals(1, journal.incarnation());
     }
-    // As a release left it that took the number from the clock.
+    // An earlier release took this number from the clock.
     Files.writeString(directory.resolve("INCARNATION"), "1797774239508\n");
     try (ChronicleJournal journal = open()) {
       assertEquals(1797774239509L, journal.incarnation());
@@ -433,7 +433,7 @@ class ChronicleJournalTest {
         }
         perRecord = (threads.getCurrentThreadAllocatedBytes() - before) / 10_000;
       }
-      // Growing the file, once in some thousand records, allocates a little.
+      // Growing the file allocates a little, but only once in several thousand records.
       assertEquals(0, perRecord);
     }
   }

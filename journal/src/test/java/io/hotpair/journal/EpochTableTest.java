@@ -53,9 +53,8 @@ class EpochTableTest {
 
   @Test
   void shouldFindTheCommonPrefixAsKip101Does() {
-    // A follower that missed epoch 3 holds epochs 1 and 2; its last epoch is 2, its last sequence
-    // 14.
-    // The leader has no epoch 2: the two agree up to the end of epoch 1 at most.
+    // A replica that missed epoch 3 has epochs 1 and 2, and ends at record 14. The primary has no
+    // epoch 2, so the journals agree at most up to the end of epoch 1.
     records(1, 1, 10);
     records(3, 11, 30);
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes that end abruptly in the middle of appending. */
+/** Tests real processes that crash while appending. */
 class JournalCrashIT {
   @TempDir Path directory;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a crash, a loss of power or a bad disk leaves, made by hand. */
+/** Tests files that were modified to simulate a crash, a power failure or a bad disk. */
 class JournalDamageTest {
   private static final int RECORDS = 500;
 
@@ -21,7 +21,9 @@ class JournalDamageTest {
 
   @TempDir Path temp;
 
-  /** The directory of a journal whose process ended abruptly, as its host's memory has it. */
+  /**
+   * Returns a copy of an open journal, which is what a crashed process leaves in the page cache.
+   */
   private Path crashed() throws IOException {
     Path live = temp.resolve("live");
     try (ChronicleJournal journal = JournalFixture.open(live)) {

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Makes of a journal's files what a crash, a loss of power or a bad disk leaves. */
+/** Modifies a journal's files to simulate a crash, a power failure or a bad disk. */
 final class JournalFiles {
   private JournalFiles() {}
 
-  /** The directories of the segments that have a name, in order. */
+  /** Returns the segment directories in order, excluding temporary directories. */
   static List<Path> segments(Path journal) throws IOException {
     return DurableFiles.list(journal.resolve(SegmentStore.DIRECTORY_NAME)).stream()
         .filter(entry -> SegmentId.parse(entry.getFileName().toString()) != null)
@@ -21,8 +21,8 @@ final class JournalFiles {
   }
 
   /**
-   * Copies a directory: of a journal in use, what a process that is killed leaves. Files that are
-   * there already stay.
+   * Copies a directory without overwriting existing files. A copy of an open journal simulates a
+   * killed process.
    */
   static Path copy(Path from, Path to) throws IOException {
     try (Stream<Path> paths = Files.walk(from)) {
@@ -36,7 +36,7 @@ final class JournalFiles {
     return to;
   }
 
-  /** Where the entry of a record begins in its segment's data file. */
+  /** Returns the position of a record's entry in its segment's data file. */
   static long positionOf(Path segment, long sequence) throws IOException {
     long first = SegmentId.parse(segment.getFileName().toString()).firstSequence();
     try (SegmentScanner scanner = new SegmentScanner(SegmentQueues.dataFile(segment), first)) {
@@ -48,7 +48,7 @@ final class JournalFiles {
     }
   }
 
-  /** Flips a bit of the byte so far behind the beginning of a record's entry. */
+  /** Flips one bit at the given offset in a record's entry. */
   static void flip(Path segment, long sequence, int offset) throws IOException {
     long position = positionOf(segment, sequence) + offset;
     try (RandomAccessFile file = open(segment)) {
@@ -70,7 +70,7 @@ final class JournalFiles {
     return new RandomAccessFile(SegmentQueues.dataFile(segment).toFile(), "rw");
   }
 
-  /** As if the host had started again since the journal was written. */
+  /** Simulates a reboot since the journal was written. */
   static void pretendRestartOfHost(Path journal) throws IOException {
     for (Path segment : segments(journal)) {
       Path header = segment.resolve(SegmentHeader.FILE_NAME);

@@ -10,7 +10,10 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Small journals for the tests: records whose payload follows from their epoch and sequence. */
+/**
+ * Builds small journals for tests. Each record's payload is derived from its epoch and sequence
+ * number.
+ */
 final class JournalFixture {
   static final int BLOCK_BYTES = 256 << 10;
 
@@ -30,7 +33,7 @@ final class JournalFixture {
     return ChronicleJournal.open(context(directory));
   }
 
-  /** The segments of a directory as an owner has them who keeps no disk free. */
+  /** Opens the segments of a directory for writing, without a free-space reserve. */
   static WritableSegments segments(Path directory, int blockBytes) throws IOException {
     SegmentStore store = new SegmentStore(directory);
     store.prepare();
@@ -43,7 +46,7 @@ final class JournalFixture {
         new WriteErrors(directory));
   }
 
-  /** Where a segment of a directory is. */
+  /** Returns the path of a segment in a journal directory. */
   static Path path(Path directory, SegmentId segment) {
     return new SegmentStore(directory).path(segment);
   }
@@ -79,7 +82,7 @@ final class JournalFixture {
     return (byte) (epoch * 31 + sequence * 7 + index);
   }
 
-  /** The epochs of the records from a sequence to the end, whose payloads are checked. */
+  /** Reads a cursor to the end, verifies each payload, and returns the epochs of the records. */
   static List<Long> readEpochs(JournalCursor cursor) {
     List<Long> epochs = new ArrayList<>();
     RecordFlyweight record = new RecordFlyweight();

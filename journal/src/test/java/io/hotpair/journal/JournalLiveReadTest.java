@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tools that read a journal which its owner changes as fast as it can never find damage. */
+/** Readers must never report corruption in a journal that is being changed at full speed. */
 class JournalLiveReadTest {
   private static final int RECORDS = 100_000;
   private static final int ROUNDS = 400;
@@ -135,7 +135,7 @@ class JournalLiveReadTest {
     }
     try (JournalScan scan = JournalScan.open(directory)) {
       while (scan.next()) {
-        // verified as it goes
+        // next() verifies each record
       }
       assertTrue(scan.sequence() >= last, scan.sequence() + " < " + last);
       last = scan.sequence();
@@ -150,7 +150,7 @@ class JournalLiveReadTest {
       JournalReader reader = JournalReader.open(directory);
       try (JournalCursor cursor = reader.cursor(reader.firstSequence())) {
         while (cursor.next()) {
-          // verified as it goes
+          // next() verifies each record
         }
       }
     } catch (JournalException e) {
@@ -158,7 +158,7 @@ class JournalLiveReadTest {
     }
     try (JournalScan scan = JournalScan.open(directory)) {
       while (scan.next()) {
-        // verified as it goes
+        // next() verifies each record
       }
     } catch (JournalException e) {
       assertIsNoDamage(e);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Journals whose files were named where people count with other digits than 0 to 9. */
+/** Tests journals whose files were named under a locale with non-ASCII digits. */
 class JournalLocaleTest {
   private static final String ARABIC_DIGITS = "\u0660\u0661\u0662\u0663\u0664\u0665\u0666";
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random appends, cuts, forces and openings, compared with a list. */
+/** Compares random appends, truncations, fsyncs and reopens with an in-memory list. */
 @Tag("slow")
 class JournalModelTest {
   private static final int STEPS = 250;

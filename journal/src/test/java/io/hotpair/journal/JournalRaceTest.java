@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cursors on other threads while the owner appends, cuts and begins segments. */
+/** Runs cursors on other threads while the owner thread appends, truncates and rolls. */
 class JournalRaceTest {
   private static final int ROUNDS = 150;
 
@@ -96,7 +96,7 @@ class JournalRaceTest {
     return JournalFixture.path(directory, segments.map().last());
   }
 
-  /** To record 5, and one more. */
+  /** Truncates to record 5, and appends one more record. */
   private static void cutAndGoOn(WritableSegments segments, EpochTable epochs) {
     epochs.cut(5);
     try {
@@ -122,7 +122,7 @@ class JournalRaceTest {
     }
   }
 
-  /** Reads to the end, again from another cursor after each cut, until the owner is done. */
+  /** Reads until the owner thread has finished, and opens a new cursor after each truncation. */
   private long follow(ChronicleJournal journal) {
     long read = 0;
     boolean last;
@@ -132,7 +132,7 @@ class JournalRaceTest {
       try (JournalCursor cursor = journal.cursor(from)) {
         read += readOn(cursor, from);
       } catch (IllegalArgumentException e) {
-        // cut between the look at the last sequence and the opening
+        // The journal was truncated before the cursor was opened.
       } catch (JournalException e) {
         assertTrue(e.getMessage().contains("was truncated"), e.toString());
       }

@@ -167,7 +167,7 @@ class JournalRetentionTest {
     }
   }
 
-  /** Each step that a crash may leave behind is made by hand: old segments still there. */
+  /** Simulates a crash at each step by restoring the old segments. */
   @Test
   void shouldKeepOldSegmentsVoidWhenAResetOrTheStartAfterItWasCutShort() throws IOException {
     Path node = directory.resolve("node");

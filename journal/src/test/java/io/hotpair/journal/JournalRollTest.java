@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Segments that were made ahead of their time, and the forcing that is left to another thread. */
+/** Tests rolls to spare segments, and the fsyncs that are deferred to the maintenance thread. */
 class JournalRollTest {
   @TempDir Path temp;
   private final JournalFixture fixture = new JournalFixture();
@@ -230,7 +230,8 @@ class JournalRollTest {
       fixture.append(journal, 1, 10, 180);
       journal.cut(95);
       fixture.append(journal, 2, 10, 300);
-      // Segments: from 1, from 101 (void: it was cut), from 96, ...; those up to 195 go.
+      // The segments start at 1, 101 (superseded by the truncation), 96 and so on. Those that end
+      // by 195 are pruned.
       journal.prune(195);
       assertEquals(196, journal.firstSequence());
       JournalReader reader = JournalReader.open(directory);

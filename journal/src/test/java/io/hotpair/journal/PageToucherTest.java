@@ -18,12 +18,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Linux says about the pages of a real segment, in this process's page tables. */
+/** Inspects this process's Linux page tables for the pages of a real segment. */
 class PageToucherTest {
   private static final int BLOCK_BYTES = 64 << 20;
   private static final int PAGE_BYTES = MemoryAdvice.PAGE_BYTES;
 
-  /** How many pages are ready at the least. */
+  /** The minimum number of pre-faulted pages. */
   private static final int PAGES = (64 << 10) / PAGE_BYTES;
 
   private static final Path PAGES_OF_SELF = Path.of("/proc/self/pagemap");
@@ -146,7 +146,7 @@ class PageToucherTest {
     assertEquals(end, Long.parseLong(range.split("-", 2)[1], 16), range);
   }
 
-  /** Whether the pages from an address on are in the page tables. */
+  /** Returns whether the pages starting at an address are present in the page tables. */
   private static boolean areReady(long address) throws IOException {
     try (RandomAccessFile pages = new RandomAccessFile(PAGES_OF_SELF.toFile(), "r")) {
       byte[] entry = new byte[Long.BYTES];
@@ -154,7 +154,7 @@ class PageToucherTest {
         pages.seek((address / PAGE_BYTES + i) * Long.BYTES);
         pages.readFully(entry);
         if (entry[Long.BYTES - 1] >= 0) {
-          return false; // the highest bit says that the page is present
+          return false; // the highest bit is set for a present page
         }
       }
       return true;
@@ -167,7 +167,7 @@ class PageToucherTest {
     return List.of(line.split(" ", -1));
   }
 
-  /** All lines about the mapping that an address is in. */
+  /** Returns the smaps lines of the mapping that contains an address. */
   private static List<String> mapping(long address) throws IOException {
     List<String> lines = Files.readAllLines(MAPPINGS);
     int first =

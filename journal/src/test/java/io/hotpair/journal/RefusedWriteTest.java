@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A disk refuses some of what was appended, for a moment. Needs root and loop devices: elsewhere it
- * is skipped.
+ * Tests a disk that temporarily fails writes. The tests require root and loop devices, and are
+ * skipped without them.
  */
 class RefusedWriteTest {
   private static final int RECORDS = 900;
@@ -87,7 +87,7 @@ class RefusedWriteTest {
     try (WritableSegments killed = JournalFixture.segments(directory, JournalFixture.BLOCK_BYTES)) {
       killed.begin(new EpochTable(), 0);
       append(killed, 1, 10);
-      disk.write(); // what the file system keeps of the file has its place now
+      disk.write(); // allocates the blocks for the file's metadata
       append(killed, 11, RECORDS);
       disk.refuse();
     }
@@ -120,10 +120,13 @@ class RefusedWriteTest {
     assertTrue(why.contains("remount the file system"), why);
   }
 
-  /** The disk may have a place for the first pieces. */
+  /**
+   * Writes every full chunk. The first chunks may succeed, because their blocks are already
+   * allocated.
+   */
   private static void writeAll(WriteBehind writer) {
     while (writer.doWork() > 0) {
-      // the next one
+      // continue with the next chunk
     }
   }
 

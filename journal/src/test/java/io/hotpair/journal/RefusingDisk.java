@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A disk that refuses what is new to it, and takes it again, at a word: a file system within a
- * sparse file in a memory that has no room. As with a real one, the system tells of a refusal once
- * and keeps what was refused in memory as if it were written.
+ * A disk that fails writes to new blocks on demand. It is a file system in a sparse file on a
+ * tmpfs, and writes fail while the tmpfs is full. As with a real disk, the kernel reports the
+ * failure once, and keeps the page cached as if it had been written.
  */
 final class RefusingDisk implements AutoCloseable {
   private static final long MEMORY_BYTES = 48 << 20;
@@ -30,7 +30,7 @@ final class RefusingDisk implements AutoCloseable {
     directory = memory.resolve("disk");
   }
 
-  /** Makes one, if that is allowed here (Linux, root). */
+  /** Mounts a disk. Returns empty if that is not possible, because it requires Linux and root. */
   static Optional<RefusingDisk> mount(Path memory) throws IOException {
     Files.createDirectories(memory);
     if (!isDone(
@@ -57,12 +57,12 @@ final class RefusingDisk implements AutoCloseable {
         FileChannel.open(image, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       file.write(ByteBuffer.allocate(1), DISK_BYTES - 1);
     }
-    // Without a journal of its own, whose writes would be refused as well and end it for good.
+    // Disable the ext4 journal. Its writes would fail too, and break the file system permanently.
     return isDone("mkfs.ext4", "-q", "-F", "-O", "^has_journal", image.toString());
   }
 
   private boolean mountImage() {
-    // Without dioread_lock some kernels let nobody read what was refused until the next mount.
+    // Without dioread_lock, some kernels fail reads of the affected range until the next mount.
     return isDone(
         "mount", "-o", "loop,errors=continue,dioread_lock", image.toString(), directory.toString());
   }
@@ -71,7 +71,7 @@ final class RefusingDisk implements AutoCloseable {
     return directory;
   }
 
-  /** Takes nothing more for which it has no place yet. */
+  /** Starts failing writes to unallocated blocks. */
   void refuse() throws IOException {
     try (FileChannel ballast =
         FileChannel.open(
@@ -87,17 +87,20 @@ final class RefusingDisk implements AutoCloseable {
     }
   }
 
-  /** Takes all again. */
+  /** Stops failing writes. */
   void accept() throws IOException {
     Files.delete(memory.resolve("ballast"));
   }
 
-  /** Has the system write all that it has in memory, as it does now and then, and tell nobody. */
+  /**
+   * Triggers writeback of all dirty pages and ignores errors, as the kernel's periodic writeback
+   * does.
+   */
   void write() {
     isDone("sync", "-f", directory.toString());
   }
 
-  /** As a host that is started anew: what is read from now on is what the disk has. */
+  /** Simulates a reboot, so that later reads return what the disk holds. */
   void restart() {
     if (!isDone("umount", directory.toString()) || !mountImage()) {
       throw new IllegalStateException(directory + " cannot be mounted again");
@@ -106,7 +109,7 @@ final class RefusingDisk implements AutoCloseable {
 
   @Override
   public void close() {
-    // Lazily: a test that failed may have files open.
+    // Unmount lazily, because a failed test may have left files open.
     if (!isDone("umount", "-l", directory.toString())
         || !isDone("umount", "-l", memory.toString())) {
       throw new IllegalStateException(memory + " cannot be unmounted");
@@ -122,7 +125,7 @@ final class RefusingDisk implements AutoCloseable {
               .start();
       return process.waitFor(30, TimeUnit.SECONDS) && process.exitValue() == 0;
     } catch (IOException e) {
-      return false; // there is no such command
+      return false; // the command is not installed
     } catch (InterruptedException e) {
       throw new UncheckedIOException(new IOException("interrupted", e));
     }

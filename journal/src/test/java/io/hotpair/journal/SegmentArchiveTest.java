@@ -74,7 +74,7 @@ class SegmentArchiveTest {
       snapshot.restoreEnd(100);
       journal.resetTo(snapshot);
     }
-    // The restart replaces the empty base segment by an ordinary one.
+    // The restart replaces the empty base segment with an ordinary segment.
     try (ChronicleJournal journal = open("a", 1, archive)) {
       fixture.append(journal, 1, 10, 11);
       journal.prune(110);

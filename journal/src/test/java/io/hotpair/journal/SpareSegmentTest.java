@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the owner leaves to the thread that maintains: it opens no file, and closes none. */
+/** The owner thread leaves opening and closing files to the maintenance thread. */
 class SpareSegmentTest {
   private static final Path OPEN_FILES = Path.of("/proc/self/fd");
 
@@ -39,7 +39,7 @@ class SpareSegmentTest {
     return ChronicleJournal.open(JournalFixture.context(temp).segmentMaxRecords(100));
   }
 
-  /** This process's open files below a segment's directory, by the numbers that it has for them. */
+  /** Returns this process's file descriptors for files in a segment's directory. */
   private List<String> openFiles(String segment) throws IOException {
     String parent = temp.toRealPath().resolve("segments").resolve(segment).toString();
     List<String> found = new ArrayList<>();

@@ -19,7 +19,7 @@ class WriteBehindTest {
   private static final long DISTANCE_BYTES = 384 << 10;
   private static final Path MAPPINGS = Path.of("/proc/self/smaps");
 
-  /** What the file's own bookkeeping takes. */
+  /** An allowance for the file's own headers and indexes. */
   private static final long OTHER_BYTES = 256 << 10;
 
   @TempDir private Path directory;
@@ -139,7 +139,7 @@ class WriteBehindTest {
     }
   }
 
-  /** Of the segment's data file, in this process's mapping of it. */
+  /** Returns the dirty bytes in this process's mapping of the segment's data file. */
   private static long dirtyBytes() throws IOException {
     long kib = 0;
     boolean isData = false;

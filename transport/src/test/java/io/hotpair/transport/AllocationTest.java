@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class AllocationTest {
   /**
-   * Few enough for one term of answers in all attempts: where the next begins an offer is refused,
-   * if no driver turns.
+   * Small enough that the answers of all attempts fit in one term. At a term boundary, an offer
+   * would be refused because no driver is running.
    */
   private static final int ROUNDS = 24;
 

@@ -19,15 +19,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shared memory as containers have it. Needs root to make some: elsewhere it is skipped. */
+/**
+ * Tests with a small shared memory file system, as in a container. Mounting it requires root, so
+ * the tests are skipped for other users.
+ */
 class BufferNeedTest {
-  /** The other node's control, acks, records and catch-up; the watchdog's control; a client's. */
+  /**
+   * The other node's control, ack, record and catch-up streams, the watchdog's control stream, and
+   * one client's ingress.
+   */
   private static final int NODE_IMAGES = 6;
 
   private static final int WATCHDOG_IMAGES = 4;
   private static final long SPARE_BYTES = 4 << 20;
 
-  /** With the operations of the defaults. */
+  /** A topology with the default maximum operation length. */
   private static final Topology TOPOLOGY =
       Topology.builder(Topology.Mode.MULTICAST)
           .node(0, "127.0.0.1")
@@ -157,7 +163,7 @@ class BufferNeedTest {
     return Path.of(driver.directory()).resolve("images").toFile().list().length;
   }
 
-  /** The files are sparse: their lengths are what they take once they have been written through. */
+  /** The files are sparse, so their lengths give the memory that they use once fully written. */
   private static void assertIsNeeded(BufferNeed need, MediaDriverLauncher driver)
       throws IOException {
     long length = 0;

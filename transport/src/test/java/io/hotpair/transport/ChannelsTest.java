@@ -73,7 +73,7 @@ class ChannelsTest {
     }
   }
 
-  /** Else Aeron refuses the stream where it is received, and nobody hears it. */
+  /** Otherwise the receiving driver would refuse the stream. */
   @ParameterizedTest
   @ValueSource(
       ints = {
@@ -108,7 +108,7 @@ class ChannelsTest {
     all.add(channels.observerPublication(2));
     for (StreamKind kind : List.of(StreamKind.CONTROL, StreamKind.RECORDS, StreamKind.CATCH_UP)) {
       all.add(channels.publication(kind, 0));
-      all.addAll(channels.subscriptions(kind, 0)); // they report to the sender, over the group, too
+      all.addAll(channels.subscriptions(kind, 0)); // receivers also send to the group
     }
     for (ChannelSpec spec : all) {
       assertEquals(ttl, ChannelUri.parse(spec.channel()).get("ttl"), spec.purpose());
@@ -152,7 +152,7 @@ class ChannelsTest {
     assertEquals("none", nakDelay(channels.subscriptions(StreamKind.RECORDS, 0).get(0)));
   }
 
-  /** Aeron can look a name up again; an address stays what it is. */
+  /** Aeron can resolve a name again, but cannot update a fixed address. */
   @Test
   void shouldSendToHostsByTheirNames() {
     Channels channels =

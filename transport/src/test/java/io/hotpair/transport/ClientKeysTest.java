@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Clients with keys of their own: what they may say, and what not. */
+/** Tests what clients with their own keys are authorized to send. */
 class ClientKeysTest {
   private static final int INGRESS = StreamKind.INGRESS.streamId();
   private static final WireKey PAIR = DatagramSealTest.key(1);

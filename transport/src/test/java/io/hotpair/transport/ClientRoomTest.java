@@ -11,13 +11,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A node's media driver has no counter left when another client comes. */
+/** Tests a new client that arrives when the node's media driver has no counters left. */
 @Tag("slow")
 class ClientRoomTest {
   private static final int TYPE_ID = 2_000;
   private static final int CLIENTS = 8;
 
-  /** Too few for a stream to a client, and fewer than the other nodes may need. */
+  /** Too few counters for a stream to a client, and fewer than the reserve for other nodes. */
   private static final int LEFT = 5;
 
   private final UnsafeBuffer nothing = new UnsafeBuffer(new byte[0]);
@@ -79,7 +79,7 @@ class ClientRoomTest {
     return node.ingress.contains("alive " + sessionId);
   }
 
-  /** Takes the driver's counters, but for a few. */
+  /** Allocates all but a few of the driver's counters. */
   private static void take(Group group, TestNode node, Aeron others) {
     for (int i = free(node) - LEFT; i > 0; i--) {
       others.asyncAddCounter(TYPE_ID, "taken");

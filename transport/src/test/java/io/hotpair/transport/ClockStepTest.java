@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The system's clock is set while a media driver and its client look at each other's times. */
+/** Steps the system clock while a media driver and its client check each other's heartbeats. */
 @Tag("slow")
 class ClockStepTest {
   private static final long STEP_MS = TimeUnit.HOURS.toMillis(2);
 
-  /** Some of the looks at each other that are due in that time. */
+  /** Long enough for several liveness checks. */
   private static final long AFTERWARDS_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
   @TempDir private Path base;
@@ -92,7 +92,7 @@ class ClockStepTest {
                 .threadingMode(ThreadingMode.INVOKER));
     MediaDriverContext context = context().externalDirectory(base.resolve("external"));
     Thread driving = new Thread(this::driveUntilInterrupted);
-    driving.start(); // for as long as the client waits for it
+    driving.start(); // the launch blocks until the driver responds
     try {
       user = MediaDriverLauncher.launch(context);
     } finally {
@@ -119,10 +119,7 @@ class ClockStepTest {
     }
   }
 
-  /**
-   * Where the file system knows no locks, only its beats tell that a driver in another container
-   * lives.
-   */
+  /** Without file locks, only the heartbeat shows that a driver in another container is alive. */
   @Test
   void shouldLeaveADriverInPlaceWhoseBeatsAreOfAnotherTime() {
     String prefix = "hotpair-" + System.getProperty("user.name", "unknown") + "-clock-step-";

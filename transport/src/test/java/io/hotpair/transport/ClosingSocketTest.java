@@ -9,11 +9,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.Test;
 
-/** A media driver with threads of its own closes sockets later than it is told to. */
+/** Tests a media driver with its own threads, which closes sockets asynchronously. */
 class ClosingSocketTest {
   private final ReentrantLock receiving = new ReentrantLock();
 
-  /** The driver's receiver has no turn, and closes nothing, while somebody else holds the lock. */
+  /**
+   * Blocks the driver's receiver thread while the test holds the lock, so that it closes no
+   * sockets.
+   */
   private final class Lockable implements IdleStrategy {
     @Override
     public void idle(int workCount) {
@@ -42,7 +45,8 @@ class ClosingSocketTest {
         group.await("the receiver has no turn", receiving::hasQueuedThreads);
         node.transport.hearClients(false);
         node.transport.hearClients(true);
-        // Answered after the node's request, which was refused for the same reason.
+        // The driver handles this request after the node's request, and refuses both for the same
+        // reason.
         RegistrationException refusal =
             assertThrows(
                 RegistrationException.class,

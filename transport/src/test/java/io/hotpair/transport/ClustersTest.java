@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two clusters on the same groups, ports and streams. */
+/** Tests two clusters that share multicast groups, ports and stream ids. */
 class ClustersTest {
   private static final long RED = 0x5ED;
   private static final long BLUE = 0xB10E;

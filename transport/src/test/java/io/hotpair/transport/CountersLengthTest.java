@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An embedded driver touches all room for counters at its start: what it really has. */
+/**
+ * Checks the actual size of the counters buffer, because an embedded driver touches all of it at
+ * startup.
+ */
 class CountersLengthTest {
   @Test
   void shouldHaveRoomFor8192CountersAndNoMore() {

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many clients send to one socket: a turn of the driver must read more than one datagram of it. */
+/**
+ * When many clients send to one socket, the driver must read several datagrams in each duty cycle.
+ */
 class CrowdedSocketTest {
   private static final int CLIENTS = 40;
   private static final int STREAM_ID = 10;
@@ -54,7 +56,7 @@ class CrowdedSocketTest {
       receiver.invoke();
     }
     for (int i = 0; i < CLIENTS; i++) {
-      receiver.invoke(); // what a slow machine has let wait; nothing is sent meanwhile
+      receiver.invoke(); // drain the backlog of a slow machine
     }
   }
 
@@ -77,7 +79,7 @@ class CrowdedSocketTest {
   void shouldHearAllClientsInOneTurn() {
     UnsafeBuffer operation = new UnsafeBuffer(new byte[100]);
     clients.forEach(client -> assertTrue(client.offer(operation) > 0));
-    sender.invoke(); // a datagram for each
+    sender.invoke(); // one datagram for each client
     receiver.invoke();
     assertEquals(CLIENTS, subscription.poll((buffer, offset, length, header) -> {}, 2 * CLIENTS));
   }
@@ -101,7 +103,7 @@ class CrowdedSocketTest {
 
   @Test
   void shouldLeaveTheRestOfABurstToTheNextTurns() {
-    UnsafeBuffer operation = new UnsafeBuffer(new byte[1_000]); // each in a datagram of its own
+    UnsafeBuffer operation = new UnsafeBuffer(new byte[1_000]); // one per datagram
     for (int i = 0; i < 5; i++) {
       clients.forEach(client -> assertTrue(client.offer(operation) > 0));
       sender.invoke();
@@ -119,7 +121,7 @@ class CrowdedSocketTest {
       receiver.invoke();
     }
     for (int i = 0; i < 4; i++) {
-      sender.invoke(); // Aeron's sender listens in each fourth turn while it has something to send
+      sender.invoke(); // a busy Aeron sender reads only in every fourth cycle
     }
     assertEquals(count(receiver, sent), count(sender, received));
   }

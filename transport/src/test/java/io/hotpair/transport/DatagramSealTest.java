@@ -37,7 +37,7 @@ class DatagramSealTest {
     return bytes;
   }
 
-  /** As a socket reads it. */
+  /** Returns a buffer in the state in which a socket read leaves it. */
   private static ByteBuffer received(byte[] datagram) {
     return ByteBuffer.allocateDirect(2000).put(datagram);
   }

@@ -26,7 +26,10 @@ class FrameRefusalTest {
   private static final int HEADER_LENGTH = 8;
   private static final int VERSION_OFFSET = 6;
 
-  /** So that a decoder that reads too far meets plausible bytes, not the end of the buffer. */
+  /**
+   * Extra bytes after the frame, so that a decoder that reads too far gets plausible data instead
+   * of a bounds error.
+   */
   private static final int MARGIN = 64;
 
   private final FrameRejections rejections = new FrameRejections();
@@ -117,7 +120,7 @@ class FrameRefusalTest {
 
     for (int length = HEADER_LENGTH; length < frame.length; length++) {
       byte[] truncated = Arrays.copyOf(frame, length);
-      // A header that admits to the shorter block must not make the frame acceptable.
+      // Shortening the block length to match must not make the frame acceptable.
       truncated[0] = (byte) Math.min(frame[0] & 0xFF, length - HEADER_LENGTH);
       deliver(sample.getKey(), truncated);
     }

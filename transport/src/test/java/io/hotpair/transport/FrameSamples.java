@@ -79,7 +79,10 @@ final class FrameSamples {
     return to.byteArray();
   }
 
-  /** The same message with more in its block, in the entries of its group, and behind all. */
+  /**
+   * Returns the message as a newer version might send it, with extra bytes in the block, in each
+   * group entry and at the end.
+   */
   static byte[] ofNextVersion(String name, byte[] frame) {
     UnsafeBuffer from = new UnsafeBuffer(frame);
     int blockLength = from.getShort(0);

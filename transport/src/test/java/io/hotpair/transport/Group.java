@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Processes of one group inside a test, each with a media driver of its own (on shared memory, one
- * for all), all driven by the test's thread.
+ * Runs the processes of one cluster inside a test. Each process has its own media driver, except
+ * that all share one driver in IPC mode. The test's thread runs all drivers.
  */
 final class Group implements AutoCloseable {
   private static final long PATIENCE_NS = 60_000_000_000L;
@@ -53,15 +53,15 @@ final class Group implements AutoCloseable {
     topology = builder.build();
   }
 
-  /** Gives every driver that is started from now on threads of its own. */
+  /** Gives each subsequently started driver its own threads. */
   void useThreads(IdleStrategy receiving) {
     adjustment =
         context -> context.threadingMode(ThreadingMode.DEDICATED).receiverIdleStrategy(receiving);
   }
 
   /**
-   * Makes every driver that is started from now on lose some of the datagrams that it gets. No
-   * pause of the machine ends a stream: what is lost with that nobody repairs.
+   * Makes each subsequently started driver drop some incoming datagrams. Also lengthens the image
+   * timeout, because data lost with a timed-out image would never be retransmitted.
    */
   void lose(LossGenerator losses) {
     adjustment =
@@ -74,17 +74,17 @@ final class Group implements AutoCloseable {
                             channel, dispatcher, status, driver, losses, (a, b, length) -> false));
   }
 
-  /** Has every driver that is started from now on serve so many clients. */
+  /** Sets the client capacity of subsequently started drivers. */
   void serve(int most) {
     clients = most;
   }
 
-  /** Gives every driver that is started from now on keys, which may change; null: none. */
+  /** Sets the key source of subsequently started drivers, or null for no keys. */
   void useKeys(Supplier<List<WireKey>> source) {
     keys = source;
   }
 
-  /** Has every driver that is started from now on know clients by their keys; null: none. */
+  /** Sets the source of client keys for subsequently started drivers, or null for none. */
   void know(Supplier<List<KnownClient>> source) {
     knownClients = source;
   }
@@ -113,7 +113,7 @@ final class Group implements AutoCloseable {
     driver.close();
   }
 
-  /** Gives a process no more time, as SIGSTOP does, until {@link #resume}. */
+  /** Suspends a driver, as SIGSTOP would, until {@link #resume} is called. */
   void stop(MediaDriverLauncher driver) {
     drivers.remove(driver);
     stopped.add(driver);
@@ -133,8 +133,8 @@ final class Group implements AutoCloseable {
   }
 
   /**
-   * A turn of everybody, each driver as a node turns it: a driver takes one datagram of a socket at
-   * a time, so one that did no more for each that is sent would never catch up after a pause.
+   * Runs one duty cycle of every process. Drivers are invoked in batches, as in a node. A driver
+   * that read only one datagram for each datagram sent would never catch up after a pause.
    */
   void turn() {
     for (int i = 0; i < drivers.size(); i++) {
@@ -155,7 +155,7 @@ final class Group implements AutoCloseable {
     }
   }
 
-  /** Lets time pass while everybody works. */
+  /** Runs all processes for the given duration. */
   void turnFor(long durationNs, Runnable each) {
     long startNs = System.nanoTime();
     while (System.nanoTime() - startNs < durationNs) {

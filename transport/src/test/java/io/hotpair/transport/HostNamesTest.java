@@ -95,7 +95,7 @@ class HostNamesTest {
     resolve(false);
     addresses.put(HOST, List.of("127.0.0.4", "127.0.0.2"));
     awaitAsked(2);
-    addresses.remove(HOST); // a name server that lost it says nothing of where it is
+    addresses.remove(HOST); // a failed lookup does not invalidate the last address
     awaitAsked(4);
     assertEquals(List.of(), told);
   }
@@ -126,7 +126,7 @@ class HostNamesTest {
   void shouldGiveNoIpv6AddressToASocketForIpv4() {
     addresses.put(HOST, List.of("::1", "127.0.0.2"));
     assertEquals("127.0.0.2", resolve(false));
-    names.resolve("::", "control", false); // a socket that carries both is opened
+    names.resolve("::", "control", false); // opens a dual-stack socket
     addresses.put(HOST, List.of("::1"));
     awaitAgain("0:0:0:0:0:0:0:1");
   }

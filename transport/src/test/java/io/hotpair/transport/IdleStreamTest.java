@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A stream that says nothing stays connected, at the pace of its kind. */
+/** An idle stream stays connected, with the heartbeat rate that is intended for its kind. */
 class IdleStreamTest {
   private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long SILENCE_S = 10;
   private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(SILENCE_S);
 
-  /** Of both drivers: no pause of the machine is in it. */
+  /** The simulated clock of both drivers, which machine pauses do not affect. */
   private long nowNs = 1;
 
   private MediaDriverLauncher hearing;
@@ -40,7 +40,10 @@ class IdleStreamTest {
     CloseHelper.closeAll(hearing, speaking);
   }
 
-  /** Aeron's pace is a heartbeat each 110 ms here, and a report each 160. */
+  /**
+   * At Aeron's normal rate, this test sees a heartbeat every 110 ms and a status message every 160
+   * ms.
+   */
   @ParameterizedTest
   @CsvSource({
     "RECORDS, false, false, 9, 6",
@@ -68,7 +71,7 @@ class IdleStreamTest {
     assertEquals(reportsASecond, perSecond(count(speaking, STATUS_MESSAGES_RECEIVED) - reports));
   }
 
-  /** Else a loss of the last answer would show a second later. */
+  /** Otherwise the loss of the last answer would be detected only a second later. */
   @Test
   void shouldSayAtOnceAndAgainHowFarAStreamHasCome() {
     connect(StreamKind.ANSWERS, false, false);
@@ -83,7 +86,9 @@ class IdleStreamTest {
     assertEquals(IdleSignals.REPEATS, count(hearing, HEARTBEATS_RECEIVED) - heartbeats);
   }
 
-  /** The long time-out of answers is of them alone, whichever stream was made last. */
+  /**
+   * The long timeout applies only to answer streams, regardless of which stream was created last.
+   */
   @Test
   void shouldGiveUpTheSilentStreamOfAClientAsSoonAsThatOfANode() {
     connect(StreamKind.ANSWERS, false, false);
@@ -115,7 +120,7 @@ class IdleStreamTest {
     turnUntil(() -> heard.isConnected() && silent.isConnected(), hearing, speaking);
   }
 
-  /** A plain one has Aeron's own sockets, as an external driver has. */
+  /** Launches a driver. A plain driver uses Aeron's own endpoints, like an external driver. */
   private MediaDriverLauncher launch(String name, boolean isPlain) {
     MediaDriverContext context =
         new MediaDriverContext()

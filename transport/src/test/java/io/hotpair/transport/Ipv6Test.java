@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class Ipv6Test {
-  /** Some systems have no IPv6 at all. */
+  /** Returns whether this system supports IPv6. */
   private static boolean isThere() throws UnknownHostException {
     try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName("::1"))) {
       return socket.isBound();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Processes with keys, without, and with others: over a real network. */
+/** Tests processes with matching, missing and wrong keys over real sockets. */
 @Tag("slow")
 class KeysTest {
   private static final WireKey OLD = DatagramSealTest.key(1);
@@ -142,7 +142,7 @@ class KeysTest {
     return a.beat(1) | b.beat(2);
   }
 
-  /** Without keys it works, which shows that the datagrams are as they were. */
+  /** The replay succeeds without keys, which proves that the recording is faithful. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("slow")
@@ -188,7 +188,7 @@ class KeysTest {
                     && error.contains(whoAndWhat.substring(blank)));
   }
 
-  /** Somebody on the network who keeps what node 0 sends, and sends it again. */
+  /** An eavesdropper that records and replays the datagrams of node 0. */
   private static final class Recorder implements AutoCloseable {
     private final List<byte[]> datagrams = new ArrayList<>();
     private final InetSocketAddress feed;
@@ -218,7 +218,7 @@ class KeysTest {
       }
     }
 
-    /** Whether there is more than Aeron's own frames. */
+    /** Returns whether the recording contains more than Aeron's control frames. */
     boolean hasData() {
       return datagrams.stream().anyMatch(datagram -> datagram.length > 100);
     }

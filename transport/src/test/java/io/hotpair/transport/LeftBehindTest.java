@@ -20,7 +20,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a sender that is gone leaves behind is not taken down by the thread that polls. */
+/**
+ * The buffers of a departed sender are unmapped by a background thread, not by the polling thread.
+ */
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
 class LeftBehindTest {
@@ -52,7 +54,8 @@ class LeftBehindTest {
     awaitTrue("gone", () -> invoke(hearing) && heard.hasNoImages());
     awaitTrue("deleted", () -> invoke(hearing) && mappings().stream().allMatch(this::isDeleted));
     assertTrue(mappings().size() <= 1, "the driver's is gone: " + mappings());
-    // From here on nobody invokes. The client's is left, but for the case that this took 3 s.
+    // No driver is invoked from here on. The client's mapping still exists, unless the steps above
+    // took 3 s.
     awaitTrue("unmapped", () -> mappings().isEmpty());
   }
 

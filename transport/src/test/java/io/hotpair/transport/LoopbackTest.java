@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whole groups on loopback: every process has its own driver, except on shared memory. */
+/** Tests complete clusters on loopback. Every process has its own driver, except in IPC mode. */
 class LoopbackTest {
   private static final String HEARTBEAT =
       "heartbeat 0 HOT 77 3 4 5 6 7 8 9 10 11 12 14 peer 1 13 15";
@@ -163,7 +163,7 @@ class LoopbackTest {
         .allMatch(node -> node.records.stream().anyMatch(r -> r.length == 1 && r[0] == 0));
   }
 
-  /** Without the probes of {@link #allHear}, which are a single 0. */
+  /** Returns the received records, excluding the single-byte probes from {@link #allHear}. */
   private static List<byte[]> recordsOver(TestNode node, int minLength) {
     return node.records.stream()
         .filter(record -> record.length >= minLength && !(record.length == 1 && record[0] == 0))

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An external driver ends, or starts anew, under a process that goes on writing to its counters.
- */
+/** An external driver exits or restarts while a process keeps writing to its counters. */
 class LostDriverTest {
   private static final long DRIVER_TIMEOUT_MS = 200;
 
-  /** Many turns of Aeron's client, each of which might unmap the counters. */
+  /**
+   * Long enough for many duty cycles of the Aeron client, any of which could unmap the counters.
+   */
   private static final long AFTERWARDS_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
   @TempDir private Path base;
@@ -84,7 +84,7 @@ class LostDriverTest {
     long endNs = System.nanoTime() + AFTERWARDS_NS;
     while (System.nanoTime() - endNs < 0) {
       assertThrows(TransportException.class, user::invoke);
-      counter.incrementRelease(); // by a thread that has not heard of it yet
+      counter.incrementRelease(); // like a thread that has not noticed the loss yet
     }
   }
 

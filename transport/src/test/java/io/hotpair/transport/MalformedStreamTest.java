@@ -50,10 +50,12 @@ class MalformedStreamTest {
       send(Datagram.at(0).data(8).toSend());
       send(Datagram.at(0).padding(Integer.MAX_VALUE).toSend());
       send(Datagram.ofType(0x7F, 32).toSend());
-      // A frame that ends in the next one's payload, where that looks like a huge padding frame.
+      // One frame ends inside the next frame's payload, at bytes that look like a huge padding
+      // frame.
       send(Datagram.at(64).data(96).withInt(32, Integer.MAX_VALUE - 8).toSend());
       send(Datagram.at(0).data(96).toSend());
-      // Too far ahead for the driver, and so no reason to reject what follows.
+      // The driver drops this datagram as too far ahead. It must not cause later datagrams to be
+      // rejected.
       send(Datagram.at(100L * Datagram.TERM_LENGTH).data(64).toSend());
       send(Datagram.at(0).data(33).toSend());
       send(Datagram.at(160).data(34).toSend());

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A host that comes back elsewhere, as it does in clouds: its name stays. */
+/** A host returns with the same name but a new address, as is common in clouds. */
 class MovedHostTest {
   private static final long PATIENCE_NS = 20_000_000_000L;
   private static final String HOST = "node-b.test";
 
-  /** More than Aeron waits before it looks for a silent destination again. */
+  /** Longer than Aeron waits before it resolves a silent destination again. */
   private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(6);
 
   private final List<String> errors = new ArrayList<>();
@@ -68,7 +68,7 @@ class MovedHostTest {
     assertEquals(List.of("host node-b.test has the address 127.0.0.7"), errors);
   }
 
-  /** Runs the other node until it has heard this one. */
+  /** Runs node B at the given address until B has received a message from node A. */
   private void hearAt(String address, MediaDriverLauncher driver, NodeTransport a) {
     AtomicInteger heard = new AtomicInteger();
     ControlHandler handler =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Real sockets on loopback. A wait that nothing ends would outlast the test's time-out. */
+/** Uses real sockets on loopback. A wait that is never woken exceeds the test's timeout. */
 class ReadySocketsTest {
   private static final long FOREVER_MS = TimeUnit.HOURS.toMillis(1);
 
@@ -107,7 +107,7 @@ class ReadySocketsTest {
     sockets.wake();
     idle.idle(1);
     beganNs = System.nanoTime();
-    sockets.await(FOREVER_MS); // ended by what woke it before
+    sockets.await(FOREVER_MS); // ended by the earlier wake()
     idle.idle(0);
     assertTrue(System.nanoTime() - beganNs >= 500_000, "it did not wait");
   }

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What cannot work is said in one clear message. */
+/** Each unusable configuration produces one clear error message. */
 class RefusalTest {
   @Test
   void shouldNameTheChannelWhenAPortIsInUse() throws IOException {

@@ -32,7 +32,7 @@ class ReplayIT {
 
   private enum Mode {
     RECORD,
-    /** Only challenges and their answers pass. */
+    /** Only challenges and their responses pass. */
     BLOCK,
     FORWARD
   }

@@ -7,7 +7,9 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each watchdog hears what nodes say of themselves, and is heard by them. */
+/**
+ * Every watchdog receives the nodes' heartbeats, and the nodes receive every watchdog's messages.
+ */
 class SeveralWatchdogsTest {
   private static final int PORT_BASE = Group.freePortBase();
   private final FrameRejections rejections = new FrameRejections();

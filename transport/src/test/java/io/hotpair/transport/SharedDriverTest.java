@@ -18,13 +18,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One driver for many clients hears the reports to all of them, however few turns it gets. */
+/**
+ * A driver that many clients share reads the status messages for all of them, even with few duty
+ * cycles.
+ */
 class SharedDriverTest {
   private static final int CLIENTS = 100;
   private static final int STREAM_ID = 10;
   @TempDir private Path base;
 
-  /** In front of the reports there are requests for repair, or what is for receivers. */
+  /**
+   * The status messages are queued after NAKs, or after data frames that are meant for receivers.
+   */
   @ParameterizedTest
   @ValueSource(ints = {HeaderFlyweight.HDR_TYPE_NAK, HeaderFlyweight.HDR_TYPE_DATA})
   void shouldReadAReportForEachClientInOneTurn(int typeInFront) throws IOException {

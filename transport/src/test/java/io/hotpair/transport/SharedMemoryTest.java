@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Containers may share the memory and not the numbers of their processes. */
+/** Containers may share memory while having separate pid namespaces. */
 class SharedMemoryTest {
   private static final String[] OTHER_CONTAINER = {
     "unshare", "--pid", "--fork", "--mount-proc", "--kill-child"
@@ -22,7 +22,7 @@ class SharedMemoryTest {
 
   @TempDir private Path base;
 
-  /** The other container's process: starts a driver, as a node does, and ends. */
+  /** The process in the other container. It starts a driver as a node does, and then exits. */
   static final class Neighbour {
     private Neighbour() {}
 

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.agrona.nio.TransportPoller;
 import org.junit.jupiter.api.Test;
 
-/** What .mvn/java-options promises of the media driver; Agrona may rename its property. */
+/**
+ * Checks that the socket polling option in .mvn/java-options takes effect, because Agrona could
+ * rename the property.
+ */
 class SocketPollingTest {
   @Test
   void shouldGoThroughFewSocketsWithTheProjectsJvmOptions() {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 
-/** A client that writes down every answer. */
+/** A client that records every answer. */
 final class TestClient implements AnswerHandler {
   final List<String> answers = new ArrayList<>();
   final List<byte[]> payloads = new ArrayList<>();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 
-/** A node that writes down all it hears. */
+/** A node that records every message that it receives. */
 final class TestNode implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
   final Set<String> control = new LinkedHashSet<>();
   final List<byte[]> records = new ArrayList<>();

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Processes die, stop, come back, and datagrams get lost. */
+/** Tests the transport with processes that crash, pause and restart, and with packet loss. */
 class TroubleTest {
   private static final int RECORD_LENGTH = 10 * 1024;
 
-  /** More than all windows and a whole term together. */
+  /** Enough records to exceed all flow-control windows plus a whole term. */
   private static final int MANY = 40 * 1024 * 1024 / RECORD_LENGTH;
 
-  /** Longer than a receiver is waited for. */
+  /** Longer than a sender waits for a receiver. */
   private static final long PAUSE_NS = 1_500_000_000;
 
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[RECORD_LENGTH]);
@@ -71,7 +71,7 @@ class TroubleTest {
           "only one hears",
           () -> keepAlive(client, 2) && Collections.frequency(hearing.ingress, "alive 2") > 1_000);
       assertFalse(hears(joining, 2));
-      // On shared memory it joins where the slowest reader is: that one is to have read all.
+      // An IPC subscriber joins at the slowest reader's position, so let that reader catch up.
       group.turnFor(20_000_000, () -> {});
       joining.transport.hearClients(true);
       group.await("both hear again", () -> keepAlive(client, 3) && hears(joining, 3));
@@ -267,7 +267,9 @@ class TroubleTest {
     return sender.transport.records().offer(record, 0, RECORD_LENGTH) == SendResult.SENT;
   }
 
-  /** Always true, so that it can stand in a condition that is tried again and again. */
+  /**
+   * Offers a record and always returns true, so that the call can be part of a polled condition.
+   */
   private boolean offer(TestNode sender) {
     record.putInt(0, 0);
     sender.transport.records().offer(record, 0, RECORD_LENGTH);

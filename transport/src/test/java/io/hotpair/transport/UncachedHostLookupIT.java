@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs in a JVM of its own, because a JVM chooses its hosts file once, when it starts. */
+/** Runs in a separate JVM, because a JVM selects its hosts file only at startup. */
 class UncachedHostLookupIT {
   private static final String HOST = "node-b.test";
 

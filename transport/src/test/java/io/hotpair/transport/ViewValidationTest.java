@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A view that the engine cannot represent would end the node that receives it. */
+/** A view that the engine cannot represent would crash the node that receives it. */
 class ViewValidationTest implements ControlHandler {
   private int received;
 
