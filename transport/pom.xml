@@ -13,7 +13,7 @@
 
   <properties>
     <module.name>io.hotpair.transport</module.name>
-    <!-- Held by the hotpair script while it has something built. -->
+    <!-- The hotpair script locks this file while it runs a build. -->
     <hotpair.lock>${maven.multiModuleProjectDirectory}/pom.xml</hotpair.lock>
   </properties>
 
@@ -34,8 +34,8 @@
 
   <build>
     <plugins>
-      <!-- Every build begins here: behind one that the hotpair script has begun. The file is as old as
-           the build, which the script is told of once all is packed. -->
+      <!-- Every build starts with this module, so it waits here for any build that the hotpair script is
+           running. The marker file records the build's start time, which the script learns after packaging. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The record as it is journaled and as it travels between nodes, byte for byte the same.
-  The frame is: message header (8 bytes), block, payload. The checksum is CRC-32C (RFC 3720) over
-  everything behind the checksum field, to the end of the payload; the header is checked by value.
+  The encoding of a record. The journal and the replication stream use exactly the same bytes.
+  A record consists of an 8-byte message header, a fixed block and a payload. The checksum is a CRC-32C
+  (RFC 3720) of all bytes after the checksum field. The header is validated by its values instead.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.journal.sbe"
@@ -26,56 +26,56 @@
       <type name="varData" primitiveType="uint8" length="0" characterEncoding="US-ASCII"/>
     </composite>
     <enum name="RecordKind" encodingType="uint8">
-      <validValue name="OPERATION" description="bytes that a client offered">1</validValue>
-      <validValue name="EPOCH_START" description="the first record of an epoch; payload EpochStart">2</validValue>
-      <validValue name="ADMIT" description="from here on nothing commits without the newcomer; payload Admit">3</validValue>
-      <validValue name="CANCEL_ADMIT" description="takes an Admit back; payload Admit">4</validValue>
-      <validValue name="SESSION_OPEN" description="a client's session begins; payload SessionOpened">5</validValue>
-      <validValue name="SESSION_CLOSE" description="a client's session ends; no payload">6</validValue>
-      <validValue name="TIMER" description="a timer fires; clientSequence is its correlation id; no payload">7</validValue>
-      <validValue name="RULES" description="from here on records are applied by other rules; payload Rules">8</validValue>
-      <validValue name="OUTPUT" description="what a service said unasked; only in an output log, see Output">9</validValue>
-      <validValue name="QUERY" description="a question that changes nothing, whose clientSequence is its number; payload Query">10</validValue>
-      <validValue name="SESSION_NAME" description="a session opens, resumes or releases its durable name; payload NameRequest; clientSequence is the request's lastApplied">11</validValue>
+      <validValue name="OPERATION" description="An operation from a client.">1</validValue>
+      <validValue name="EPOCH_START" description="The first record of an epoch. The payload is EpochStart.">2</validValue>
+      <validValue name="ADMIT" description="From this record on, commits also wait for the joining replica. The payload is Admit.">3</validValue>
+      <validValue name="CANCEL_ADMIT" description="Cancels an ADMIT record. The payload is Admit.">4</validValue>
+      <validValue name="SESSION_OPEN" description="Opens a client's session. The payload is SessionOpened.">5</validValue>
+      <validValue name="SESSION_CLOSE" description="Closes a client's session. There is no payload.">6</validValue>
+      <validValue name="TIMER" description="Fires a timer. clientSequence is the timer's correlation id. There is no payload.">7</validValue>
+      <validValue name="RULES" description="Changes the rules version for all later records. The payload is Rules.">8</validValue>
+      <validValue name="OUTPUT" description="An output of the service. It occurs only in an output log. The payload begins with Output.">9</validValue>
+      <validValue name="QUERY" description="A read-only query. clientSequence is the query's number. The payload begins with Query.">10</validValue>
+      <validValue name="SESSION_NAME" description="Opens, resumes or releases a session's durable name. The payload is NameRequest, and clientSequence is the request's lastApplied.">11</validValue>
     </enum>
     <enum name="NameAction" encodingType="uint8">
-      <validValue name="OPEN" description="replace the given generation of the name">1</validValue>
-      <validValue name="RESUME" description="the session's next operation is lastApplied + 1">2</validValue>
-      <validValue name="RELEASE" description="forget the name">3</validValue>
+      <validValue name="OPEN" description="Replaces the given generation of the name.">1</validValue>
+      <validValue name="RESUME" description="Makes lastApplied + 1 the session's next operation.">2</validValue>
+      <validValue name="RELEASE" description="Deletes the name.">3</validValue>
     </enum>
     <enum name="NameResult" encodingType="uint8">
       <validValue name="OPENED">1</validValue>
       <validValue name="RESUMED">2</validValue>
       <validValue name="RELEASED">3</validValue>
-      <validValue name="OTHER_GENERATION" description="nothing changed; the reply has the current generation">4</validValue>
-      <validValue name="FENCED" description="another session has opened the name">5</validValue>
-      <validValue name="REFUSED" description="nothing changed; the reply has the reason">6</validValue>
+      <validValue name="OTHER_GENERATION" description="Nothing changed. The reply contains the current generation.">4</validValue>
+      <validValue name="FENCED" description="Another session has opened the name.">5</validValue>
+      <validValue name="REFUSED" description="Nothing changed. The reply contains the reason.">6</validValue>
     </enum>
   </types>
 
-  <sbe:message name="Record" id="1" description="an operation once sequenced, or one of Hotpair's own">
+  <sbe:message name="Record" id="1" description="A sequenced operation, or one of Hotpair's internal records.">
     <field name="checksum" id="1" type="uint32"/>
     <field name="kind" id="2" type="RecordKind"/>
     <field name="flags" id="3" type="uint8"/>
     <field name="reserved" id="4" type="uint16"/>
     <field name="epoch" id="5" type="int64"/>
     <field name="sequence" id="6" type="int64"/>
-    <field name="timestampNs" id="7" type="int64" description="nanoseconds since 1970-01-01T00:00Z by the primary's clock; never decreases"/>
+    <field name="timestampNs" id="7" type="int64" description="Nanoseconds since 1970-01-01T00:00Z by the primary's clock. Timestamps never decrease."/>
     <field name="sessionId" id="8" type="int64"/>
     <field name="clientSequence" id="9" type="int64"/>
     <data name="payload" id="10" type="bytes"/>
   </sbe:message>
 
   <sbe:message name="EpochStart" id="2">
-    <field name="version" id="1" type="int64" description="of the view that began the epoch"/>
-    <field name="previousEpoch" id="2" type="int64" description="epoch of the record before this one; 0 at the beginning"/>
+    <field name="version" id="1" type="int64" description="The version of the view that began the epoch."/>
+    <field name="previousEpoch" id="2" type="int64" description="The epoch of the previous record, or 0 for the first record."/>
     <field name="primaryIncarnation" id="3" type="int64"/>
     <field name="primaryId" id="4" type="int32"/>
-    <field name="isForced" id="5" type="uint8" description="1 if an operator forced the primary: what it did not hold may be lost"/>
+    <field name="isForced" id="5" type="uint8" description="1 after a forced promotion. Records that the new primary did not have may be lost."/>
   </sbe:message>
 
-  <sbe:message name="Admit" id="3" description="payload of ADMIT and CANCEL_ADMIT">
-    <field name="version" id="1" type="int64" description="of the view in which it was sequenced"/>
+  <sbe:message name="Admit" id="3" description="The payload of ADMIT and CANCEL_ADMIT.">
+    <field name="version" id="1" type="int64" description="The version of the view in which the record was sequenced."/>
     <field name="incarnation" id="2" type="int64"/>
     <field name="nodeId" id="3" type="int32"/>
   </sbe:message>
@@ -85,35 +85,35 @@
     <data name="responseChannel" id="2" type="asciiBytes"/>
   </sbe:message>
 
-  <sbe:message name="Rules" id="5" description="versions; without such a record all are 1">
-    <field name="hotpair" id="1" type="int32" description="of Hotpair's rules"/>
-    <field name="service" id="2" type="int32" description="of the service's rules"/>
-    <field name="formerHotpair" id="3" type="int32" description="in force before this record"/>
+  <sbe:message name="Rules" id="5" description="The payload of RULES. Both versions are 1 until the first such record.">
+    <field name="hotpair" id="1" type="int32" description="The version of Hotpair's rules."/>
+    <field name="service" id="2" type="int32" description="The service version."/>
+    <field name="formerHotpair" id="3" type="int32" description="This field and the next hold the versions that applied before this record."/>
     <field name="formerService" id="4" type="int32"/>
   </sbe:message>
 
-  <sbe:message name="Output" id="6" description="payload of OUTPUT, before what was said. The record's sequence numbers all outputs of a node; its sessionId is the stream: -n for public stream n, else the owner; its clientSequence is the number within the stream. Pointers are sequences of the output log, 0 for none">
-    <field name="madeBy" id="1" type="int64" description="sequence of the journal's record whose application said it"/>
-    <field name="previousEpoch" id="2" type="int64" description="of the number before it in its stream"/>
-    <field name="previous" id="3" type="int64" description="where the number before it is"/>
-    <field name="mark" id="4" type="int64" description="where the last number before it is that is a multiple of 1024"/>
+  <sbe:message name="Output" id="6" description="The start of an OUTPUT payload, followed by the output's bytes. The record's sequence is the position in the node's output log. Its sessionId is -n for public stream n, or else the owner id. Its clientSequence is the output's number within the stream.">
+    <field name="madeBy" id="1" type="int64" description="The sequence number of the journal record that produced the output."/>
+    <field name="previousEpoch" id="2" type="int64" description="The epoch of the stream's previous output."/>
+    <field name="previous" id="3" type="int64" description="The log position of the stream's previous output, or 0 for none."/>
+    <field name="mark" id="4" type="int64" description="The log position of the stream's most recent earlier output whose number is a multiple of 1024, or 0 for none."/>
   </sbe:message>
 
-  <sbe:message name="Query" id="7" description="payload of QUERY, before the question">
-    <field name="atLeast" id="1" type="int64" description="sequence that the state must have reached; 0 in a journal"/>
-    <field name="isAgain" id="2" type="uint8" description="1 if nobody has answered in time, so that any node is to"/>
+  <sbe:message name="Query" id="7" description="The start of a QUERY payload, followed by the query's bytes.">
+    <field name="atLeast" id="1" type="int64" description="The sequence number that the state must have reached. It is always 0 in a journal."/>
+    <field name="isAgain" id="2" type="uint8" description="1 for a retry after a timeout, which any node should answer."/>
   </sbe:message>
 
-  <sbe:message name="NameRequest" id="8" description="payload of SESSION_NAME, and of the wire's SessionName">
-    <field name="generation" id="1" type="int64" description="that OPEN replaces; 0 if the name should not exist"/>
-    <field name="holderId" id="2" type="int64" description="identifies the client process across its sessions"/>
-    <field name="lastApplied" id="3" type="int64" description="0 unless the action is RESUME"/>
+  <sbe:message name="NameRequest" id="8" description="The payload of a SESSION_NAME record and of a SessionName message (wire.xml).">
+    <field name="generation" id="1" type="int64" description="The generation that OPEN replaces, or 0 if the name should not exist yet."/>
+    <field name="holderId" id="2" type="int64" description="Identifies the client process across its sessions."/>
+    <field name="lastApplied" id="3" type="int64" description="0 unless the action is RESUME."/>
     <field name="action" id="4" type="NameAction"/>
     <data name="name" id="10" type="asciiBytes"/>
   </sbe:message>
 
-  <sbe:message name="NameReply" id="9" description="payload of an Answer with the status SESSION_NAME; never journaled">
-    <field name="generation" id="1" type="int64" description="the sequence of the record that last opened the name; 0 if there is no such name"/>
+  <sbe:message name="NameReply" id="9" description="The payload of an Answer with the status SESSION_NAME. It is never journaled.">
+    <field name="generation" id="1" type="int64" description="The sequence number of the record that last opened the name, or 0 if the name does not exist."/>
     <field name="holderId" id="2" type="int64"/>
     <field name="lastApplied" id="3" type="int64"/>
     <field name="result" id="4" type="NameResult"/>

@@ -1,11 +1,12 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  What nodes, the watchdog and clients say to each other, except records: those travel as the journal
-  keeps them (record.xml). Every frame begins with the message header; a frame that is not of this schema, or
-  not as long as its version has it, is refused and counted, never guessed at.
-  A new version adds fields behind the last ones (sinceVersion), and messages: the builds before and after it
-  understand it.
-  Message ids are multiples of 257, so that one damaged byte never turns one message into another.
+  The messages between nodes, watchdogs and clients. Records are not defined here: they are sent in
+  the journal's encoding (record.xml).
+  Every frame begins with the message header. A frame is rejected and counted if it belongs to another
+  schema, or if its length is wrong for its version.
+  A new version may append fields (sinceVersion) and add messages, so that builds of adjacent versions
+  understand each other.
+  Message ids are multiples of 257, so that one corrupt byte never turns one message into another.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.transport.sbe"
@@ -44,80 +45,80 @@
       <validValue name="OBSERVER">5</validValue>
     </enum>
     <enum name="AnswerStatus" encodingType="uint8">
-      <validValue name="OK" description="the answer of the service">1</validValue>
-      <validValue name="REPEAT" description="the first answer again, for an operation offered again">2</validValue>
-      <validValue name="SESSION_OPENED" description="the session exists on this node">3</validValue>
-      <validValue name="SESSION_CLOSED" description="the session is over: closed or timed out">4</validValue>
-      <validValue name="SESSION_UNKNOWN" description="no such session on the primary">5</validValue>
-      <validValue name="SESSION_REFUSED" description="too many sessions, or the id is in use with another channel">6</validValue>
-      <validValue name="NO_ANSWER" description="the operation was applied, but its answer cannot be given; the payload says why, in UTF-8">7</validValue>
-      <validValue name="TAKES_NOTHING" description="about the session, or one that is asked for: the primary takes nothing from clients now; the payload says why, in UTF-8">8</validValue>
-      <validValue name="OUTPUT" description="not an answer, but what the service said unasked: the payload is a record of the output log, the session a follower">9</validValue>
-      <validValue name="OUTPUTS_UP_TO" description="to a follower: clientSequence is the last number of its stream">10</validValue>
-      <validValue name="OUTPUTS_GONE" description="to a follower: clientSequence is the first number that this node still has">11</validValue>
-      <validValue name="OUTPUTS_REFUSED" description="to a follower: nothing comes; the payload says why, in UTF-8">12</validValue>
-      <validValue name="QUERY_ANSWERED" description="to a question: clientSequence is its number, sequence that of the state that it was answered from">13</validValue>
-      <validValue name="QUERY_REFUSED" description="to a question: the payload says why there is no answer, in UTF-8">14</validValue>
-      <validValue name="SESSION_NAME" sinceVersion="5" description="to a SessionName, or to a fenced session: the payload is a NameReply (record.xml)">15</validValue>
+      <validValue name="OK" description="The service's response to an operation.">1</validValue>
+      <validValue name="REPEAT" description="The original response, sent again for a retried operation.">2</validValue>
+      <validValue name="SESSION_OPENED" description="The session exists on this node.">3</validValue>
+      <validValue name="SESSION_CLOSED" description="The session was closed or has timed out.">4</validValue>
+      <validValue name="SESSION_UNKNOWN" description="The primary has no such session.">5</validValue>
+      <validValue name="SESSION_REFUSED" description="There are too many sessions, or the id is in use with another channel.">6</validValue>
+      <validValue name="NO_ANSWER" description="The operation was applied, but its response is not available. The payload is the reason in UTF-8.">7</validValue>
+      <validValue name="TAKES_NOTHING" description="The primary has paused intake. Sent for an open or a requested session. The payload is the reason in UTF-8.">8</validValue>
+      <validValue name="OUTPUT" description="An output for a subscriber. The payload is a record of the output log, and sessionId is the subscriber's id.">9</validValue>
+      <validValue name="OUTPUTS_UP_TO" description="Sent to a subscriber. clientSequence is the number of the stream's last output.">10</validValue>
+      <validValue name="OUTPUTS_GONE" description="Sent to a subscriber. clientSequence is the number of the oldest output that this node retains.">11</validValue>
+      <validValue name="OUTPUTS_REFUSED" description="The subscription is refused. The payload is the reason in UTF-8.">12</validValue>
+      <validValue name="QUERY_ANSWERED" description="The response to a query. clientSequence is the query's number, and sequence identifies the state that was read.">13</validValue>
+      <validValue name="QUERY_REFUSED" description="The query is refused. The payload is the reason in UTF-8.">14</validValue>
+      <validValue name="SESSION_NAME" sinceVersion="5" description="The response to SessionName, or to a fenced session. The payload is a NameReply (record.xml).">15</validValue>
     </enum>
   </types>
 
-  <sbe:message name="Heartbeat" id="257" description="node to all">
+  <sbe:message name="Heartbeat" id="257" description="Node to all processes: reports the node's state.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="role" id="2" type="WireRole"/>
     <field name="incarnation" id="3" type="int64"/>
-    <field name="version" id="4" type="int64" description="of the view that the node has adopted; 0 for none"/>
-    <field name="epoch" id="5" type="int64" description="of that view"/>
-    <field name="lastEpoch" id="6" type="int64" description="of the last record in its journal"/>
-    <field name="held" id="7" type="int64" description="sequence of the last record in its journal"/>
-    <field name="committed" id="8" type="int64" description="the highest sequence it knows to be committed"/>
+    <field name="version" id="4" type="int64" description="The version of the node's installed view, or 0 for none."/>
+    <field name="epoch" id="5" type="int64" description="The epoch of the installed view."/>
+    <field name="lastEpoch" id="6" type="int64" description="The epoch of the last record in the node's journal."/>
+    <field name="held" id="7" type="int64" description="The sequence number of the last record in the node's journal."/>
+    <field name="committed" id="8" type="int64" description="The highest sequence number that the node knows to be committed."/>
     <field name="applied" id="9" type="int64"/>
-    <field name="digestSequence" id="10" type="int64" description="0 for no digest yet"/>
+    <field name="digestSequence" id="10" type="int64" description="The record at which the digest was taken, or 0 if there is no digest yet."/>
     <field name="digest" id="11" type="int64"/>
-    <field name="timestampNs" id="12" type="int64" description="the sender's monotonic clock"/>
-    <field name="watchdogSilentNs" id="13" type="int64" description="how long ago it last heard the watchdog"/>
-    <field name="beat" id="14" type="int64" description="counts the heartbeats of this incarnation, from 1"/>
-    <field name="registerId" id="15" type="int64" description="that it follows; 0 for none"/>
-    <field name="committedEpoch" id="16" type="int64" description="of the record named by committed"/>
-    <field name="forcedEpoch" id="17" type="int64" description="of the record named by forced"/>
-    <field name="forced" id="18" type="int64" description="the last committed record that is on its disk"/>
-    <field name="ownVersion" id="19" type="int64" description="of the last view that its directory keeps on its disk"/>
-    <field name="hotpairRules" id="20" type="int32" description="the highest version of Hotpair's rules that it can apply"/>
-    <field name="serviceRules" id="21" type="int32" description="the highest version of its service's rules that it can apply"/>
-    <field name="hostTimeNs" id="22" type="int64" description="the sender's wall clock, since 1970-01-01T00:00Z"/>
+    <field name="timestampNs" id="12" type="int64" description="The sender's monotonic clock."/>
+    <field name="watchdogSilentNs" id="13" type="int64" description="The time since the node last received a message from the watchdog."/>
+    <field name="beat" id="14" type="int64" description="The number of this heartbeat within the incarnation, starting at 1."/>
+    <field name="registerId" id="15" type="int64" description="The register that the node follows, or 0 for none."/>
+    <field name="committedEpoch" id="16" type="int64" description="The epoch of the record in the committed field."/>
+    <field name="forcedEpoch" id="17" type="int64" description="The epoch of the record in the forced field."/>
+    <field name="forced" id="18" type="int64" description="The last record that is both committed and fsynced on this node."/>
+    <field name="ownVersion" id="19" type="int64" description="The version of the last view that the node has stored on disk."/>
+    <field name="hotpairRules" id="20" type="int32" description="The highest version of Hotpair's rules that the node can apply."/>
+    <field name="serviceRules" id="21" type="int32" description="The highest service version that the node can apply."/>
+    <field name="hostTimeNs" id="22" type="int64" description="The sender's wall clock, since 1970-01-01T00:00Z."/>
     <group name="peers" id="30" dimensionType="groupSizeEncoding">
       <field name="peerId" id="31" type="int32"/>
-      <field name="silentNs" id="32" type="int64" description="how long ago the sender last heard this peer"/>
-      <field name="heardBeat" id="33" type="int64" description="the last heartbeat of this peer that it heard; 0 for none"/>
+      <field name="silentNs" id="32" type="int64" description="The time since the sender last received a message from this peer."/>
+      <field name="heardBeat" id="33" type="int64" description="The number of the last heartbeat received from this peer, or 0 for none."/>
     </group>
   </sbe:message>
 
-  <sbe:message name="Ack" id="514" description="node to all: it holds, behind a prefix that is the primary's, what it says">
+  <sbe:message name="Ack" id="514" description="Node to all processes: the node's journal matches the primary's up to the append position in held.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="incarnation" id="2" type="int64"/>
-    <field name="epoch" id="3" type="int64" description="of the view in which it is aligned"/>
+    <field name="epoch" id="3" type="int64" description="The epoch in which the node aligned its journal with the primary's."/>
     <field name="held" id="4" type="int64"/>
-    <field name="committed" id="5" type="int64" description="the highest sequence it knows to be committed"/>
+    <field name="committed" id="5" type="int64" description="The highest sequence number that the node knows to be committed."/>
   </sbe:message>
 
-  <sbe:message name="View" id="771" description="watchdog to one incarnation of one node; the others ignore it">
+  <sbe:message name="View" id="771" description="Watchdog to one incarnation of one node: announces a view. Other receivers ignore the message.">
     <field name="targetId" id="1" type="int32"/>
-    <field name="primaryId" id="2" type="int32" description="-1 for none"/>
+    <field name="primaryId" id="2" type="int32" description="The primary's node id, or -1 for none."/>
     <field name="targetIncarnation" id="3" type="int64"/>
     <field name="version" id="4" type="int64"/>
     <field name="epoch" id="5" type="int64"/>
-    <field name="timestampNs" id="6" type="int64" description="the watchdog's monotonic clock"/>
-    <field name="isForced" id="7" type="uint8" description="1 if an operator forced the primary of this epoch"/>
-    <field name="registerId" id="8" type="int64" description="of the register that the view is from"/>
-    <field name="hostTimeNs" id="9" type="int64" description="the watchdog's wall clock, since 1970-01-01T00:00Z"/>
-    <field name="edition" id="10" type="int32" description="0 or more, another one whenever what the register has beside the view is another; the least int32: the watchdog ends; one more: a member passes the view on"/>
-    <field name="forcedNodeId" id="11" type="int32" description="that an operator last forced without naming a version; -1 for none"/>
-    <field name="wireVersion" id="12" type="uint16" description="the pair's version of this schema"/>
+    <field name="timestampNs" id="6" type="int64" description="The watchdog's monotonic clock."/>
+    <field name="isForced" id="7" type="uint8" description="1 if this epoch began with a forced promotion."/>
+    <field name="registerId" id="8" type="int64" description="The register that issued the view."/>
+    <field name="hostTimeNs" id="9" type="int64" description="The watchdog's wall clock, since 1970-01-01T00:00Z."/>
+    <field name="edition" id="10" type="int32" description="A non-negative number that changes whenever the register's other metadata changes. The minimum int32 means that the watchdog is shutting down. The minimum plus 1 marks a view that a member has forwarded."/>
+    <field name="forcedNodeId" id="11" type="int32" description="The node of the last forced promotion that named no view version, or -1 for none."/>
+    <field name="wireVersion" id="12" type="uint16" description="The wire version that the cluster uses."/>
     <group name="members" id="20" dimensionType="groupSizeEncoding">
       <field name="memberId" id="21" type="int32"/>
       <field name="incarnation" id="22" type="int64"/>
-      <field name="place" id="23" type="uint8" description="0: member of the view; 1: of a former one, and may be needed; 2: let in; and 4 more: the volume is in one place at a time, 8 more: where it is is known"/>
-      <field name="machine" id="24" type="int64" description="digest of the machine id, as the next two"/>
+      <field name="place" id="23" type="uint8" description="The low two bits are 0 for a member, 1 for a member of an earlier view that may still be needed, and 2 for a registered process. Flag 4 means that the volume can be mounted on only one host at a time. Flag 8 means that the storage identity is known."/>
+      <field name="machine" id="24" type="int64" description="A hash of the machine id. The boot and address fields are hashes too."/>
       <field name="boot" id="25" type="int64"/>
       <field name="address" id="26" type="int64"/>
       <field name="fileSystem" id="27" type="int64"/>
@@ -126,247 +127,247 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="AdmitRequest" id="1028" description="primary to watchdog: the newcomer holds its Admit record">
+  <sbe:message name="AdmitRequest" id="1028" description="Primary to watchdog: asks to add a joining replica to the view. The replica has appended its Admit record.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="newcomerId" id="2" type="int32"/>
     <field name="incarnation" id="3" type="int64"/>
-    <field name="version" id="4" type="int64" description="of the view that the primary has"/>
+    <field name="version" id="4" type="int64" description="The version of the primary's current view."/>
     <field name="newcomerIncarnation" id="5" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="AlignRequest" id="1285" description="follower to primary: where does my journal end in yours?">
+  <sbe:message name="AlignRequest" id="1285" description="Replica to primary: asks where the two journals diverge.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="incarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <field name="lastEpoch" id="5" type="int64"/>
     <field name="lastSequence" id="6" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="AlignReply" id="1542" description="primary to follower">
+  <sbe:message name="AlignReply" id="1542" description="Primary to replica: the response to AlignRequest.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="targetIncarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
-    <field name="askedEpoch" id="5" type="int64" description="lastEpoch of the request"/>
-    <field name="askedSequence" id="6" type="int64" description="lastSequence of the request"/>
-    <field name="prefixEpoch" id="7" type="int64" description="the primary's greatest epoch that is not above askedEpoch; 0 for none"/>
-    <field name="prefixEnd" id="8" type="int64" description="the last sequence of prefixEpoch in the primary's journal"/>
-    <field name="firstSequence" id="9" type="int64" description="how far back the primary's journal reaches"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
+    <field name="askedEpoch" id="5" type="int64" description="The request's lastEpoch."/>
+    <field name="askedSequence" id="6" type="int64" description="The request's lastSequence."/>
+    <field name="prefixEpoch" id="7" type="int64" description="The primary's highest epoch that does not exceed askedEpoch, or 0 for none."/>
+    <field name="prefixEnd" id="8" type="int64" description="The last record of prefixEpoch in the primary's journal."/>
+    <field name="firstSequence" id="9" type="int64" description="The oldest record in the primary's journal."/>
   </sbe:message>
 
-  <sbe:message name="CatchUpRequest" id="1799" description="follower to primary: send me records">
+  <sbe:message name="CatchUpRequest" id="1799" description="Replica to primary: requests a range of records.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="incarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <field name="fromSequence" id="5" type="int64"/>
-    <field name="toSequence" id="6" type="int64" description="the last one it has room for"/>
+    <field name="toSequence" id="6" type="int64" description="The last record that the replica has room for."/>
   </sbe:message>
 
-  <sbe:message name="CatchUp" id="2056" description="primary to follower: one record out of its journal">
+  <sbe:message name="CatchUp" id="2056" description="Primary to replica: one record from the primary's journal.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="targetIncarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <data name="record" id="10" type="bytes"/>
   </sbe:message>
 
-  <sbe:message name="SnapshotRequest" id="2313" description="follower to primary: your journal begins too late for me, send me a snapshot">
+  <sbe:message name="SnapshotRequest" id="2313" description="Replica to primary: requests a snapshot, because the primary has pruned records that the replica needs.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="incarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
-    <field name="snapshotSequence" id="5" type="int64" description="of the snapshot that it has a part of; 0 for none"/>
-    <field name="pieceOffset" id="6" type="int64" description="first byte wanted"/>
-    <field name="endOffset" id="7" type="int64" description="behind the last byte that it has room for"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
+    <field name="snapshotSequence" id="5" type="int64" description="The snapshot that the replica has partly received, or 0 for none."/>
+    <field name="pieceOffset" id="6" type="int64" description="The offset of the first requested byte."/>
+    <field name="endOffset" id="7" type="int64" description="The exclusive end of the range that the replica has room for."/>
   </sbe:message>
 
-  <sbe:message name="SnapshotChunk" id="2570" description="primary to follower: a piece of a snapshot file">
+  <sbe:message name="SnapshotChunk" id="2570" description="Primary to replica: one chunk of a snapshot file.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="targetIncarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <field name="snapshotSequence" id="5" type="int64"/>
     <field name="snapshotEpoch" id="6" type="int64"/>
-    <field name="totalLength" id="7" type="int64" description="of the file in bytes"/>
-    <field name="pieceOffset" id="8" type="int64" description="where the piece goes in the file"/>
+    <field name="totalLength" id="7" type="int64" description="The length of the file in bytes."/>
+    <field name="pieceOffset" id="8" type="int64" description="The offset of the chunk in the file."/>
     <data name="piece" id="10" type="bytes"/>
   </sbe:message>
 
-  <sbe:message name="Join" id="2827" description="node to watchdog: a process asks to be let in; it has no incarnation yet">
-    <field name="nodeId" id="1" type="int32" description="that it wants to be"/>
-    <field name="processId" id="2" type="int64" description="chosen at random"/>
-    <field name="startedNs" id="31" type="int64" description="when the process was started, by its host's monotonic clock"/>
-    <field name="incarnation" id="30" type="int64" description="that the process was given; 0 for none yet"/>
-    <field name="clusterId" id="3" type="int64" description="of the pair that its directory belongs to; 0 for a new directory"/>
-    <field name="registerId" id="4" type="int64" description="that its directory follows; 0 for none"/>
-    <field name="opening" id="5" type="int64" description="how often its directory was opened"/>
-    <field name="ownVersion" id="6" type="int64" description="of the last view that its directory keeps; 0 for none"/>
-    <field name="lastEpoch" id="7" type="int64" description="of the last record in its journal"/>
-    <field name="lastSequence" id="8" type="int64" description="of that record"/>
-    <field name="operationMaxLength" id="9" type="int32" description="that it is set to, as the next two"/>
+  <sbe:message name="Join" id="2827" description="Node to watchdog: a new process asks to be registered and given an incarnation.">
+    <field name="nodeId" id="1" type="int32" description="The node id that the process claims."/>
+    <field name="processId" id="2" type="int64" description="A random id of the process."/>
+    <field name="startedNs" id="31" type="int64" description="The start time of the process, by its host's monotonic clock."/>
+    <field name="incarnation" id="30" type="int64" description="The incarnation of the process, or 0 if it is not registered."/>
+    <field name="clusterId" id="3" type="int64" description="The cluster that the node's directory belongs to, or 0 for a new directory."/>
+    <field name="registerId" id="4" type="int64" description="The register that the node follows, or 0 for none."/>
+    <field name="opening" id="5" type="int64" description="The number of times that the node's directory has been opened."/>
+    <field name="ownVersion" id="6" type="int64" description="The version of the last view stored in the node's directory, or 0 for none."/>
+    <field name="lastEpoch" id="7" type="int64" description="The epoch of the last record in the node's journal."/>
+    <field name="lastSequence" id="8" type="int64" description="The sequence number of the last record in the node's journal."/>
+    <field name="operationMaxLength" id="9" type="int32" description="This field and the next two hold the cluster configuration from the node's own settings."/>
     <field name="sessionWindow" id="10" type="int32"/>
     <field name="digestInterval" id="11" type="int64"/>
-    <field name="fileSystem" id="12" type="int64" description="of the lock file in its directory"/>
-    <field name="inode" id="13" type="int64" description="of that file"/>
-    <field name="volumeId" id="14" type="int64" description="kept in the directory"/>
-    <field name="flags" id="15" type="uint8" description="1: the platform has the volume in one place at a time; 2: the process is an observer; 3: both"/>
-    <field name="oldestWire" id="16" type="uint16" description="version of this schema that it speaks, as the next one"/>
+    <field name="fileSystem" id="12" type="int64" description="The file system of the lock file in the node's directory."/>
+    <field name="inode" id="13" type="int64" description="The inode of the lock file."/>
+    <field name="volumeId" id="14" type="int64" description="The random id that is stored in the node's directory."/>
+    <field name="flags" id="15" type="uint8" description="Flag 1 means that the volume can be mounted on only one host at a time. Flag 2 means that the process is an observer."/>
+    <field name="oldestWire" id="16" type="uint16" description="This field and the next give the range of wire versions that the process supports."/>
     <field name="newestWire" id="17" type="uint16"/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
     <data name="machineId" id="21" type="utf8Bytes"/>
     <data name="bootId" id="22" type="utf8Bytes"/>
     <data name="address" id="23" type="utf8Bytes"/>
-    <data name="label" id="24" type="utf8Bytes" description="process, host and path, for people"/>
+    <data name="label" id="24" type="utf8Bytes" description="A human-readable description of the process, host and path."/>
   </sbe:message>
 
-  <sbe:message name="Welcome" id="3084" description="watchdog to one process of a node: whether it is let in">
+  <sbe:message name="Welcome" id="3084" description="Watchdog to one process of a node: accepts or refuses its registration.">
     <field name="targetId" id="1" type="int32"/>
     <field name="processId" id="2" type="int64"/>
-    <field name="incarnation" id="3" type="int64" description="0: not let in"/>
+    <field name="incarnation" id="3" type="int64" description="The assigned incarnation, or 0 if the process is not registered."/>
     <field name="clusterId" id="4" type="int64"/>
     <field name="registerId" id="5" type="int64"/>
-    <field name="operationMaxLength" id="6" type="int32" description="on which the pair agrees, as the next two"/>
+    <field name="operationMaxLength" id="6" type="int32" description="This field and the next two hold the agreed cluster configuration."/>
     <field name="sessionWindow" id="7" type="int32"/>
     <field name="digestInterval" id="8" type="int64"/>
-    <data name="reason" id="20" type="utf8Bytes" description="why it is not let in"/>
+    <data name="reason" id="20" type="utf8Bytes" description="The reason why the process is not registered."/>
   </sbe:message>
 
-  <sbe:message name="OutputsRequest" id="3341" description="follower to primary: send me what your output log has, before I take your snapshot">
+  <sbe:message name="OutputsRequest" id="3341" description="Replica to primary: requests a range of the output log, before the replica installs the primary's snapshot.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="incarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <field name="fromPosition" id="5" type="int64"/>
-    <field name="toPosition" id="6" type="int64" description="the last one it has room for"/>
+    <field name="toPosition" id="6" type="int64" description="The last position that the replica has room for."/>
   </sbe:message>
 
-  <sbe:message name="OutputsReply" id="3598" description="primary to follower: my output log begins behind what you asked for">
+  <sbe:message name="OutputsReply" id="3598" description="Primary to replica: the output log begins after the requested position.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="targetIncarnation" id="3" type="int64"/>
-    <field name="epoch" id="4" type="int64" description="of the view that both must have"/>
+    <field name="epoch" id="4" type="int64" description="The epoch that both nodes must be in."/>
     <field name="firstPosition" id="5" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="Stopped" id="3855" description="former primary to the new one, while both live: it gives out no more sequences">
+  <sbe:message name="Stopped" id="3855" description="Old primary to new primary, during a switchover: the old primary has stopped sequencing.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
-    <field name="epoch" id="3" type="int64" description="that the new primary is to begin"/>
-    <field name="lastSequence" id="4" type="int64" description="the last one that it gave out"/>
+    <field name="epoch" id="3" type="int64" description="The epoch that the new primary will begin."/>
+    <field name="lastSequence" id="4" type="int64" description="The last sequence number that the old primary assigned."/>
   </sbe:message>
 
-  <sbe:message name="Ready" id="4112" description="new primary to the former one, while both live: it awaits Stopped">
+  <sbe:message name="Ready" id="4112" description="New primary to old primary, during a switchover: the new primary is waiting for Stopped.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
     <field name="epoch" id="3" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="Prepare" id="4369" description="watchdog to all nodes: what do you keep of the register? And follow me alone">
-    <field name="registerId" id="1" type="int64" description="to be followed from now on; 0: it only asks"/>
-    <field name="clusterId" id="2" type="int64" description="0: the nodes are to say it"/>
-    <field name="speakerId" id="3" type="int32" description="of the watchdog, for the Speaks by which nodes pass it on, as the next two"/>
+  <sbe:message name="Prepare" id="4369" description="Watchdog to all nodes: requests their copy of the register and, optionally, a promise to follow only this watchdog.">
+    <field name="registerId" id="1" type="int64" description="The register to follow from now on, or 0 if no promise is requested."/>
+    <field name="clusterId" id="2" type="int64" description="The cluster id, or 0 if the watchdog has to learn it from the nodes."/>
+    <field name="speakerId" id="3" type="int32" description="This field and the next two identify the watchdog and its wire versions. Nodes forward them in Speaks."/>
     <field name="oldestWire" id="4" type="uint16"/>
     <field name="newestWire" id="5" type="uint16"/>
     <data name="clusterName" id="20" type="utf8Bytes"/>
   </sbe:message>
 
-  <sbe:message name="Promise" id="4626" description="node to watchdogs, on Prepare">
+  <sbe:message name="Promise" id="4626" description="Node to watchdogs: the response to Prepare.">
     <field name="nodeId" id="1" type="int32"/>
-    <field name="newcomerId" id="2" type="int32" description="whom it has asked to admit to the view that it keeps; -1 for nobody"/>
+    <field name="newcomerId" id="2" type="int32" description="The replica that this node has asked to add to its stored view, or -1 for none."/>
     <field name="newcomerIncarnation" id="3" type="int64"/>
     <field name="processId" id="4" type="int64"/>
-    <field name="startedNs" id="5" type="int64" description="when the process was started, by its host's monotonic clock"/>
-    <field name="incarnation" id="6" type="int64" description="0: it was not let in"/>
+    <field name="startedNs" id="5" type="int64" description="The start time of the process, by its host's monotonic clock."/>
+    <field name="incarnation" id="6" type="int64" description="The incarnation of the process, or 0 if it is not registered."/>
     <field name="clusterId" id="7" type="int64"/>
-    <field name="registerId" id="8" type="int64" description="that it follows, and no lower one: on its disk"/>
-    <field name="silentNs" id="9" type="int64" description="how long ago it last heard that one"/>
-    <field name="opening" id="10" type="int64" description="how often its directory was opened"/>
-    <field name="operationMaxLength" id="11" type="int32" description="that it is set to, as the next two"/>
+    <field name="registerId" id="8" type="int64" description="The register that the node has durably promised to follow. The node ignores lower register ids."/>
+    <field name="silentNs" id="9" type="int64" description="The time since the node last received a message from that register's watchdog."/>
+    <field name="opening" id="10" type="int64" description="The number of times that the node's directory has been opened."/>
+    <field name="operationMaxLength" id="11" type="int32" description="This field and the next two hold the cluster configuration from the node's own settings."/>
     <field name="sessionWindow" id="12" type="int32"/>
     <field name="digestInterval" id="13" type="int64"/>
-    <data name="kept" id="20" type="bytes" description="a View, as it keeps it; its target is the node itself, and among its members is its own place"/>
+    <data name="kept" id="20" type="bytes" description="The node's stored View message. The target is the node itself, and the entries include the node's own storage identity."/>
   </sbe:message>
 
-  <sbe:message name="Speaks" id="4883" description="node to watchdogs: which versions of this schema it speaks, or a watchdog that has asked it">
-    <field name="speakerId" id="1" type="int32" description="a node's id, or 32 more than a watchdog's number"/>
-    <field name="incarnation" id="2" type="int64" description="0 for a watchdog"/>
+  <sbe:message name="Speaks" id="4883" description="Node to watchdogs: the wire versions supported by the node, or by a watchdog that has sent the node a Prepare.">
+    <field name="speakerId" id="1" type="int32" description="A node id, or a watchdog's number plus 32."/>
+    <field name="incarnation" id="2" type="int64" description="The node's incarnation, or 0 for a watchdog."/>
     <field name="oldestWire" id="3" type="uint16"/>
     <field name="newestWire" id="4" type="uint16"/>
   </sbe:message>
 
-  <sbe:message name="SessionOpen" id="5140" description="client to all nodes">
+  <sbe:message name="SessionOpen" id="5140" description="Client to all nodes: opens a session.">
     <field name="sessionId" id="1" type="int64"/>
     <field name="responseStreamId" id="2" type="int32"/>
     <data name="responseChannel" id="3" type="asciiBytes"/>
-    <data name="clusterName" id="4" type="utf8Bytes" description="that it looks for; empty: whichever there is"/>
+    <data name="clusterName" id="4" type="utf8Bytes" description="The name of the required cluster, or empty for any cluster."/>
   </sbe:message>
 
-  <sbe:message name="Offer" id="5397" description="client to all nodes">
+  <sbe:message name="Offer" id="5397" description="Client to all nodes: submits an operation.">
     <field name="sessionId" id="1" type="int64"/>
-    <field name="clientSequence" id="2" type="int64" description="1, 2, 3, ... within the session"/>
+    <field name="clientSequence" id="2" type="int64" description="The operation's number within the session, starting at 1."/>
     <data name="operation" id="3" type="bytes"/>
   </sbe:message>
 
-  <sbe:message name="KeepAlive" id="5654" description="client to all nodes">
+  <sbe:message name="KeepAlive" id="5654" description="Client to all nodes: keeps a session open.">
     <field name="sessionId" id="1" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="SessionClose" id="5911" description="client to all nodes">
+  <sbe:message name="SessionClose" id="5911" description="Client to all nodes: closes a session.">
     <field name="sessionId" id="1" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="Answered" id="6168" description="client to all nodes: it has every answer up to this one">
+  <sbe:message name="Answered" id="6168" description="Client to all nodes: the client has received all answers up to clientSequence.">
     <field name="sessionId" id="1" type="int64"/>
     <field name="clientSequence" id="2" type="int64"/>
-    <field name="nodeId" id="3" type="int32" description="whose answer was the first, last of all"/>
+    <field name="nodeId" id="3" type="int32" description="The node that was first to deliver the most recent answer."/>
   </sbe:message>
 
-  <sbe:message name="Follow" id="6425" description="follower to all nodes, again and again: where it is on a stream">
+  <sbe:message name="Follow" id="6425" description="Subscriber to all nodes: periodically reports the subscriber's position in a stream.">
     <field name="followerId" id="1" type="int64"/>
-    <field name="startedNs" id="2" type="int64" description="when it began to follow, by its host's clock, since 1970-01-01T00:00Z"/>
-    <field name="streamId" id="3" type="int64" description="the owner that it states; only looked at if there is no name"/>
-    <field name="number" id="4" type="int64" description="the last one that it has"/>
-    <field name="numberEpoch" id="5" type="int64" description="epoch of that one; 0 if it does not know"/>
-    <field name="ask" id="6" type="int32" description="how often it has asked for all behind that; 0: it only wants to know who is there"/>
+    <field name="startedNs" id="2" type="int64" description="The start time of the subscription by the subscriber's wall clock, since 1970-01-01T00:00Z."/>
+    <field name="streamId" id="3" type="int64" description="The owner id that the subscriber claims. It is used only if streamName is empty."/>
+    <field name="number" id="4" type="int64" description="The number of the last output that the subscriber has received."/>
+    <field name="numberEpoch" id="5" type="int64" description="The epoch of that output, or 0 if it is unknown."/>
+    <field name="ask" id="6" type="int32" description="Counts the subscriber's requests for the outputs after number. 0 only discovers which nodes are present."/>
     <field name="responseStreamId" id="7" type="int32"/>
     <data name="responseChannel" id="10" type="asciiBytes"/>
-    <data name="streamName" id="11" type="utf8Bytes" description="of a public stream"/>
-    <data name="clusterName" id="12" type="utf8Bytes" description="that it looks for; empty: whichever there is"/>
+    <data name="streamName" id="11" type="utf8Bytes" description="The name of a public stream."/>
+    <data name="clusterName" id="12" type="utf8Bytes" description="The name of the required cluster, or empty for any cluster."/>
   </sbe:message>
 
-  <sbe:message name="Query" id="6682" description="client to all nodes: a question that changes nothing">
+  <sbe:message name="Query" id="6682" description="Client to all nodes: submits a read-only query.">
     <field name="sessionId" id="1" type="int64"/>
-    <field name="number" id="2" type="int64" description="1, 2, 3, ... within the session"/>
-    <field name="atLeast" id="3" type="int64" description="sequence that the state must have reached; the greatest int64: the question is to be sequenced"/>
-    <field name="again" id="4" type="uint8" description="1: nobody has answered in time, so that any node is to"/>
+    <field name="number" id="2" type="int64" description="The query's number within the session, starting at 1."/>
+    <field name="atLeast" id="3" type="int64" description="The sequence number that the state must have reached. The maximum int64 requests that the query be sequenced."/>
+    <field name="again" id="4" type="uint8" description="1 for a retry after a timeout, which any node should answer."/>
     <data name="query" id="5" type="bytes"/>
   </sbe:message>
 
-  <sbe:message name="SessionName" id="6939" sinceVersion="5" description="client to all nodes: it opens, resumes or releases the durable name of its session">
+  <sbe:message name="SessionName" id="6939" sinceVersion="5" description="Client to all nodes: opens, resumes or releases the durable name of a session.">
     <field name="sessionId" id="1" type="int64"/>
-    <data name="request" id="2" type="bytes" description="a NameRequest (record.xml)"/>
+    <data name="request" id="2" type="bytes" description="A NameRequest (record.xml)."/>
   </sbe:message>
 
-  <sbe:message name="Answer" id="7710" description="node to client">
+  <sbe:message name="Answer" id="7710" description="Node to client: a response, a session event or an output.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="status" id="2" type="AnswerStatus"/>
     <field name="sessionId" id="3" type="int64"/>
     <field name="clientSequence" id="4" type="int64"/>
-    <field name="sequence" id="5" type="int64" description="of the record that carries the operation"/>
+    <field name="sequence" id="5" type="int64" description="The sequence number of the record that contains the operation."/>
     <data name="payload" id="10" type="bytes"/>
   </sbe:message>
 
-  <sbe:message name="Relayed" id="10280" sinceVersion="5" description="hot standby to primary, on the catch-up stream: a client's message that the primary has not received">
+  <sbe:message name="Relayed" id="10280" sinceVersion="5" description="Hot standby to primary, on the catch-up stream: a client's message that the primary has not received.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="targetId" id="2" type="int32"/>
-    <data name="frame" id="10" type="bytes" description="an ingress message with its header; the standby has checked the client's key"/>
+    <data name="frame" id="10" type="bytes" description="An ingress message with its header. The standby has checked the client's key."/>
   </sbe:message>
 
-  <sbe:message name="RelayRequest" id="10537" sinceVersion="5" description="primary to all hot standbys, on the catch-up stream: start or stop relaying a session">
+  <sbe:message name="RelayRequest" id="10537" sinceVersion="5" description="Primary to all hot standbys, on the catch-up stream: starts or stops the relaying of a session.">
     <field name="nodeId" id="1" type="int32"/>
     <field name="sessionId" id="2" type="int64"/>
-    <field name="isWanted" id="3" type="uint8" description="1: the client is silent; 0: its messages arrive directly"/>
+    <field name="isWanted" id="3" type="uint8" description="1 if the client is silent, or 0 if its messages arrive directly."/>
   </sbe:message>
 </sbe:messageSchema>

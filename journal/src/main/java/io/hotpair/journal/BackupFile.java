@@ -31,14 +31,14 @@ public sealed interface BackupFile {
   }
 
   /**
-   * Consecutive records of a log, each after its length (4 bytes, little-endian), compressed with
-   * gzip.
+   * A gzip file of consecutive records from one log. Each record is preceded by its length, as 4
+   * little-endian bytes.
    *
-   * @param first sequence of the first record.
-   * @param last sequence of the last record.
-   * @param firstNs timestamp of the first record.
-   * @param lastNs timestamp of the last record.
-   * @param recordBytes total length of the records before compression.
+   * @param first the sequence number of the first record.
+   * @param last the sequence number of the last record.
+   * @param firstNs the timestamp of the first record.
+   * @param lastNs the timestamp of the last record.
+   * @param recordBytes the total length of the records before compression.
    */
   record Segment(
       Log log,
@@ -59,10 +59,10 @@ public sealed interface BackupFile {
   /**
    * A snapshot, exactly as the node wrote it.
    *
-   * @param sequence of the last record that it includes.
-   * @param epoch of that record.
-   * @param timestampNs of that record.
-   * @param outputs position in the output log of the last output that it includes.
+   * @param sequence the last record that the snapshot covers.
+   * @param epoch the epoch of that record.
+   * @param timestampNs the timestamp of that record.
+   * @param outputs the output log position of the last output that the snapshot covers.
    */
   record Snapshot(
       long sequence, long epoch, long timestampNs, long outputs, long length, long checksum)
@@ -79,7 +79,7 @@ public sealed interface BackupFile {
   /**
    * Checks that the file exists and has the right length, without reading it.
    *
-   * @throws JournalException if not.
+   * @throws JournalException if the file is missing or has another length.
    */
   default void requirePresent(Path backup) throws IOException {
     try {
@@ -110,9 +110,9 @@ public sealed interface BackupFile {
   }
 
   /**
-   * Compares the checksum of what was read.
+   * Compares the checksum of the data that was read with the checksum in the manifest.
    *
-   * @throws JournalException if it differs.
+   * @throws JournalException if the checksums differ.
    */
   default void requireChecksum(Path backup, long found) {
     if (found != checksum()) {

@@ -9,12 +9,13 @@ import java.util.List;
 /**
  * Describes a complete backup. A file belongs to the backup only if the manifest lists it.
  *
- * @param source the node from which the last run read.
- * @param epochs of all records up to the last one in the backup; must not be changed.
+ * @param source the node from which the most recent backup run read.
+ * @param epochs the epochs of all records up to the end of the backup. Do not modify the table.
  * @param untilNs the time up to which the backup is known to contain every committed record.
- * @param journal in ascending order. There is a gap where the node had pruned records.
- * @param outputs in ascending order, possibly with gaps, too.
- * @param snapshots in ascending order.
+ * @param journal the journal segments in ascending order. There is a gap where the node had pruned
+ *     records.
+ * @param outputs the output segments in ascending order, which may also have gaps.
+ * @param snapshots the snapshots in ascending order.
  */
 public record BackupManifest(
     Source source,

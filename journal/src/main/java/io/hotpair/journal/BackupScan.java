@@ -28,10 +28,10 @@ public final class BackupScan extends JournalScan {
   /**
    * Opens one log of a backup.
    *
-   * @param backup directory of the backup.
-   * @param manifest one of its manifests.
-   * @param log to read.
-   * @param fromSequence the first record to return; the next one in the backup if it is missing.
+   * @param backup the backup's directory.
+   * @param manifest one of the backup's manifests.
+   * @param fromSequence the first record to return. If the backup lacks that record, the scan
+   *     starts at the next record that it has.
    */
   public BackupScan(Path backup, BackupManifest manifest, Log log, long fromSequence) {
     this.backup = backup;
@@ -44,7 +44,10 @@ public final class BackupScan extends JournalScan {
     next = Math.max(fromSequence, firstSequence);
   }
 
-  /** Returns null unless the directory is a backup, or the outputs of one. */
+  /**
+   * Opens a scan if the directory is a backup, or the outputs directory of a backup. Otherwise
+   * returns null.
+   */
   static BackupScan openIfBackup(Path directory, long fromSequence) throws IOException {
     Path absolute = directory.toAbsolutePath().normalize();
     boolean isOutputs =
@@ -66,7 +69,10 @@ public final class BackupScan extends JournalScan {
     return outputs.isEmpty() ? 0 : outputs.get(outputs.size() - 1).last();
   }
 
-  /** Returns the segment that contains a record, or else the one after it; null if none. */
+  /**
+   * Returns the segment that contains a record, or else the next segment. Returns null if there is
+   * neither.
+   */
   private Segment segmentFrom(long from) {
     return manifest.segments(log).stream().filter(it -> it.last() >= from).findFirst().orElse(null);
   }

@@ -14,7 +14,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads and verifies the records of one segment of a backup. One thread. */
+/** Reads and verifies the records of one segment of a backup. Not thread-safe. */
 final class BackupSegmentReader implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int MAX_RECORD_LENGTH =
@@ -58,7 +58,9 @@ final class BackupSegmentReader implements AutoCloseable {
     return (long) ((next - segment.first()) / records * segment.length());
   }
 
-  /** Points the flyweight at the next record. With the last one, the whole file is checked. */
+  /**
+   * Points the flyweight at the next record. Reading the last record also verifies the whole file.
+   */
   void readInto(RecordFlyweight record) throws IOException {
     try {
       int length = readRecord();

@@ -99,12 +99,7 @@ public final class DurableFiles {
     }
   }
 
-  /**
-   * Deletes a file, or a directory and what is in it.
-   *
-   * @param directory that exists.
-   * @throws IOException if that fails.
-   */
+  /** Deletes an existing file, or deletes an existing directory recursively. */
   public static void deleteTree(Path directory) throws IOException {
     List<Path> all;
     try (Stream<Path> entries = Files.walk(directory)) {

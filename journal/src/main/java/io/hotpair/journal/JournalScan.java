@@ -5,18 +5,18 @@ import java.nio.file.Path;
 import org.agrona.collections.LongLongConsumer;
 
 /**
- * Reads the journal of a node or of a backup once. It takes no lock, writes nothing and maps
- * nothing, so the node may be running. Unlike {@link JournalReader} it verifies as it goes, so it
- * opens at once and returns every record before the first damage. One thread.
+ * Reads the journal of a node or of a backup once. The scan takes no lock, writes nothing and maps
+ * no files, so the node may be running.
+ *
+ * <p>Unlike {@link JournalReader}, the scan verifies records as it reads them. It therefore opens
+ * immediately, and returns every record before the first corrupt record. Not thread-safe.
  */
 public abstract class JournalScan implements JournalCursor {
   JournalScan() {}
 
   /**
-   * Opens a journal directory at its first record.
+   * Opens the journal in a node's or a backup's directory, at its first record.
    *
-   * @param directory of a node, or of a backup.
-   * @return the scan.
    * @throws JournalException if there is no journal.
    */
   public static JournalScan open(Path directory) {
@@ -24,11 +24,11 @@ public abstract class JournalScan implements JournalCursor {
   }
 
   /**
-   * Opens a journal directory at a record.
+   * Opens the journal in a node's or a backup's directory, at a given record. The scan is empty if
+   * the journal ends before that record.
    *
-   * @param directory of a node, or of a backup.
-   * @param fromSequence the first record to give out; the first that there is if that is greater.
-   * @return the scan; it gives out nothing if the journal ends before that record.
+   * @param fromSequence the first record to return. If that record has been pruned, the scan starts
+   *     at the oldest retained record.
    * @throws JournalException if there is no journal.
    */
   public static JournalScan open(Path directory, long fromSequence) {
@@ -41,9 +41,10 @@ public abstract class JournalScan implements JournalCursor {
   }
 
   /**
-   * Makes {@link #next} skip ranges of records that a backup lacks. By default it throws there.
+   * Makes {@link #next} skip the ranges of records that a backup lacks. By default, a gap causes an
+   * exception.
    *
-   * @param listener receives the first and the last sequence of each range.
+   * @param listener receives the first and last sequence numbers of each skipped range.
    */
   public void skipGaps(LongLongConsumer listener) {}
 
@@ -69,9 +70,8 @@ public abstract class JournalScan implements JournalCursor {
   public abstract long lastEpoch();
 
   /**
-   * Returns the epochs of all records up to the last one that was read, including pruned ones.
-   *
-   * @return a copy of the table; empty for the outputs of a backup.
+   * Returns a copy of the epoch table up to the last record that was read, including pruned
+   * records. The table is empty for the outputs of a backup.
    */
   public abstract EpochTable epochs();
 

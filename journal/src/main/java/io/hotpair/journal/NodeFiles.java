@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Reads the small files of a node's directory without locking or changing it.
+ * Reads the small files of a node's directory without locking or changing the directory.
  *
- * @param clusterId of the cluster that the node belongs to; 0 if it has not joined one.
- * @param registerId of the register that the node follows; 0 for none.
+ * @param clusterId the id of the node's cluster, or 0 if the node has not joined a cluster.
+ * @param registerId the id of the register that the node follows, or 0 for none.
  * @param opening a value that changes whenever a process opens the directory.
  */
 public record NodeFiles(long clusterId, long registerId, String opening) {
@@ -22,10 +22,10 @@ public record NodeFiles(long clusterId, long registerId, String opening) {
   /** The file that a process locks while it uses the directory. */
   public static final String LOCK = DirectoryLock.FILE_NAME;
 
-  /** The file that tells a node's directory from an archive. */
+  /** The file that distinguishes a node's directory from an archive. */
   public static final String MEMBERSHIP = Membership.FILE_NAME;
 
-  /** What a newly created journal consists of. */
+  /** The names of the entries in a newly created journal directory. */
   public static final Set<String> OF_NEW_JOURNAL =
       Set.of(
           NodeIdentity.FILE_NAME,
@@ -34,10 +34,8 @@ public record NodeFiles(long clusterId, long registerId, String opening) {
           SegmentStore.DIRECTORY_NAME);
 
   /**
-   * Reads the files.
+   * Reads the files from the directory of a node that has been started at least once.
    *
-   * @param directory of a node that has been started.
-   * @return their current content.
    * @throws IOException if the disk fails.
    * @throws JournalException if a file is corrupt.
    */

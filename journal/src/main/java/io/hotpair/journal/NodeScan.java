@@ -73,7 +73,7 @@ final class NodeScan extends JournalScan {
       }
       if (next.ordinal() == walk.segment().ordinal()) {
         if (walk.next()) {
-          return true; // the node appended it, and then began a new segment
+          return true; // the node appended this record, and then rolled
         }
         throw walk.damaged("the segment ends before it", null);
       }
@@ -82,7 +82,10 @@ final class NodeScan extends JournalScan {
     return true;
   }
 
-  /** Enters the segment that has the first record asked for; false if there is none. */
+  /**
+   * Opens the segment that contains the first requested record. Returns false if there is no such
+   * segment.
+   */
   private boolean begin() throws IOException {
     for (int i = 0; i < ATTEMPTS; i++) {
       SegmentId first = map.holding(fromSequence);
@@ -93,7 +96,7 @@ final class NodeScan extends JournalScan {
       if (walk != null) {
         return true;
       }
-      // Nothing was given out yet, so the journal may as well begin where it begins now.
+      // No record has been returned yet, so the scan can restart at the journal's new beginning.
       map = store.list();
       firstSequence = map.firstSequence();
       fromSequence = Math.max(fromSequence, firstSequence);
@@ -113,7 +116,7 @@ final class NodeScan extends JournalScan {
     walk.requireEpochs(before.epochs());
   }
 
-  /** Opens a segment; null if the node has removed it meanwhile. */
+  /** Opens a segment. Returns null if the node has removed the segment meanwhile. */
   private SegmentWalk enter(SegmentId segment) throws IOException {
     try {
       return new SegmentWalk(store.path(segment), segment, map.end(segment));
