@@ -23,7 +23,8 @@ final class SmallerCommands {
           "(perf|jfr) .*", // tools of others
           // kinds of drills: DrillIT
           ".* drill .*(--kill (?!none)|--fault|--orders|--service|--jar|--system|--set|--netns).*",
-          ".* watchdog .*(--force|--create-for|--accept) .*", // OperatorForceIT
+          ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
+          ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT, WhoIsWhoIT
           ".* watchdog .*--component .*", // adds to a system that runs
           ".* shadow .*", // ShadowIT
           ".* skip .*", // asks for a service that has failed

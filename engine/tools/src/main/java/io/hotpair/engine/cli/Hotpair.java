@@ -33,6 +33,8 @@ import picocli.CommandLine.Command;
       BackupCommand.class,
       RestoreCommand.class,
       MoveCommand.class,
+      PromoteCommand.class,
+      AcceptCommand.class,
       DrainCommand.class,
       RulesCommand.class,
       WireCommand.class,

@@ -18,7 +18,6 @@ import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.EpochStartDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,6 @@ class OperatorForceIT {
   private Site site;
   private ProcessFleet fleet;
   private PairObserver observer;
-  private ChildProcess forcing;
 
   @BeforeEach
   void startPair() throws IOException {
@@ -57,9 +55,6 @@ class OperatorForceIT {
   @AfterEach
   void endPair() throws InterruptedException {
     pair.close();
-    if (forcing != null) {
-      forcing.kill();
-    }
   }
 
   @Test
@@ -71,20 +66,22 @@ class OperatorForceIT {
     fleet.start(FORCED);
     await("the watchdog waits for node 1", since("waitingFor", event -> true));
     assertNotEquals("primary", observer.role(0));
-    fleet.end(Site.WATCHDOG);
 
-    Path output = directory.resolve("force.out");
-    List<String> command = new ArrayList<>(site.command(Site.WATCHDOG, false));
-    command.addAll(List.of("--force", "0"));
-    forcing = ChildProcess.start(Site.WATCHDOG, command, output);
-    await("the force is on record", since("forced", event -> true));
+    String plan = OperatorCommand.run(pair, 1, "promote");
+    assertTrue(plan.contains("node 1 does not respond") && plan.contains(" is LOST."), plan);
+    String version = OperatorCommand.versionToConfirm(plan, "--node 0");
+    String wrong = OperatorCommand.run(pair, 1, "promote", "--yes", "1");
+    assertTrue(wrong.contains("made for view 1, but the current view is " + version), wrong);
+    ProcessPair.Check isForced = since("forced", event -> true);
+    String done = OperatorCommand.run(pair, 0, "promote", "--node", "0", "--yes", version);
+    assertTrue(done.matches("(?s).*WARNING: .* LOST.* Node 0 was forced.*"), done);
+    await("the force is on record", isForced);
     await("node 0 is primary", () -> observer.role(0).equals("primary"));
     LoggedEvent forced =
         observer.events().stream().filter(event -> event.is("forced")).findFirst().orElseThrow();
-    assertTrue(forced.text("mayBeLost").contains("node 1 was not heard"), forced.toString());
-    await(
-        "the operator is warned",
-        () -> Files.readString(output).matches("(?s).*WARNING: node 0 was forced.* LOST .*"));
+    assertTrue(forced.text("mayBeLost").contains("Node 1 has not reported"), forced.toString());
+    String again = OperatorCommand.run(pair, 1, "promote", "--node", "0", "--yes", version);
+    assertTrue(again.contains("not promoted: the watchdog is not blocked"), again);
 
     fleet.start(LATE);
     await("node 1 gives up what only it had", since("historyGivenUp", event -> true));

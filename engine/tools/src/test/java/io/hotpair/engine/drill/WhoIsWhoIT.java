@@ -55,17 +55,17 @@ class WhoIsWhoIT {
     kill(B);
     await("A serves alone", () -> observer.primary() == 0 && !observer.isWhole());
     ChildProcess empty = startElsewhere(A, directory.resolve("empty"));
-    awaitRefusal("node 0 is there already", pid(A), pid(empty));
+    awaitRefusal("Node 0 is already running", pid(A), pid(empty));
     stop(empty);
     Path copy = directory.resolve("copy");
     copyInUse(pair.directoryOf(A), copy);
     assertTrue(Files.exists(copy.resolve("MEMBERSHIP")), "it passes for the one that served");
     ChildProcess clone = startElsewhere(A, copy);
-    awaitRefusal("node 0 is there already", pid(A), pid(clone));
+    awaitRefusal("Node 0 is already running", pid(A), pid(clone));
     assertServes();
 
     kill(A);
-    awaitRefusal("node 0 last served as", "--accept 0@", pid(A), pid(clone));
+    awaitRefusal("Node 0 last served as", "hotpair accept", pid(A), pid(clone));
     pair.fleet().start(A);
     await("A goes on at once, with the clone beside it", () -> isPrimary(0));
     assertServes();
@@ -85,7 +85,7 @@ class WhoIsWhoIT {
     pair.fleet().end(WATCHDOG);
     ChildProcess forcing = startWith(WATCHDOG, "--force", "1");
     await("the force does nothing", () -> said(forcing).contains("--force 1 does nothing"));
-    assertTrue(said(forcing).contains("node 0 carries on"), said(forcing));
+    assertTrue(said(forcing).contains("the primary is serving"), said(forcing));
     stop(forcing);
 
     Path register = pair.directoryOf(WATCHDOG).resolve("register");
@@ -94,7 +94,7 @@ class WhoIsWhoIT {
     Files.move(copy, register, StandardCopyOption.REPLACE_EXISTING);
     final ChildProcess doubting = startWith(WATCHDOG);
     final long version = lastGrant().number("version");
-    await("the copy is noticed", since("refused", "--accept-register " + version));
+    await("the copy is noticed", since("refused", "REGISTER_MOVED"));
     kill(A);
     await("B is not told anything", since("suspected", ""));
     assertEquals(epoch, lastGrant().number("epoch"));
@@ -126,13 +126,21 @@ class WhoIsWhoIT {
     pair.fleet().start(B);
     String options = "--accept 0@" + version + " --accept 1@" + version;
     ChildProcess waiting = startWith(WATCHDOG);
-    await("it names the command", () -> said(waiting).contains(options));
-    stop(waiting);
-
+    await("it names the command", () -> said(waiting).contains("If the data of nodes 0, 1"));
     ProcessPair.Check isAdmitted = since("granted", "ADMITTED");
+    if (!hasRegister) {
+      String plan = OperatorCommand.run(pair, 1, "accept");
+      OperatorCommand.run(
+          pair, 0, "accept", "--yes", OperatorCommand.versionToConfirm(plan, "--node 0,1"));
+      await("the running standby takes over", isAdmitted);
+      assertServes();
+      return;
+    }
+
+    stop(waiting);
     ChildProcess told = startWith(WATCHDOG, options.split(" "));
     await("both are members again", isAdmitted);
-    assertTrue(said(told).contains("node 1 counts as the one that served"), said(told));
+    assertTrue(said(told).contains("the process that waits as node 1"), said(told));
     assertServes();
 
     stop(told);

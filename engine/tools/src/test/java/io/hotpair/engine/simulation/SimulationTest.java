@@ -4,10 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,73 +55,6 @@ class SimulationTest {
   private static SimulationOptions range(int offset, int seeds, int nodes, boolean isTwice) {
     return new SimulationOptions(
         FIRST_SEED + offset, seeds, nodes, Fault.all(), THREADS, isTwice, Guest.NONE);
-  }
-
-  /** The only member commits alone, and its host loses power in the same step. */
-  @Test
-  void shouldNotCallAPromiseBrokenThatTheDurabilityInForceDoesNotGive() {
-    Set<Fault> faults = EnumSet.complementOf(EnumSet.of(Fault.NODE_LIST));
-    run(new SimulationOptions(316291437255000007L, 1, 3, faults, 1, false, Guest.NONE));
-  }
-
-  /** A register has no view between the two steps of a force, and one node has two processes. */
-  @Test
-  void shouldKeepTheProcessThatServedWhileAForceIsUnderWay() {
-    run(new SimulationOptions(444714940410000491L, 1, 3, Fault.all(), 1, false, Guest.NONE));
-  }
-
-  /** A primary that was cut off has the longest journal, and not what was answered. */
-  @Test
-  void shouldForceTheNodeOfTheLatestEpoch() {
-    run(new SimulationOptions(700000621229L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
-  }
-
-  /** One process of a node is a former member, and another one is being admitted. */
-  @Test
-  void shouldStartTheProcessThatATakeoverWaitsFor() {
-    run(new SimulationOptions(700000550062L, 1, 2, Fault.all(), 1, false, Guest.NONE, 2));
-  }
-
-  /** The same of one process, which was a member with its volume and a newcomer without. */
-  @Test
-  void shouldMountTheDirectoryThatATakeoverWaitsFor() {
-    run(new SimulationOptions(810000003430L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
-  }
-
-  /** The primary has heard a dead process that a register of a higher ballot had let in. */
-  @Test
-  void shouldAdmitWhomTheFollowedRegisterHasLetIn() {
-    run(new SimulationOptions(820000000359L, 1, 2, Fault.all(), 1, false, Guest.NONE));
-  }
-
-  /** A node has promised to follow a register that is gone, and no view was ever granted. */
-  @Test
-  void shouldBeginAPairUnderAHigherBallot() {
-    run(new SimulationOptions(920000013791L, 1, 2, Fault.all(), 1, false, Guest.NONE));
-  }
-
-  /** The same after a view, which only processes that have ended were told. */
-  @Test
-  void shouldAskForAnOperatorWhereNoNodeKeepsAView() {
-    run(new SimulationOptions(910000000393L, 1, 3, Fault.all(), 1, false, Guest.NONE, 2));
-  }
-
-  /** A force is left in the start script of a watchdog that refuses to decide with its build. */
-  @Test
-  void shouldNotExpectAWatchdogOfAWrongBuildToHearThePrimary() {
-    run(new SimulationOptions(920000011005L, 1, 2, Fault.all(), 1, false, Guest.NONE));
-  }
-
-  /** A watchdog that was started anew hears a late heartbeat of a process that is long dead. */
-  @Test
-  void shouldBeginWithNoProcessWhosePlaceIsForgotten() {
-    run(new SimulationOptions(354935648751000241L, 1, 3, Fault.all(), 1, false, Guest.NONE));
-  }
-
-  /** A takeover has found an old view, and then a node comes back with a later epoch. */
-  @Test
-  void shouldAskForAnOperatorInsteadOfTakingOverAgainAndAgain() {
-    run(new SimulationOptions(993599723157000059L, 1, 3, Fault.all(), 1, false, Guest.NONE));
   }
 
   private static void run(SimulationOptions options) {

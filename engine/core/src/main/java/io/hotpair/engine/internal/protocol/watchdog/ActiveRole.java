@@ -1,6 +1,7 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Ballot;
 import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
@@ -165,7 +166,8 @@ final class ActiveRole implements Role {
   public void onTick(boolean hasNewSuspect, long nowNs) {
     boolean isOverdue = machine.isOverdue(nowNs);
     if (isOverdue && machine.is(WatchdogState.FORCING)) {
-      machine.enter(WatchdogState.ACTIVE, nowNs);
+      abandonForcing(nowNs);
+      return;
     }
     boolean isReviewDue =
         !machine.is(WatchdogState.ACTIVE)
@@ -177,6 +179,16 @@ final class ActiveRole implements Role {
       wire.onTick(nowNs);
       publisher.onTick(view.get(), nowNs);
       observers.onTick(view.get(), nowNs);
+    }
+  }
+
+  /** A standby's first step has erased the register's view, which only the nodes can restore. */
+  private void abandonForcing(long nowNs) {
+    if (view.get().version() == 0 && Ballot.base(register.id()) != 0) {
+      roles.stepDown(new Reason.NoStoredView(), nowNs);
+    } else {
+      machine.enter(WatchdogState.ACTIVE, nowNs);
+      review(nowNs);
     }
   }
 

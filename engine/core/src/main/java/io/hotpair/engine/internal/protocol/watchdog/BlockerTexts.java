@@ -95,8 +95,7 @@ public final class BlockerTexts {
           + " has run before, the watchdog rebuilds the register from the running nodes.";
     }
     if (reason instanceof Reason.NoStoredView) {
-      return "The register is missing from hotpair.dir, and the nodes that answered have stored no"
-          + " view to rebuild it from.";
+      return "The register has no view, and no running node has stored one to rebuild it from.";
     }
     if (reason instanceof Reason.RegisterMoved moved) {
       return format(
@@ -191,7 +190,8 @@ public final class BlockerTexts {
           node.nodeId(), label(node.served()), label(node.found()));
     }
     String last = node.served() == null ? "" : " (it last ran as " + label(node.served()) + ")";
-    return format("Start node %d%s, or restore its network connection.", node.nodeId(), last);
+    return format(
+        "Start node %d%s. If it is running, check its network and its disk.", node.nodeId(), last);
   }
 
   static String nodes(List<Integer> nodeIds) {

@@ -49,11 +49,15 @@ final class OperatorActions {
   private PromotionPlan.Journal journal(NodeWatch node, long nowNs) {
     int nodeId = node.nodeId();
     Position committed = parts.register().lastSeen(nodeId).committed();
+    Claim waiting = roles.current().waitingClaim(nodeId, nowNs);
     if (isAlive(node, nowNs)) {
-      Home home = parts.register().ledger().home(new Member(nodeId, node.report().incarnation()));
+      long incarnation = node.report().incarnation();
+      Home home =
+          waiting != null && waiting.incarnation() == incarnation
+              ? waiting.home()
+              : parts.register().ledger().home(new Member(nodeId, incarnation));
       return new PromotionPlan.Journal(nodeId, true, home, node.report().journal(), committed);
     }
-    Claim waiting = roles.current().waitingClaim(nodeId, nowNs);
     if (waiting != null) {
       return new PromotionPlan.Journal(nodeId, true, waiting.home(), waiting.journal(), committed);
     }

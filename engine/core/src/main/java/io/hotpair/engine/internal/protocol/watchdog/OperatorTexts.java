@@ -59,8 +59,10 @@ public final class OperatorTexts {
         text.append(" has not reported, and may have such operations.");
       } else if (other.end().compareTo(end) > 0) {
         text.append(" has operations up to ").append(at(other.end())).append('.');
+      } else if (other.isRunning()) {
+        text.append(" has no such operations.");
       } else {
-        text.append(" had none at its last report.");
+        text.append(" had none at its last report, but may have some now.");
       }
     }
     return text.toString();

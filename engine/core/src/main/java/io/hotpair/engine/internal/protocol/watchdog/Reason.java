@@ -138,7 +138,7 @@ public sealed interface Reason {
     }
   }
 
-  /** The register is empty, and the nodes that answered have stored no view to rebuild it from. */
+  /** The register has lost its view, and no running node has stored one to rebuild it from. */
   record NoStoredView() implements Reason {
     @Override
     public String code() {

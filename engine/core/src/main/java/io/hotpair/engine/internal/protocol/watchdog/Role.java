@@ -31,7 +31,7 @@ sealed interface Role permits ActiveRole, StandbyRole {
   /** The node that an operator last forced without naming a version, or -1. */
   int forcedNodeId();
 
-  /** The claim of a running process of this node that cannot register, or null. */
+  /** A running process of this node that this watchdog has not registered, or null. */
   Claim waitingClaim(int nodeId, long nowNs);
 
   /** Throws if an operator's decision belongs to another watchdog, or comes too early. */

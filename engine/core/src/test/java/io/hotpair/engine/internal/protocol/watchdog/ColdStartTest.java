@@ -119,7 +119,7 @@ class ColdStartTest {
             "forced "
                 + forced.version()
                 + " Any operation after epoch 1, sequence 40 is LOST. Node 1 has operations up to"
-                + " epoch 1, sequence 60. Node 2 had none at its last report."),
+                + " epoch 1, sequence 60. Node 2 had none at its last report"),
         cluster.events.toString());
   }
 

@@ -3,6 +3,7 @@ package io.hotpair.engine.internal.protocol.watchdog;
 import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.protocol.Member;
 
 /** A node's directory: what tells it from another one, and what is in it. */
 final class FakeDirectory {
@@ -18,6 +19,15 @@ final class FakeDirectory {
   long lastIncarnation;
   Position journal = Position.START;
   KeptView kept = KeptView.NONE;
+
+  /** The node that this one, as primary, has asked to add to the stored view. */
+  Member newcomer;
+
+  /** How many records at the end of the journal a power failure would lose. */
+  long unsynced;
+
+  /** Whether writes hang, so that no promise can be stored. */
+  boolean isHung;
 
   FakeDirectory(FakeHost host, String path) {
     this.host = host;

@@ -78,6 +78,8 @@ final class FakeProcess {
     }
     heardAtNs = nowNs;
     if (told.version() >= directory.kept.view().version()) {
+      boolean isSameView = told.version() == directory.kept.view().version();
+      directory.newcomer = isSameView ? directory.newcomer : null;
       directory.kept = kept;
     }
     if (told.version() <= view.version()) {
@@ -92,10 +94,12 @@ final class FakeProcess {
 
   /** A watchdog asks what it keeps, and whether it follows that one alone. */
   Promise onQuestion(long registerId, long nowNs) {
-    directory.registerId = Math.max(directory.registerId, registerId);
+    if (!directory.isHung) {
+      directory.registerId = Math.max(directory.registerId, registerId);
+    }
     long silentNs = nowNs - heardAtNs;
     Claim self = claim().as(incarnation);
-    return new Promise(self, directory.registerId, silentNs, directory.kept, null);
+    return new Promise(self, directory.registerId, silentNs, directory.kept, directory.newcomer);
   }
 
   boolean isMember() {
@@ -127,7 +131,7 @@ final class FakeProcess {
         .journal(journal.epoch(), journal.sequence())
         .progress(committed, committed)
         .follows(directory.registerId, directory.ownVersion)
-        .forced(journal.epoch(), journal.epoch(), committed);
+        .forced(journal.epoch(), journal.epoch(), Math.max(0, committed - directory.unsynced));
     peers.forEach(peer -> report.addPeer(peer, Long.MAX_VALUE, 0));
     return report;
   }

@@ -26,6 +26,10 @@ final class FakeSite {
   Roster roster = Roster.alone(FakeProcess.FIRST_WIRE);
   MemoryRegister register;
   WatchdogProtocol watchdog;
+
+  /** Whether the primary's requests to add a node are lost on their way to the watchdog. */
+  boolean areAdmitRequestsLost;
+
   long nowNs = 7_000_000_000L;
 
   FakeSite(int size) {
@@ -182,6 +186,11 @@ final class FakeSite {
 
   private void admit(FakeProcess primary, FakeProcess newcomer) {
     newcomer.directory.journal = primary.directory.journal;
+    if (areAdmitRequestsLost) {
+      primary.directory.kept = register.kept(primary.view);
+      primary.directory.newcomer = new Member(newcomer.nodeId, newcomer.incarnation);
+      return;
+    }
     watchdog.onAdmitRequest(
         new PeerMessage.AdmitRequest(
             new Member(primary.nodeId, primary.incarnation),

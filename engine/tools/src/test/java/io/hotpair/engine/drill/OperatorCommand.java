@@ -1,0 +1,46 @@
+package io.hotpair.engine.drill;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.Site;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs {@code hotpair promote} or {@code accept} as a process without a terminal. */
+final class OperatorCommand {
+  private OperatorCommand() {}
+
+  /** Checks the exit code, and returns the output. */
+  static String run(ProcessPair pair, int exitCode, String... arguments)
+      throws IOException, InterruptedException {
+    Path directory = pair.directoryOf(Site.WATCHDOG);
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--wait", "60", "--set", Setting.DIR.key() + "=" + directory));
+    Path file = Files.createTempFile(pair.site().directory(), arguments[0], ".out");
+    ChildProcess process =
+        ChildProcess.start(arguments[0], pair.site().testbed().command(Site.WATCHDOG, all), file);
+    try {
+      assertTrue(process.awaitEnd(120_000), "the command ends");
+      String output = Files.readString(file);
+      assertEquals(exitCode, process.exitCode(), output);
+      return output;
+    } finally {
+      process.kill();
+    }
+  }
+
+  /** The version in the options that an unconfirmed run suggests. */
+  static String versionToConfirm(String output, String nodeOption) {
+    Matcher options = Pattern.compile(nodeOption + " --yes (\\S+)").matcher(output);
+    assertTrue(options.find(), output);
+    return options.group(1);
+  }
+}
