@@ -1,62 +1,22 @@
 package tally;
 
-import io.hotpair.engine.client.AnswerListener;
-import io.hotpair.engine.client.ClientContext;
-import io.hotpair.engine.client.HotpairClient;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import io.hotpair.engine.client.AsyncClient;
+import io.hotpair.engine.client.Response;
+import io.hotpair.engine.config.Settings;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
 
-/** Adds 1 to the tally each millisecond, for ten seconds. */
-final class TallyClient implements AnswerListener {
-  private static final int OPERATIONS = 10_000;
-  private static final int PRINTED_EACH = 1_000;
-
-  private int answered;
-  private long lastNs;
-  private long longestGapNs;
-
-  public static void main(String[] arguments) {
-    TallyClient answers = new TallyClient();
-    try (HotpairClient client = HotpairClient.connect(new ClientContext().listener(answers))) {
-      client.awaitOpen(30_000);
-      answers.run(client);
-    }
-  }
-
-  private void run(HotpairClient client) {
-    UnsafeBuffer one = new UnsafeBuffer(new byte[Long.BYTES]);
-    one.putLong(0, 1);
-    long startNs = System.nanoTime();
-    lastNs = startNs;
-    for (int offered = 0; answered < OPERATIONS; ) {
-      boolean isDue = System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(offered);
-      if (isDue && offered < OPERATIONS && client.offer(one, 0, one.capacity()) > 0) {
-        offered++;
-      }
-      if (client.poll() == 0) {
-        LockSupport.parkNanos(50_000);
+/** Adds 1 to the tally a hundred times, in about ten seconds. */
+final class TallyClient {
+  public static void main(String[] arguments) throws InterruptedException {
+    byte[] one = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder()).putLong(1).array();
+    try (AsyncClient client = AsyncClient.connect(Settings.defaults())) {
+      for (int count = 1; count <= 100; count++) {
+        Response response = client.submit(one, Duration.ofSeconds(30)).join();
+        System.out.println(count + " answered, the tally is " + response.buffer().getLong(0));
+        Thread.sleep(100);
       }
     }
-  }
-
-  @Override
-  public void onAnswer(
-      long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
-    long nowNs = System.nanoTime();
-    longestGapNs = Math.max(longestGapNs, nowNs - lastNs);
-    lastNs = nowNs;
-    if (++answered % PRINTED_EACH == 0) {
-      System.out.printf(
-          "%d answered, the tally is %d, the longest gap was %d ms%n",
-          answered, buffer.getLong(offset), TimeUnit.NANOSECONDS.toMillis(longestGapNs));
-      longestGapNs = 0;
-    }
-  }
-
-  @Override
-  public void onSessionLost(String reason) {
-    throw new IllegalStateException(reason);
   }
 }

@@ -1,6 +1,11 @@
 /**
- * The remote client: talks to all nodes, takes the first answer, and has each operation applied
- * exactly once through any failover. A polled library: it has no thread of its own.
+ * Clients and subscribers. They send to all nodes and take the first response, so each operation is
+ * applied once through any failover, and no class here needs to know which node is the primary.
+ *
+ * <p>Start with {@link io.hotpair.engine.client.AsyncClient} and {@link
+ * io.hotpair.engine.client.TransactionalSubscriber}, which have threads of their own. They are
+ * built on {@link io.hotpair.engine.client.HotpairClient} and {@link
+ * io.hotpair.engine.client.StreamFollower}, which the caller polls and which allocate nothing:
  *
  * <pre>{@code
  * ClientContext context = new ClientContext().settings(settings).listener(listener);
@@ -12,7 +17,5 @@
  *   }
  * }
  * }</pre>
- *
- * <p>Nothing here may ever know who is primary.
  */
 package io.hotpair.engine.client;
