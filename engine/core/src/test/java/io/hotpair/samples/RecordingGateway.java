@@ -40,9 +40,14 @@ final class RecordingGateway {
   }
 
   private void record(String requestId, long generation, long number) throws DuplicateRequest {
-    requests.values().removeIf(e -> e.clientSequence() >= number && e.generation() <= generation);
-    if (requests.putIfAbsent(requestId, new Entry(generation, number)) != null) {
-      throw new DuplicateRequest();
+    synchronized (requests) { // one serializable transaction
+      if (requests.values().stream().anyMatch(entry -> entry.generation() > generation)) {
+        throw new IllegalStateException("Another process has taken over.");
+      }
+      requests.values().removeIf(entry -> entry.clientSequence() >= number);
+      if (requests.putIfAbsent(requestId, new Entry(generation, number)) != null) {
+        throw new DuplicateRequest();
+      }
     }
   }
 }

@@ -24,7 +24,8 @@ final class Completer {
   /** The interval at which {@link #relieve} must be called. */
   static final long RELIEF_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  private static final long SPARE_THREAD_LIFE_MS = 5_000;
+  /** Spare threads end once no completion has had to wait for this many intervals. */
+  private static final long CALM_INTERVALS = TimeUnit.SECONDS.toNanos(5) / RELIEF_INTERVAL_NS;
 
   private final int maxPending;
   private final AtomicInteger pending = new AtomicInteger();
@@ -35,6 +36,7 @@ final class Completer {
   private final List<Worker> workers = new ArrayList<>();
   private long taken;
   private long addedAtLastRelief;
+  private long calmIntervals;
   private boolean isShutDown;
 
   private record Completion<T>(
@@ -116,6 +118,9 @@ final class Completer {
       if (busy == workers.size()) {
         addWorker();
       }
+      calmIntervals = 0;
+      notifyAll();
+    } else if (++calmIntervals == CALM_INTERVALS) {
       notifyAll();
     }
     addedAtLastRelief = taken + queue.size();
@@ -151,15 +156,13 @@ final class Completer {
   /** Returns the worker's next completion, or null if the worker is to end. */
   private synchronized Completion<?> next(Worker worker) {
     worker.current = null;
-    long idleSinceNs = queue.isEmpty() ? System.nanoTime() : 0;
     while (queue.isEmpty()) {
-      long idleMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - idleSinceNs);
-      if (isShutDown || (workers.size() > 1 && idleMs >= SPARE_THREAD_LIFE_MS)) {
+      if (isShutDown || (workers.size() > 1 && calmIntervals >= CALM_INTERVALS)) {
         workers.remove(worker);
         return null;
       }
       try {
-        wait(SPARE_THREAD_LIFE_MS);
+        wait();
       } catch (InterruptedException e) {
         // Only the shutdown ends the last worker: futures would be left incomplete.
       }
