@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -235,6 +236,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    *
    * @return a new client with an anonymous session.
    */
+  @NullMarked
   public AsyncClient client() {
     return client(new AsyncClientContext());
   }
@@ -245,6 +247,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param options this method replaces their settings with the pair's.
    * @return a new client, which the pair closes at the latest.
    */
+  @NullMarked
   public AsyncClient client(AsyncClientContext options) {
     return closeWithPair(AsyncClient.connect(options.settings(settings())));
   }
@@ -255,6 +258,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param stream the name that the service declared.
    * @return a new collector.
    */
+  @NullMarked
   public OutputCollector outputs(String stream) {
     return collect(new SubscriberContext().streamName(stream));
   }
@@ -265,6 +269,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param owner as the service names it.
    * @return a new collector.
    */
+  @NullMarked
   public OutputCollector ownerOutputs(long owner) {
     return collect(new SubscriberContext().owner(owner));
   }
@@ -285,6 +290,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
    * @param nodeId of a running node.
    * @return the current replica. A restart creates another one.
    */
+  @NullMarked
   public Replica replica(int nodeId) {
     return running(nodeId).launched().replica();
   }

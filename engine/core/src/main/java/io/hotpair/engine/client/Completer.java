@@ -24,8 +24,8 @@ final class Completer {
   /** The interval at which {@link #relieve} must be called. */
   static final long RELIEF_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** Spare threads end once no completion has had to wait for this many intervals. */
-  private static final long CALM_INTERVALS = TimeUnit.SECONDS.toNanos(5) / RELIEF_INTERVAL_NS;
+  /** Spare threads end once no thread has been added for this many intervals. */
+  static final long CALM_INTERVALS = TimeUnit.SECONDS.toNanos(5) / RELIEF_INTERVAL_NS;
 
   private final int maxPending;
   private final AtomicInteger pending = new AtomicInteger();
@@ -109,21 +109,24 @@ final class Completer {
 
   /** Finds another thread if a completion has been waiting since the previous call. */
   synchronized void relieve() {
+    int busy = busyWorkers();
+    isSaturated = busy >= MAX_BUSY_THREADS;
+    boolean isWaiting = taken < addedAtLastRelief;
+    if (isWaiting && busy == workers.size()) {
+      calmIntervals = 0;
+      addWorker();
+    } else if (++calmIntervals == CALM_INTERVALS || isWaiting) {
+      notifyAll();
+    }
+    addedAtLastRelief = taken + queue.size();
+  }
+
+  private int busyWorkers() {
     int busy = 0;
     for (int i = 0; i < workers.size(); i++) {
       busy += workers.get(i).current == null ? 0 : 1;
     }
-    isSaturated = busy >= MAX_BUSY_THREADS;
-    if (taken < addedAtLastRelief) {
-      if (busy == workers.size()) {
-        addWorker();
-      }
-      calmIntervals = 0;
-      notifyAll();
-    } else if (++calmIntervals == CALM_INTERVALS) {
-      notifyAll();
-    }
-    addedAtLastRelief = taken + queue.size();
+    return busy;
   }
 
   private void addWorker() {
@@ -157,7 +160,7 @@ final class Completer {
   private synchronized Completion<?> next(Worker worker) {
     worker.current = null;
     while (queue.isEmpty()) {
-      if (isShutDown || (workers.size() > 1 && calmIntervals >= CALM_INTERVALS)) {
+      if (isShutDown || (calmIntervals >= CALM_INTERVALS && workers.size() - busyWorkers() > 1)) {
         workers.remove(worker);
         return null;
       }

@@ -20,8 +20,8 @@ public interface SequenceRecorder {
   /**
    * Stores the client sequence durably.
    *
-   * @param generation a fencing token. A process that was replaced may not know it yet, so throw
-   *     if the store has an entry of a higher generation. Check that atomically with the writes.
+   * @param generation a fencing token. A process that was replaced may not know it yet, so throw if
+   *     the store has an entry of a higher generation. Check that atomically with the writes.
    * @param clientSequence the number that the operation will have.
    * @throws Exception to withdraw the operation. Its future fails with {@link
    *     NotAppliedException.Reason#NOT_RECORDED}, and has the exception as its cause.

@@ -59,6 +59,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A replica of the embedding engine: one of the two hot nodes. Launched with a {@link
@@ -179,6 +180,7 @@ public final class Replica implements AutoCloseable {
    *
    * @return the client, as from {@link #client(AsyncClientContext)}.
    */
+  @NullMarked
   public AsyncClient client() {
     return client(new AsyncClientContext());
   }
@@ -191,6 +193,7 @@ public final class Replica implements AutoCloseable {
    * @return a new client, which is closed with the replica at the latest.
    * @throws IllegalStateException if the replica is closed.
    */
+  @NullMarked
   public AsyncClient client(AsyncClientContext options) {
     return clients.open(options, settings, driver.directory());
   }
@@ -220,6 +223,7 @@ public final class Replica implements AutoCloseable {
    *
    * @return role, view, redundancy, positions, warmth, notices and failure.
    */
+  @NullMarked
   public ReplicaStatus status() {
     return new ReplicaStatus(
         settings.nodeId, node, this::held, log.notices().current(), failure.cause());

@@ -2,6 +2,7 @@ package io.hotpair.engine.replica;
 
 import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Told of its replica's place among the others, for the program that embeds it: to open a gateway
@@ -29,6 +30,7 @@ public interface RoleListener {
    * @param role the replica's role in the view.
    * @param view the new view. With fewer than two members, there is no standby.
    */
+  @NullMarked
   default void onViewChange(ReplicaRole role, View view) {}
 
   /**
