@@ -68,8 +68,8 @@ public final class ChronicleJournal implements Journal {
     incarnation = new IncarnationFile(context.directory).next();
     segments.begin(epochs, lastSequence());
     rollPlan.onSegment(lastSequence() + 1);
-    writeErrors.forgetOld();
-    hasLostWrites = writeErrors.areNoted();
+    writeErrors.deleteStaleRecord();
+    hasLostWrites = writeErrors.isRecorded();
   }
 
   /**
@@ -90,8 +90,8 @@ public final class ChronicleJournal implements Journal {
       return new ChronicleJournal(context, lock);
     } catch (IOException e) {
       CloseHelper.quietClose(lock);
-      String wayOut = new WriteErrors(directory).wayOut();
-      throw new JournalException("cannot open the journal " + directory + ": " + e + wayOut, e);
+      String remedy = new WriteErrors(directory).remedy();
+      throw new JournalException("cannot open the journal " + directory + ": " + e + remedy, e);
     } catch (JournalException e) {
       CloseHelper.quietClose(lock);
       throw e;
@@ -207,7 +207,7 @@ public final class ChronicleJournal implements Journal {
     epochs.cut(sequence);
     corrupt.onTruncated(sequence);
     publishedEpochs = epochs.copy();
-    failures.shield("truncate to " + sequence, () -> segments.cut(epochs, sequence));
+    failures.runUninterrupted("truncate to " + sequence, () -> segments.cut(epochs, sequence));
     rollPlan.onSegment(sequence + 1);
   }
 
@@ -224,7 +224,7 @@ public final class ChronicleJournal implements Journal {
   }
 
   private void roll() {
-    failures.shield("begin a segment", () -> segments.roll(epochs, lastSequence()));
+    failures.runUninterrupted("begin a segment", () -> segments.roll(epochs, lastSequence()));
     rollPlan.onSegment(lastSequence() + 1);
   }
 
@@ -255,7 +255,7 @@ public final class ChronicleJournal implements Journal {
   public void maintain() {
     RollPlan.Next next = rollPlan.next();
     boolean isNear = lastSequence() >= next.prepareAt();
-    beside(
+    runInBackground(
         "create its next segment",
         () -> segments.maintain(publishedEpochs, next.firstSequence(), isNear));
   }
@@ -281,7 +281,7 @@ public final class ChronicleJournal implements Journal {
    * Runs disk work on a background thread. An error here does not by itself mark the journal as
    * failed.
    */
-  private void beside(String what, DiskFailures.DiskWork work) {
+  private void runInBackground(String what, DiskFailures.DiskWork work) {
     try {
       work.run();
     } catch (IOException | UncheckedIOException e) {
@@ -292,7 +292,7 @@ public final class ChronicleJournal implements Journal {
   @Override
   public void force() {
     failures.requireUsable();
-    failures.shield("force", forceAll);
+    failures.runUninterrupted("force", forceAll);
   }
 
   private void forceAll() throws IOException {
@@ -301,7 +301,7 @@ public final class ChronicleJournal implements Journal {
 
   @Override
   public void forceUpTo(long sequence) {
-    beside("be fsynced to record " + sequence, () -> segments.forceUpTo(sequence));
+    runInBackground("be fsynced to record " + sequence, () -> segments.forceUpTo(sequence));
   }
 
   /**
@@ -334,7 +334,8 @@ public final class ChronicleJournal implements Journal {
 
   @Override
   public void prune(long upToSequence) {
-    beside("prune old segments", () -> segments.prune(Math.min(upToSequence, lastSequence())));
+    runInBackground(
+        "prune old segments", () -> segments.prune(Math.min(upToSequence, lastSequence())));
   }
 
   @Override
@@ -349,8 +350,8 @@ public final class ChronicleJournal implements Journal {
               + " to "
               + lastSequence());
     }
-    failures.shield(
-        "continue after record " + history.lastSequence(), () -> segments.beginAnew(history));
+    failures.runUninterrupted(
+        "continue after record " + history.lastSequence(), () -> segments.beginBase(history));
     rollPlan.onSegment(history.lastSequence() + 1);
     epochs.resetTo(history);
     publishedEpochs = epochs.copy();
@@ -396,7 +397,7 @@ public final class ChronicleJournal implements Journal {
     try {
       if (!failures.isFailed()) {
         force();
-        failures.shield("remove truncated segments", segments::removeSuperseded);
+        failures.runUninterrupted("remove truncated segments", segments::removeSuperseded);
       }
     } finally {
       failures.close();
@@ -412,8 +413,8 @@ public final class ChronicleJournal implements Journal {
     /** The default for {@link #minFreeBytes(long)}, 256 MiB. */
     public static final long DEFAULT_MIN_FREE_BYTES = 256L << 20;
 
-    private static final int LEAST_BLOCK_BYTES = 256 << 10;
-    private static final int GREATEST_BLOCK_BYTES = 1 << 30;
+    private static final int MIN_BLOCK_BYTES = 256 << 10;
+    private static final int MAX_BLOCK_BYTES = 1 << 30;
 
     private Path directory;
     private String clusterName;
@@ -434,8 +435,8 @@ public final class ChronicleJournal implements Journal {
       require(clusterName != null && !clusterName.isBlank(), "clusterName is not set");
       require(nodeId >= 0, "nodeId is " + nodeId + ", but must be 0 or more");
       require(
-          blockBytes >= LEAST_BLOCK_BYTES
-              && blockBytes <= GREATEST_BLOCK_BYTES
+          blockBytes >= MIN_BLOCK_BYTES
+              && blockBytes <= MAX_BLOCK_BYTES
               && Integer.bitCount(blockBytes) == 1,
           "blockBytes is " + blockBytes + ", but must be a power of two from 256 KiB to 1 GiB");
       require(minFreeBytes >= 0, "minFreeBytes is " + minFreeBytes + ", but must be 0 or more");

@@ -24,7 +24,7 @@ final class DiskFailures {
   }
 
   void requireUsable() {
-    if (closed || failed || writeErrors.wereMet()) {
+    if (closed || failed || writeErrors.hasOccurred()) {
       throw new JournalException(
           "journal "
               + directory
@@ -41,7 +41,7 @@ final class DiskFailures {
    *
    * @param what a description of the work, for the error message.
    */
-  void shield(String what, DiskWork work) {
+  void runUninterrupted(String what, DiskWork work) {
     boolean interrupted = Thread.interrupted();
     try {
       work.run();

@@ -26,7 +26,7 @@ final class FoundFiles {
    * @throws IOException if the disk still fails.
    */
   void settle() throws IOException {
-    if (!WrittenFile.isSupported()) {
+    if (!NativeFile.isSupported()) {
       return;
     }
     List<Path> unsure = unsure();
@@ -37,7 +37,7 @@ final class FoundFiles {
         errors.note(e);
       }
     }
-    if (errors.areNoted()) {
+    if (errors.isRecorded()) {
       for (Path file : unsure) {
         force(file);
         forget(file);
@@ -58,13 +58,13 @@ final class FoundFiles {
   }
 
   private static void force(Path path) throws IOException {
-    try (WrittenFile file = WrittenFile.open(path)) {
+    try (NativeFile file = NativeFile.open(path)) {
       file.force();
     }
   }
 
   private static void forget(Path path) throws IOException {
-    try (WrittenFile file = WrittenFile.open(path)) {
+    try (NativeFile file = NativeFile.open(path)) {
       file.forget(0, 0);
     }
   }

@@ -46,7 +46,7 @@ public final class JournalReader {
       // A running node may replace a segment after the directory was listed, so retry.
       for (int i = 0; i < ATTEMPTS; i++) {
         SegmentMap segments = store.list();
-        Recovery recovery = lookInto(segments);
+        Recovery recovery = tryRecover(segments);
         if (recovery != null && !isCut(recovery, store.list())) {
           found = recovery;
           return recovery.lastSequence();
@@ -60,7 +60,7 @@ public final class JournalReader {
   }
 
   /** Reads the segments. Returns null if reading failed because the segments changed meanwhile. */
-  private Recovery lookInto(SegmentMap segments) throws IOException {
+  private Recovery tryRecover(SegmentMap segments) throws IOException {
     try {
       return Recovery.of(store, segments);
     } catch (JournalException | IOException e) {

@@ -77,7 +77,7 @@ final class NodeScan extends JournalScan {
         }
         throw walk.damaged("the segment ends before it", null);
       }
-      goOn(next);
+      switchTo(next);
     }
     return true;
   }
@@ -104,7 +104,7 @@ final class NodeScan extends JournalScan {
     throw wentAway("record " + fromSequence);
   }
 
-  private void goOn(SegmentId segment) throws IOException {
+  private void switchTo(SegmentId segment) throws IOException {
     SegmentWalk next = enter(segment);
     if (next == null) {
       throw wentAway(segment.toString());

@@ -66,7 +66,7 @@ public final class PageToucher implements Agent {
   public int doWork() {
     makeReady();
     if (segment != null) {
-      segment.leaveFullPages();
+      segment.releaseFullPages();
     }
     return 0;
   }
@@ -107,7 +107,7 @@ public final class PageToucher implements Agent {
   private int makeReady(SegmentAppender appender, long position, long address, long ahead) {
     // Pre-fault the same pages repeatedly, because writeback write-protects them again.
     long start = address / PAGE_BYTES * PAGE_BYTES;
-    long mappedEnd = address + appender.mappedBehind(position);
+    long mappedEnd = address + appender.mappedAfter(position);
     long end = Math.min(address + ahead, mappedEnd);
     advise(start, mappedEnd, ahead >= BULK_BYTES);
     try {

@@ -32,7 +32,7 @@ final class Recovery {
     Recovery recovery = new Recovery(segments);
     recovery.forced = recovery.lastForced(store);
     for (SegmentId segment : recovery.segments.effective()) {
-      if (!recovery.look(store.path(segment), segment)) {
+      if (!recovery.checkSegment(store.path(segment), segment)) {
         break;
       }
     }
@@ -49,7 +49,7 @@ final class Recovery {
   }
 
   /** Checks a segment. Returns false if the journal ends in this segment. */
-  private boolean look(Path path, SegmentId segment) throws IOException {
+  private boolean checkSegment(Path path, SegmentId segment) throws IOException {
     long end = segments.end(segment);
     if (end != Long.MAX_VALUE && ForcedMark.read(path) >= end) {
       requireRecord(path, segment, end);
@@ -88,7 +88,7 @@ final class Recovery {
         throw JournalException.ofDamage(
             scanner.nextSequence(), path, "it was fsynced, " + how, null);
       }
-      if (end != Long.MAX_VALUE || scanner.isRecordBehind()) {
+      if (end != Long.MAX_VALUE || scanner.isRecordAfterHole()) {
         requireLossOfPower(path, header, scanner);
         holeAtEnd = true;
       }

@@ -29,8 +29,8 @@ final class SegmentAppender implements AutoCloseable {
   private final ChronicleQueue queue;
   private final ExcerptAppender appender;
 
-  /** Used only by the thread that calls {@link #leaveFullPages}. */
-  private final DonePages donePages = new DonePages();
+  /** Used only by the thread that calls {@link #releaseFullPages}. */
+  private final PageReleaser pageReleaser = new PageReleaser();
 
   private final UnsafeBuffer target = new UnsafeBuffer(0, 0);
   private final int blockBytes;
@@ -157,7 +157,7 @@ final class SegmentAppender implements AutoCloseable {
   }
 
   /** Returns how many bytes after a position belong to the same mapping. */
-  long mappedBehind(long at) {
+  long mappedAfter(long at) {
     return blockBytes - at % blockBytes + SegmentQueues.overlapBytes(blockBytes);
   }
 
@@ -165,12 +165,12 @@ final class SegmentAppender implements AutoCloseable {
    * Drops full pages from this process's resident memory. Call this from a single thread that is
    * not the owner thread.
    */
-  void leaveFullPages() {
+  void releaseFullPages() {
     BytesStore<?, ?> block = mapped.getAcquire();
     // Reserve the block, so that its addresses cannot be remapped before the system call.
     if (block != null && block.tryReserve(PAGES)) {
       try {
-        donePages.leave(block, position());
+        pageReleaser.leave(block, position());
       } finally {
         block.release(PAGES);
       }
@@ -178,11 +178,11 @@ final class SegmentAppender implements AutoCloseable {
   }
 
   /**
-   * Returns the position up to which pages have been dropped (see {@link DonePages#doneTo}).
+   * Returns the position up to which pages have been dropped (see {@link PageReleaser#releasedTo}).
    * Thread-safe.
    */
-  long leftTo() {
-    return donePages.doneTo();
+  long releasedTo() {
+    return pageReleaser.releasedTo();
   }
 
   /** Returns the handle that fsyncs the data file. Thread-safe. */

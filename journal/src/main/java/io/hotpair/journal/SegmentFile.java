@@ -18,15 +18,14 @@ final class SegmentFile implements AutoCloseable {
   private final ForcedMark forced;
 
   /** Used on Linux. Unlike a FileChannel, this file is not closed by an interrupt. */
-  private final WrittenFile file;
+  private final NativeFile file;
 
   /** Used on other platforms. */
   private final FileChannel channel;
 
   private boolean isClosed;
 
-  private SegmentFile(
-      WriteErrors errors, ForcedMark forced, WrittenFile file, FileChannel channel) {
+  private SegmentFile(WriteErrors errors, ForcedMark forced, NativeFile file, FileChannel channel) {
     this.errors = errors;
     this.forced = forced;
     this.file = file;
@@ -38,8 +37,8 @@ final class SegmentFile implements AutoCloseable {
     Path data = SegmentQueues.dataFile(segment);
     ForcedMark forced = ForcedMark.open(segment);
     try {
-      return WrittenFile.isSupported()
-          ? new SegmentFile(errors, forced, WrittenFile.open(data), null)
+      return NativeFile.isSupported()
+          ? new SegmentFile(errors, forced, NativeFile.open(data), null)
           : new SegmentFile(errors, forced, null, FileChannel.open(data, StandardOpenOption.WRITE));
     } catch (IOException e) {
       forced.close();
@@ -74,8 +73,8 @@ final class SegmentFile implements AutoCloseable {
   }
 
   /**
-   * Writes back a range of the file (see {@link WrittenFile#write}). Returns immediately if the
-   * file is closed.
+   * Writes back a range of the file (see {@link NativeFile#write}). Returns immediately if the file
+   * is closed.
    */
   synchronized boolean write(long offset, long bytes) throws IOException {
     try {

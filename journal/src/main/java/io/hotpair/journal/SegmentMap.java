@@ -46,7 +46,7 @@ final class SegmentMap {
   }
 
   /** Returns the oldest segments that contain no record after the given sequence number. */
-  List<SegmentId> wholeUpTo(long sequence) {
+  List<SegmentId> segmentsUpTo(long sequence) {
     return effective.stream().filter(segment -> end(segment) <= sequence).toList();
   }
 

@@ -31,7 +31,7 @@ final class SegmentScanner implements AutoCloseable {
   private long position;
   private long nextSequence;
   private RecordCheck check = RecordCheck.OK;
-  private boolean isRecordBehind;
+  private boolean isRecordAfterHole;
 
   /** True once a running node has appended a record since this scanner was opened. */
   private boolean isGrowing;
@@ -108,15 +108,16 @@ final class SegmentScanner implements AutoCloseable {
    * record again. It stops searching once it has seen the file grow. The search can take longer
    * than the interval between two appends, so the scan would otherwise never end.
    *
-   * @return false if no intact record follows. See {@link #check()} and {@link #isRecordBehind()}.
+   * @return false if no intact record follows. See {@link #check()} and {@link
+   *     #isRecordAfterHole()}.
    */
   boolean nextOfLive(EpochTable epochs) throws IOException {
-    isRecordBehind = false;
+    isRecordAfterHole = false;
     if (next(epochs)) {
       return true;
     }
     if (!isGrowing) {
-      isRecordBehind = hasRecordBehind();
+      isRecordAfterHole = hasRecordAfterHole();
       windowLength = 0;
       isGrowing = next(epochs);
       return isGrowing;
@@ -126,11 +127,11 @@ final class SegmentScanner implements AutoCloseable {
   }
 
   /** Returns whether {@link #nextOfLive} found an intact record after a hole. */
-  boolean isRecordBehind() {
-    return isRecordBehind;
+  boolean isRecordAfterHole() {
+    return isRecordAfterHole;
   }
 
-  private boolean hasRecordBehind() throws IOException {
+  private boolean hasRecordAfterHole() throws IOException {
     long size = file.size();
     int least = HEADER_BYTES + RecordLayout.PAYLOAD_OFFSET;
     long at = position;

@@ -11,7 +11,7 @@ import java.util.List;
 final class SegmentStore {
   static final String DIRECTORY_NAME = "segments";
 
-  private static final int MOST_LOOKS = 100;
+  private static final int MAX_LISTINGS = 100;
 
   private final Path journalDirectory;
   private final Path directory;
@@ -37,11 +37,11 @@ final class SegmentStore {
   SegmentMap list() throws IOException {
     // A listing is not atomic, and may miss one name but include a newer one. Two equal listings
     // show a consistent state.
-    List<SegmentId> segments = look();
-    List<SegmentId> again = look();
-    for (int i = 0; i < MOST_LOOKS && !again.equals(segments); i++) {
+    List<SegmentId> segments = listOnce();
+    List<SegmentId> again = listOnce();
+    for (int i = 0; i < MAX_LISTINGS && !again.equals(segments); i++) {
       segments = again;
-      again = look();
+      again = listOnce();
     }
     return new SegmentMap(again);
   }
@@ -51,7 +51,7 @@ final class SegmentStore {
     return list().effective().contains(segment);
   }
 
-  private List<SegmentId> look() throws IOException {
+  private List<SegmentId> listOnce() throws IOException {
     List<SegmentId> segments = new ArrayList<>();
     if (Files.isDirectory(directory)) {
       for (Path entry : DurableFiles.list(directory)) {
@@ -120,7 +120,7 @@ final class SegmentStore {
    *
    * @return the segment's new directory.
    */
-  Path revealSpare(SegmentId segment) throws IOException {
+  Path activateSpare(SegmentId segment) throws IOException {
     return Files.move(spare, path(segment), StandardCopyOption.ATOMIC_MOVE);
   }
 

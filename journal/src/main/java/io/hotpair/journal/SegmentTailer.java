@@ -19,7 +19,7 @@ final class SegmentTailer implements AutoCloseable {
   private final int maxRecordLength;
   private final ChronicleQueue queue;
   private final ExcerptTailer tailer;
-  private final DonePages donePages = new DonePages();
+  private final PageReleaser pageReleaser = new PageReleaser();
   private final UnsafeBuffer source = new UnsafeBuffer(0, 0);
   private long position;
 
@@ -87,7 +87,7 @@ final class SegmentTailer implements AutoCloseable {
       }
       source.wrap(bytes.addressForRead(bytes.readPosition()), length);
       source.getBytes(0, frame.byteArray(), 0, length);
-      donePages.leave(bytes.bytesStore(), bytes.readPosition());
+      pageReleaser.leave(bytes.bytesStore(), bytes.readPosition());
       return length;
     }
   }

@@ -58,18 +58,18 @@ final class SegmentWalk implements AutoCloseable {
       sequence = scanner.nextSequence() - 1;
       return true;
     }
-    judgeEnd();
+    checkEnd();
     return false;
   }
 
-  private void judgeEnd() {
+  private void checkEnd() {
     if (scanner.nextSequence() <= forcedTo) {
       throw damaged("it was fsynced; " + why(), null);
     }
     if (end != Long.MAX_VALUE) {
       throw damaged(why(), null);
     }
-    if (scanner.isRecordBehind()) {
+    if (scanner.isRecordAfterHole()) {
       if (!WriteErrors.mayHaveLeftHoles(path, header)) {
         throw damaged(why() + ", with intact records after it", null);
       }

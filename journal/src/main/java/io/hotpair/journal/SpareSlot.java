@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class SpareSlot implements AutoCloseable {
   /**
-   * Determines which thread may use the spare's files. IN_THE_MAKING reserves them for the
-   * maintenance thread, and TAKEN for the owner thread. In READY, either thread may claim them.
+   * Determines which thread may use the spare's files. CREATING reserves them for the maintenance
+   * thread, and TAKEN for the owner thread. In READY, either thread may claim them.
    */
   private enum State {
     EMPTY,
-    IN_THE_MAKING,
+    CREATING,
     READY,
     TAKEN,
     CLOSED
@@ -43,7 +43,7 @@ final class SpareSlot implements AutoCloseable {
     State now = state.get();
     boolean isGood = now == State.READY && (!mustFit || made.fits(next, header.epochs()));
     boolean isFree = now == State.EMPTY || now == State.READY;
-    if (isGood || !isFree || !state.compareAndSet(now, State.IN_THE_MAKING)) {
+    if (isGood || !isFree || !state.compareAndSet(now, State.CREATING)) {
       return;
     }
     if (now == State.READY) {
@@ -65,7 +65,7 @@ final class SpareSlot implements AutoCloseable {
   }
 
   private void handOver(boolean isMade) {
-    boolean isWanted = state.compareAndSet(State.IN_THE_MAKING, isMade ? State.READY : State.EMPTY);
+    boolean isWanted = state.compareAndSet(State.CREATING, isMade ? State.READY : State.EMPTY);
     if (isMade && !isWanted) {
       made.appender().close(); // the journal was closed meanwhile
     }
@@ -82,7 +82,7 @@ final class SpareSlot implements AutoCloseable {
    *
    * @return the spare's appender, which the caller now owns, or null if no spare is ready.
    */
-  SegmentAppender reveal(SegmentId next, SegmentHeader header) throws IOException {
+  SegmentAppender activate(SegmentId next, SegmentHeader header) throws IOException {
     if (!state.compareAndSet(State.READY, State.TAKEN)) {
       return null;
     }
@@ -92,7 +92,7 @@ final class SpareSlot implements AutoCloseable {
       if (!made.fits(next, header.epochs())) {
         store.rewriteSpare(header);
       }
-      appender.onRenamed(store.revealSpare(next));
+      appender.onRenamed(store.activateSpare(next));
       isRevealed = true;
     } finally {
       if (!isRevealed) {

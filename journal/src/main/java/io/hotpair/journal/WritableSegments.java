@@ -94,7 +94,7 @@ final class WritableSegments implements AutoCloseable {
    */
   void roll(EpochTable epochs, long lastSequence) throws IOException {
     if (isNextReady(epochs, lastSequence)) {
-      goOn(nextId(epochs, lastSequence, false), epochs);
+      switchTo(nextId(epochs, lastSequence, false), epochs);
     } else {
       begin(epochs, lastSequence);
     }
@@ -119,7 +119,7 @@ final class WritableSegments implements AutoCloseable {
       forceBefore();
     }
     removeSuperseded();
-    goOn(nextId(epochs, lastSequence, false), epochs);
+    switchTo(nextId(epochs, lastSequence, false), epochs);
     isRemovalDue = true;
   }
 
@@ -128,10 +128,10 @@ final class WritableSegments implements AutoCloseable {
     return new SegmentId(ordinal, epochs.lastEpoch(), lastSequence + 1, isBase);
   }
 
-  private void goOn(SegmentId next, EpochTable epochs) throws IOException {
+  private void switchTo(SegmentId next, EpochTable epochs) throws IOException {
     SegmentId before = map.get().last();
     SegmentHeader header = new SegmentHeader(blockBytes, bootId, epochs);
-    SegmentAppender made = spare.reveal(next, header);
+    SegmentAppender made = spare.activate(next, header);
     if (made == null) {
       store.create(next, header);
       made = SegmentAppender.open(store.path(next), blockBytes, space, errors);
@@ -267,7 +267,7 @@ final class WritableSegments implements AutoCloseable {
    *
    * @param history the epochs of the records that the snapshot covers.
    */
-  void beginAnew(EpochTable history) throws IOException {
+  void beginBase(EpochTable history) throws IOException {
     unforced.getAndSet(List.of()).forEach(one -> one.file().close());
     SegmentAppender former = appender;
     SegmentId next = create(history, history.lastSequence(), true);
@@ -337,7 +337,7 @@ final class WritableSegments implements AutoCloseable {
     removal.lock();
     try {
       pruner.resume();
-      List<SegmentId> gone = map.get().wholeUpTo(upToSequence);
+      List<SegmentId> gone = map.get().segmentsUpTo(upToSequence);
       if (!gone.isEmpty()) {
         forceBefore(); // an archived segment must be complete on disk
         // Remove superseded segments first. Pruning the segment that supersedes them would revive

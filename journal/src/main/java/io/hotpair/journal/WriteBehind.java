@@ -21,7 +21,7 @@ public final class WriteBehind implements Agent {
    * The distance behind the append position. Writing back a page write-protects it, which
    * interrupts every core if the page is still resident in this process.
    */
-  private static final long DISTANCE_BYTES = 3 * DonePages.STEP_BYTES;
+  private static final long DISTANCE_BYTES = 3 * PageReleaser.STEP_BYTES;
 
   private final Supplier<SegmentAppender> current;
   private final long pieceBytes;
@@ -49,7 +49,7 @@ public final class WriteBehind implements Agent {
   /** Writes one chunk if a full chunk is available, and returns the number of bytes written. */
   long writePiece() {
     SegmentAppender appender = current.get();
-    if (isOver || !WrittenFile.isSupported()) {
+    if (isOver || !NativeFile.isSupported()) {
       return 0;
     }
     if (appender == null || appender.position() == 0) {
@@ -58,7 +58,7 @@ public final class WriteBehind implements Agent {
     if (appender != segment) {
       follow(appender);
     }
-    long end = Math.min(appender.position() - DISTANCE_BYTES, appender.leftTo());
+    long end = Math.min(appender.position() - DISTANCE_BYTES, appender.releasedTo());
     if (end - writtenTo < pieceBytes) {
       return 0;
     }

@@ -48,7 +48,7 @@ final class WriteErrors {
   }
 
   /** Returns whether a write has failed since this object was created. */
-  boolean wereMet() {
+  boolean hasOccurred() {
     return first != null;
   }
 
@@ -56,15 +56,15 @@ final class WriteErrors {
    * Returns a remedy to append to an error message, or an empty string if no write has failed. Some
    * kernels refuse to read a range after a write to it has failed.
    */
-  String wayOut() {
-    return Files.exists(note) && areNoted()
+  String remedy() {
+    return Files.exists(note) && isRecorded()
         ? ". Writes to its disk have failed. Repair the disk and remount the file system, or start"
             + " this node with an empty hotpair.dir while the other node serves"
         : "";
   }
 
   /** Returns whether a write has failed since the host booted. */
-  boolean areNoted() {
+  boolean isRecorded() {
     try {
       return Files.exists(note) && Files.readString(note).startsWith(SegmentHeader.currentBootId());
     } catch (IOException e) {
@@ -76,8 +76,8 @@ final class WriteErrors {
    * Deletes a LOST-WRITES file from before the last boot. After a reboot, reads return what the
    * disk holds.
    */
-  void forgetOld() throws IOException {
-    if (!areNoted()) {
+  void deleteStaleRecord() throws IOException {
+    if (!isRecorded()) {
       Files.deleteIfExists(note);
     }
   }
@@ -90,6 +90,6 @@ final class WriteErrors {
     boolean isSameRun =
         !header.bootId().isEmpty() && header.bootId().equals(SegmentHeader.currentBootId());
     Path journalDirectory = segment.toAbsolutePath().getParent().getParent();
-    return !isSameRun || new WriteErrors(journalDirectory).areNoted();
+    return !isSameRun || new WriteErrors(journalDirectory).isRecorded();
   }
 }

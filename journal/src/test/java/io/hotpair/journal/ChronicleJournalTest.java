@@ -120,7 +120,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldGoOnBehindTheCutWhenCut() {
+  void shouldContinueAfterTruncation() {
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 100, 1_000);
       journal.cut(400);
@@ -138,7 +138,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldHoldWhatTheLastOfManyCutsLeft() {
+  void shouldKeepTheResultOfRepeatedTruncations() {
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 10, 100);
       journal.cut(80);
@@ -198,7 +198,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldGoOnBehindSegmentsThatTheCursorPassedOver() {
+  void shouldContinueAfterSegmentsThatTheCursorSkipped() {
     ChronicleJournal.Context context = JournalFixture.context(directory).segmentMaxRecords(50);
     try (ChronicleJournal journal = ChronicleJournal.open(context);
         JournalCursor cursor = journal.cursor(1)) {
@@ -221,7 +221,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldSeeNoMoreRecordsWhenCutBehindTheCursor() {
+  void shouldEndTheCursorWhenUnreadRecordsAreTruncated() {
     try (ChronicleJournal journal = open();
         JournalCursor cursor = journal.cursor(1)) {
       fixture.append(journal, 1, 10, 10);
@@ -236,7 +236,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldThrowWhenCutBeforeTheCursor() {
+  void shouldThrowWhenTruncatedBeforeTheCursor() {
     try (ChronicleJournal journal = open();
         JournalCursor cursor = journal.cursor(1)) {
       fixture.append(journal, 1, 10, 10);
@@ -278,7 +278,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldKeepEveryRecordWholeWhilePagesAreTouchedAhead() throws Exception {
+  void shouldKeepRecordsIntactWhilePagesArePrefaulted() throws Exception {
     int count = 20_000;
     try (ChronicleJournal journal = open()) {
       PageToucher toucher = journal.pageToucher();
@@ -308,7 +308,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldSayThatTheDiskIsFullThoughNothingIsAppended() {
+  void shouldReportAFullDiskWhileIdle() {
     ChronicleJournal.Context context =
         JournalFixture.context(directory).minFreeBytes(Long.MAX_VALUE);
     try (ChronicleJournal journal = ChronicleJournal.open(context)) {
@@ -318,7 +318,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldTakeNoRecordWhenTheDiskIsNearlyFull() {
+  void shouldRefuseRecordsWhenTheDiskIsNearlyFull() {
     ChronicleJournal.Context context =
         JournalFixture.context(directory).minFreeBytes(Long.MAX_VALUE);
     try (ChronicleJournal journal = ChronicleJournal.open(context)) {
@@ -358,7 +358,7 @@ class ChronicleJournalTest {
   }
 
   @Test
-  void shouldBecomeAnotherNodesUntilItHasTakenPart() {
+  void shouldAllowReassignmentUntilAViewIsInstalled() {
     open().close();
     Membership.open(directory).keep(7, 8, 0); // registered, but no view installed
     ChronicleJournal.open(JournalFixture.context(directory).nodeId(2)).close();

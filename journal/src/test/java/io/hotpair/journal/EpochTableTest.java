@@ -24,7 +24,7 @@ class EpochTableTest {
   }
 
   @Test
-  void shouldTellWhereEachEpochEnds() {
+  void shouldReturnTheEndOfEachEpoch() {
     records(1, 1, 10);
     records(3, 11, 20);
     records(7, 21, 25);
@@ -40,7 +40,7 @@ class EpochTableTest {
   }
 
   @Test
-  void shouldGiveTheGreatestEpochNotAboveTheOneAsked() {
+  void shouldReturnTheFloorEpoch() {
     records(2, 1, 3);
     records(5, 4, 4);
 
@@ -64,7 +64,7 @@ class EpochTableTest {
   }
 
   @Test
-  void shouldForgetEpochsWhenTheirRecordsAreCut() {
+  void shouldDropEpochsWhenTheirRecordsAreTruncated() {
     records(1, 1, 10);
     records(2, 11, 20);
 
@@ -82,7 +82,7 @@ class EpochTableTest {
   }
 
   @Test
-  void shouldKeepAllWhenTheCutIsBehindTheEnd() {
+  void shouldIgnoreATruncationBeyondTheEnd() {
     records(1, 1, 10);
     table.cut(10);
     table.cut(50);

@@ -94,7 +94,7 @@ class JournalDamageTest {
   }
 
   @Test
-  void shouldSeeARecordBehindAHoleThoughItsLengthBeginsWithAZero() throws IOException {
+  void shouldFindARecordAfterAHoleIfItsLengthBeginsWithAZero() throws IOException {
     int recordLength = 256;
     Path live = temp.resolve("live");
     Path image = temp.resolve("image");
@@ -108,7 +108,7 @@ class JournalDamageTest {
   }
 
   @Test
-  void shouldTakeNothingForForcedWhereTheMarkIsMissing() throws IOException {
+  void shouldAssumeNothingIsFsyncedIfTheMarkIsMissing() throws IOException {
     Path image = crashed();
     JournalFiles.flip(segment(image), RECORDS, 100);
     Files.delete(segment(image).resolve(ForcedMark.FILE_NAME));
@@ -132,7 +132,7 @@ class JournalDamageTest {
   }
 
   @Test
-  void shouldGiveUpWhatIsBehindAHoleWhenTheHostLostPower() throws IOException {
+  void shouldDiscardRecordsAfterAHoleAfterAPowerFailure() throws IOException {
     Path image = crashed();
     JournalFiles.zero(segment(image), JournalFiles.positionOf(segment(image), 300), 4096);
     JournalFiles.pretendRestartOfHost(image);
@@ -144,7 +144,7 @@ class JournalDamageTest {
   }
 
   @Test
-  void shouldRefuseToGiveUpForcedRecordsEvenWhenTheHostLostPower() throws IOException {
+  void shouldNeverDiscardFsyncedRecordsAfterAPowerFailure() throws IOException {
     Path directory = temp.resolve("closed");
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
       fixture.append(journal, 1, 100, RECORDS);
@@ -156,7 +156,7 @@ class JournalDamageTest {
   }
 
   @Test
-  void shouldIgnoreACutThatDidNotReachItsEnd() throws IOException {
+  void shouldIgnoreAnIncompleteTruncation() throws IOException {
     Path image = crashed();
     Path whole = temp.resolve("cut");
     JournalFiles.copy(image, whole);

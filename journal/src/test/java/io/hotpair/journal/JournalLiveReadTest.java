@@ -66,7 +66,7 @@ class JournalLiveReadTest {
 
   @Test
   @Tag("slow")
-  void shouldTakeWhatIsCutOrPrunedMeanwhileForNoDamage() throws Exception {
+  void shouldNotReportConcurrentTruncationOrPruningAsDamage() throws Exception {
     whileOwned(
         JournalFixture.context(directory).segmentMaxRecords(300),
         this::appendCutAndPrune,
@@ -84,7 +84,7 @@ class JournalLiveReadTest {
   }
 
   @Test
-  void shouldNotTakeForASegmentWhatAReaderLeftWhereOneWas() throws IOException {
+  void shouldIgnoreAGhostSegment() throws IOException {
     ChronicleJournal.Context context = JournalFixture.context(directory).segmentMaxRecords(10);
     try (ChronicleJournal journal = ChronicleJournal.open(context)) {
       fixture.append(journal, 1, 100, 25);
@@ -103,7 +103,7 @@ class JournalLiveReadTest {
   }
 
   @Test
-  void shouldTakeASegmentWithoutItsHeaderForDamage() throws IOException {
+  void shouldReportAMissingHeaderAsDamage() throws IOException {
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
       fixture.append(journal, 1, 100, 10);
     }

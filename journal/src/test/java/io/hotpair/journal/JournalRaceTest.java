@@ -28,7 +28,7 @@ class JournalRaceTest {
 
   @Test
   @Tag("slow")
-  void shouldShowACursorWholeRecordsInOrderOrTheCutAndNothingElse() throws Exception {
+  void shouldReturnIntactRecordsInOrderOrReportTheTruncation() throws Exception {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     JournalFixture fixture = new JournalFixture();
@@ -54,7 +54,7 @@ class JournalRaceTest {
   }
 
   @Test
-  void shouldNotTakeARecordForForcedThatWasCutWhileItBegan() throws IOException {
+  void shouldNotMarkAConcurrentlyTruncatedRecordAsFsynced() throws IOException {
     EpochTable epochs = new EpochTable();
     try (WritableSegments segments = JournalFixture.segments(directory, 1 << 20)) {
       segments.begin(epochs, 0);
@@ -66,7 +66,7 @@ class JournalRaceTest {
                 long before = last[0];
                 if (before == 10) {
                   last[0] = 6;
-                  cutAndGoOn(segments, epochs);
+                  truncateAndAppend(segments, epochs);
                 }
                 return before;
               });
@@ -77,7 +77,7 @@ class JournalRaceTest {
   }
 
   @Test
-  void shouldTellTheDisksFreeSpaceThoughTheSegmentOfTheMomentGoes() throws IOException {
+  void shouldReadFreeSpaceWhileSegmentsAreRemoved() throws IOException {
     EpochTable epochs = new EpochTable();
     try (WritableSegments segments = JournalFixture.segments(directory, 1 << 20)) {
       segments.begin(epochs, 0);
@@ -97,7 +97,7 @@ class JournalRaceTest {
   }
 
   /** Truncates to record 5, and appends one more record. */
-  private static void cutAndGoOn(WritableSegments segments, EpochTable epochs) {
+  private static void truncateAndAppend(WritableSegments segments, EpochTable epochs) {
     epochs.cut(5);
     try {
       segments.cut(epochs, 5);

@@ -43,7 +43,7 @@ class JournalReaderTest {
 
   @Test
   @Tag("slow")
-  void shouldFollowACutAfterRefresh() {
+  void shouldSeeATruncationAfterRefresh() {
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
       fixture.append(journal, 1, 100, 100);
       JournalReader reader = JournalReader.open(directory);

@@ -32,7 +32,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void shouldKeepEveryRecordBehindTheOneThatIsPrunedTo() {
+  void shouldKeepEveryRecordAfterThePrunePoint() {
     try (ChronicleJournal journal = ChronicleJournal.open(context())) {
       fixture.append(journal, 1, 10, 350);
       journal.prune(250);
@@ -112,7 +112,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void shouldKeepTheArchiveOfAJournalThatBeganAnew() {
+  void shouldKeepTheArchiveOfAReinitializedJournal() {
     Path archive = directory.resolve("archive");
     for (int epoch = 1; epoch <= 2; epoch++) {
       try (ChronicleJournal journal = ChronicleJournal.open(context().archiveDirectory(archive))) {
@@ -126,7 +126,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void shouldGoOnBehindASnapshotWhenItIsReset() {
+  void shouldContinueAfterASnapshotWhenReset() {
     try (ChronicleJournal journal = ChronicleJournal.open(context())) {
       fixture.append(journal, 1, 10, 150);
       journal.resetTo(history(1, 1, 3, 500, 1000));
@@ -145,7 +145,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void shouldBeEmptyBehindTheSnapshotWhenItIsOpenedAfterAReset() {
+  void shouldBeEmptyWhenReopenedAfterAReset() {
     try (ChronicleJournal journal = ChronicleJournal.open(context())) {
       journal.resetTo(history(2, 1, 70));
     }
@@ -169,7 +169,7 @@ class JournalRetentionTest {
 
   /** Simulates a crash at each step by restoring the old segments. */
   @Test
-  void shouldKeepOldSegmentsVoidWhenAResetOrTheStartAfterItWasCutShort() throws IOException {
+  void shouldKeepOldSegmentsSupersededAfterAnInterruptedResetOrRestart() throws IOException {
     Path node = directory.resolve("node");
     Path copies = Files.createDirectory(directory.resolve("copies"));
     try (ChronicleJournal journal = ChronicleJournal.open(context())) {

@@ -28,7 +28,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldGoOnInTheSegmentThatWasMadeAheadAndForceTheOneBeforeLater() throws IOException {
+  void shouldRollToTheSpareSegmentAndDeferTheFsync() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       assertFalse(Files.exists(directory.resolve("segments/.tmp-spare")));
@@ -51,7 +51,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldMakeAnotherSegmentWhenTheEpochChangedOrTheJournalWasCut() throws IOException {
+  void shouldReplaceTheSpareAfterAnEpochChangeOrTruncation() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       fixture.append(journal, 1, 10, 80);
@@ -71,7 +71,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldHoldEveryRecordWhenTheProcessDiesBeforeTheSegmentBeforeWasForced() throws IOException {
+  void shouldKeepEveryRecordIfTheProcessDiesBeforeTheDeferredFsync() throws IOException {
     Path directory = temp.resolve("node");
     Path image;
     try (ChronicleJournal journal = open(directory)) {
@@ -87,8 +87,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldGiveUpWhatWasNeverForcedWhenTheHostLosesPowerBetweenTheRollAndTheForce()
-      throws IOException {
+  void shouldDiscardUnsyncedRecordsIfPowerFailsBetweenRollAndFsync() throws IOException {
     Path directory = temp.resolve("node");
     Path image;
     try (ChronicleJournal journal = open(directory)) {
@@ -112,7 +111,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldNeverGiveUpWhatWasForcedWhenAnOlderSegmentIsDamaged() throws IOException {
+  void shouldNeverDiscardFsyncedRecordsIfAnOlderSegmentIsDamaged() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       fixture.append(journal, 1, 10, 80);
@@ -128,7 +127,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldForceAndRemoveNothingOnTheThreadThatCuts() throws IOException {
+  void shouldNeitherFsyncNorRemoveOnTheTruncatingThread() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       fixture.append(journal, 1, 10, 80);
@@ -156,7 +155,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldForceTheCutBeforeWhateverIsForcedAfterIt() throws IOException {
+  void shouldFsyncATruncationBeforeLaterRecords() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       fixture.append(journal, 1, 10, 80);
@@ -170,7 +169,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldHoldTheCutWhenTheProcessDiesRightBehindIt() throws IOException {
+  void shouldKeepATruncationIfTheProcessDiesRightAfterIt() throws IOException {
     Path directory = temp.resolve("node");
     Path image;
     try (ChronicleJournal journal = open(directory)) {
@@ -190,8 +189,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldGiveUpWhatWasNeverForcedWhenTheHostLosesPowerBetweenACutAndTheForce()
-      throws IOException {
+  void shouldDiscardUnsyncedRecordsIfPowerFailsBetweenTruncationAndFsync() throws IOException {
     Path directory = temp.resolve("node");
     Path image;
     try (ChronicleJournal journal = open(directory)) {
@@ -210,7 +208,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldDoNothingAheadInAJournalWithoutRecords() throws IOException {
+  void shouldCreateNoSpareInAnEmptyJournal() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       journal.maintain();
@@ -224,7 +222,7 @@ class JournalRollTest {
   }
 
   @Test
-  void shouldNotBringBackWhatWasCutWhenWhatCutItIsPruned() throws IOException {
+  void shouldNotReviveTruncatedRecordsWhenPruning() throws IOException {
     Path directory = temp.resolve("node");
     try (ChronicleJournal journal = open(directory)) {
       fixture.append(journal, 1, 10, 180);

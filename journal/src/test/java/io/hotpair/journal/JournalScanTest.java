@@ -30,7 +30,7 @@ class JournalScanTest {
   }
 
   @Test
-  void shouldGiveOutEveryRecordOfAllSegments() {
+  void shouldReturnEveryRecordOfAllSegments() {
     Path directory = journal(10, 35);
     try (JournalScan scan = JournalScan.open(directory)) {
       List<Long> epochs = JournalFixture.readEpochs(scan);
@@ -54,7 +54,7 @@ class JournalScanTest {
   }
 
   @Test
-  void shouldGiveOutWhatIsBeforeTheDamageAndNameIt() throws IOException {
+  void shouldReturnTheRecordsBeforeTheDamageAndThenReportIt() throws IOException {
     Path directory = journal(1000, 100);
     JournalFiles.flip(JournalFiles.segments(directory).get(0), 60, 100);
     try (JournalScan scan = JournalScan.open(directory)) {
@@ -100,7 +100,7 @@ class JournalScanTest {
 
   @Test
   @Tag("slow")
-  void shouldReadOnIntoWhatARunningNodeAppends() throws Exception {
+  void shouldReadRecordsThatARunningNodeAppends() throws Exception {
     Path directory = temp.resolve("live");
     int records = 200_000;
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
@@ -162,7 +162,7 @@ class JournalScanTest {
   }
 
   @Test
-  void shouldTellOfEachSegmentWhatItHoldsAndWhatWasCut() {
+  void shouldReportTheLiveAndTruncatedRecordsOfEachSegment() {
     Path directory = temp.resolve("journal");
     try (ChronicleJournal journal = JournalFixture.open(directory)) {
       fixture.append(journal, 1, 100, 50);
@@ -183,7 +183,7 @@ class JournalScanTest {
   }
 
   @Test
-  void shouldSayThatTheJournalWasCutWhenRecordsAlreadyGivenOutAreGone() {
+  void shouldReportATruncationOfRecordsAlreadyReturned() {
     Path directory = temp.resolve("journal");
     try (ChronicleJournal journal = JournalFixture.open(directory);
         JournalScan scan = JournalScan.open(directory)) {

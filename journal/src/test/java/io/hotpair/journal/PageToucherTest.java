@@ -68,7 +68,7 @@ class PageToucherTest {
   }
 
   @Test
-  void shouldRestAfterATurnThatMadePagesReady() throws IOException {
+  void shouldIdleAfterPrefaulting() throws IOException {
     requireLinuxThatMakesPagesReady();
     segments.append(record, 0, record.capacity());
     assertEquals(0, toucher.doWork());
@@ -76,7 +76,7 @@ class PageToucherTest {
   }
 
   @Test
-  void shouldTakeFullPagesOutOfThisProcessAndLoseNothing() throws IOException {
+  void shouldReleaseFullPagesWithoutLosingData() throws IOException {
     segments.append(record, 0, record.capacity());
     long begin = segments.appender().address();
     int records = 1;
@@ -109,7 +109,7 @@ class PageToucherTest {
   }
 
   @Test
-  void shouldKeepTheDiskFromReadingAroundAPageThatIsNotThere() throws IOException {
+  void shouldDisableReadAhead() throws IOException {
     segments.append(record, 0, record.capacity());
     assertFalse(flags(segments.appender().address()).contains("rr"));
     toucher.doWork();
@@ -141,7 +141,7 @@ class PageToucherTest {
       segments.append(record, 0, record.capacity());
     }
     SegmentAppender appender = segments.appender();
-    long end = appender.address() + appender.mappedBehind(appender.position());
+    long end = appender.address() + appender.mappedAfter(appender.position());
     String range = mapping(appender.address()).get(0).split(" ", 2)[0];
     assertEquals(end, Long.parseLong(range.split("-", 2)[1], 16), range);
   }

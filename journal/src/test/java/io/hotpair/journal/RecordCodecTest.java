@@ -86,7 +86,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void shouldSayWhatIsWrong() {
+  void shouldReportWhichCheckFailed() {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
     int length = write(buffer);
     assertEquals(RecordCheck.TOO_SHORT, check(buffer, RecordLayout.PAYLOAD_OFFSET - 1));

@@ -51,7 +51,7 @@ class SetAsideTest {
   }
 
   @Test
-  void shouldGoOnWhereACrashInterruptedIt() throws IOException {
+  void shouldResumeAfterACrash() throws IOException {
     try (ChronicleJournal journal = open()) {
       records.append(journal, 1, 8, 10);
     }

@@ -80,7 +80,7 @@ class SpareSegmentTest {
   }
 
   @Test
-  void shouldCloseTheFilesOfACursorAtOnceWhereNobodyMaintains() throws IOException {
+  void shouldCloseCursorFilesImmediatelyWithoutMaintenance() throws IOException {
     JournalCursor last;
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 10, 20);
@@ -98,7 +98,7 @@ class SpareSegmentTest {
   }
 
   @Test
-  void shouldGoOnInFilesThatAreOpenAlreadyAndLeaveTheClosingToOthers() throws IOException {
+  void shouldRollToOpenFilesAndDeferClosing() throws IOException {
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 10, 60);
       journal.maintain();
@@ -120,7 +120,7 @@ class SpareSegmentTest {
   }
 
   @Test
-  void shouldCloseASpareThatIsMadeAnewOrLeftOver() throws IOException {
+  void shouldCloseAReplacedOrUnusedSpare() throws IOException {
     try (ChronicleJournal journal = open()) {
       fixture.append(journal, 1, 10, 60);
       journal.maintain();
@@ -134,7 +134,7 @@ class SpareSegmentTest {
   }
 
   @Test
-  void shouldCloseWhatCutsWentOnFromThoughNobodyMaintains() throws IOException {
+  void shouldCloseTruncatedSegmentsWithoutMaintenance() throws IOException {
     try (ChronicleJournal journal = open()) {
       for (int epoch = 1; epoch <= 20; epoch++) {
         fixture.append(journal, epoch, 10, 30);

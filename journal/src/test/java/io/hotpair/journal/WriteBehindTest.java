@@ -78,17 +78,17 @@ class WriteBehindTest {
   void shouldWaitForPagesThatAreAboutToLeaveThisProcess() throws IOException {
     begin();
     append(2 << 20);
-    segments.appender().leaveFullPages();
+    segments.appender().releaseFullPages();
     append(2 << 20);
     writeAll();
 
-    segments.appender().leaveFullPages();
+    segments.appender().releaseFullPages();
 
     assertTrue(writeAll() >= 1 << 20);
   }
 
   @Test
-  void shouldGoOnAtOnceAsLongAsPiecesAreFull() throws IOException {
+  void shouldKeepWritingWhileChunksAreFull() throws IOException {
     append(1);
     assertEquals(0, writer.doWork(), "it begins here");
     append(DISTANCE_BYTES + 2 * PIECE_BYTES);

@@ -39,7 +39,7 @@ public final class AnswerPublisher implements AnswerSender {
   private ExclusivePublication publication;
   private AnswerWriter writer;
   private String failure;
-  private boolean isPutOff;
+  private boolean isRetryPending;
   private long retryNs;
   private boolean closed;
 
@@ -128,7 +128,7 @@ public final class AnswerPublisher implements AnswerSender {
     closed = true;
     if (publication != null) {
       publication.close();
-    } else if (failure == null && !isPutOff) {
+    } else if (failure == null && !isRetryPending) {
       aeron.asyncRemovePublication(registrationId);
     }
   }
@@ -155,11 +155,11 @@ public final class AnswerPublisher implements AnswerSender {
   }
 
   private void lookUp() {
-    if (isPutOff) {
+    if (isRetryPending) {
       if (System.nanoTime() - retryNs < 0) {
         return;
       }
-      isPutOff = false;
+      isRetryPending = false;
       registrationId = aeron.asyncAddExclusivePublication(spec.channel(), spec.streamId());
     }
     try {
@@ -168,8 +168,8 @@ public final class AnswerPublisher implements AnswerSender {
         writer = new AnswerWriter(nodeId, new PublicationSink(publication, cluster));
       }
     } catch (RegistrationException e) {
-      if (isOfDriver(e.errorCode())) {
-        isPutOff = true;
+      if (isResourceShortage(e.errorCode())) {
+        isRetryPending = true;
         retryNs = System.nanoTime() + RETRY_NS;
       } else {
         failure = "cannot answer the client: " + e.getMessage();
@@ -181,7 +181,7 @@ public final class AnswerPublisher implements AnswerSender {
    * Returns whether the error means that the driver lacks a resource, rather than that the channel
    * is invalid.
    */
-  private static boolean isOfDriver(ErrorCode code) {
+  private static boolean isResourceShortage(ErrorCode code) {
     return code == ErrorCode.GENERIC_ERROR
         || code == ErrorCode.STORAGE_SPACE
         || code == ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE;

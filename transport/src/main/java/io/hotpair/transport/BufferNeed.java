@@ -28,14 +28,14 @@ public final class BufferNeed {
   private static final long DRIVER = 13L << 20;
 
   private final String process;
-  private final long leastBytes;
+  private final long minBytes;
   private final long bytes;
   private final Topology topology;
 
-  private BufferNeed(String process, Topology topology, long leastBytes, long bytes) {
+  private BufferNeed(String process, Topology topology, long minBytes, long bytes) {
     this.process = process;
     this.topology = topology;
-    this.leastBytes = leastBytes;
+    this.minBytes = minBytes;
     this.bytes = bytes;
   }
 
@@ -84,7 +84,7 @@ public final class BufferNeed {
     return new BufferNeed(
         process + " (for " + groups + " components)",
         topology,
-        DRIVER + groups * (leastBytes - DRIVER),
+        DRIVER + groups * (minBytes - DRIVER),
         DRIVER + groups * (bytes - DRIVER));
   }
 
@@ -116,8 +116,8 @@ public final class BufferNeed {
     } catch (IOException e) {
       return; // creating a file there will fail too, and report the cause
     }
-    if (free < leastBytes) {
-      throw new TransportException(message(directory, free, leastBytes));
+    if (free < minBytes) {
+      throw new TransportException(message(directory, free, minBytes));
     }
     if (free < bytes) {
       scarcity.onError(new StorageSpaceException(message(directory, free, bytes)));

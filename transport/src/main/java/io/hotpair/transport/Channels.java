@@ -72,7 +72,7 @@ public final class Channels {
       specs.add(spec(kind + " feeds at " + name(self), channel, kind));
       return specs;
     }
-    for (int feed : speakers(kind)) {
+    for (int feed : senders(kind)) {
       if (feed == self) {
         continue;
       }
@@ -208,11 +208,11 @@ public final class Channels {
   }
 
   /** Returns the processes that send this kind of stream. Observers never send records. */
-  private List<Integer> speakers(StreamKind kind) {
-    return kind == StreamKind.CONTROL ? listeners(kind) : new ArrayList<>(topology.nodeIds());
+  private List<Integer> senders(StreamKind kind) {
+    return kind == StreamKind.CONTROL ? receivers(kind) : new ArrayList<>(topology.nodeIds());
   }
 
-  private List<Integer> listeners(StreamKind kind) {
+  private List<Integer> receivers(StreamKind kind) {
     List<Integer> processes = new ArrayList<>(topology.followerIds());
     if (kind == StreamKind.CONTROL) {
       processes.add(Topology.WATCHDOG_ID);
@@ -222,7 +222,7 @@ public final class Channels {
 
   /** Returns the processes that receive a stream from the given sender. */
   private List<Integer> others(StreamKind kind, int from) {
-    List<Integer> processes = listeners(kind);
+    List<Integer> processes = receivers(kind);
     processes.remove(Integer.valueOf(from));
     return processes;
   }

@@ -18,20 +18,21 @@ final class ClientThread implements Agent, AutoCloseable {
    */
   private static final long IDLE_MS = 10;
 
-  private final DrivenClient client;
+  private final AeronClientInvoker client;
 
   /** Null if this process serves no clients. */
-  private final ClientRoom room;
+  private final ClientCapacity room;
 
   private final AgentRunner runner;
 
-  private ClientThread(DrivenClient client, ClientRoom room, ErrorHandler errorHandler) {
+  private ClientThread(AeronClientInvoker client, ClientCapacity room, ErrorHandler errorHandler) {
     this.client = client;
     this.room = room;
     runner = new AgentRunner(new SleepingMillisIdleStrategy(IDLE_MS), errorHandler, null, this);
   }
 
-  static ClientThread start(DrivenClient client, ClientRoom room, ErrorHandler errorHandler) {
+  static ClientThread start(
+      AeronClientInvoker client, ClientCapacity room, ErrorHandler errorHandler) {
     ClientThread thread = new ClientThread(client, room, errorHandler);
     AgentRunner.startOnThread(
         thread.runner,
@@ -47,7 +48,7 @@ final class ClientThread implements Agent, AutoCloseable {
   public int doWork() {
     int work = client.invoke();
     if (room != null && !client.isLost()) {
-      room.look();
+      room.sample();
     }
     return work;
   }

@@ -35,12 +35,12 @@ final class DriverDirectory implements AutoCloseable {
    */
   private static final long BEAT_TIMEOUT_MS = 2_000;
 
-  private static final long BEAT_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long BEAT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Path path;
-  private final LifeLock lock;
+  private final ProcessLock lock;
 
-  private DriverDirectory(Path path, LifeLock lock) {
+  private DriverDirectory(Path path, ProcessLock lock) {
     this.path = path;
     this.lock = lock;
   }
@@ -59,10 +59,10 @@ final class DriverDirectory implements AutoCloseable {
         Files.createDirectories(base);
       }
       Path real = base.toRealPath();
-      removeLeftOvers(real, prefix);
+      removeStaleDirectories(real, prefix);
       String unique = UUID.randomUUID().toString().substring(0, 8);
       Path path = real.resolve(prefix + ProcessHandle.current().pid() + "-" + unique);
-      return new DriverDirectory(path, LifeLock.hold(lockOf(path)));
+      return new DriverDirectory(path, ProcessLock.hold(lockOf(path)));
     } catch (IOException e) {
       throw new TransportException(
           "cannot create a media driver directory in "
@@ -78,7 +78,7 @@ final class DriverDirectory implements AutoCloseable {
     return directory.resolveSibling(directory.getFileName() + ".lock");
   }
 
-  private static void removeLeftOvers(Path base, String prefix) {
+  private static void removeStaleDirectories(Path base, String prefix) {
     File[] entries = base.toFile().listFiles();
     if (entries == null) {
       return;
@@ -89,8 +89,8 @@ final class DriverDirectory implements AutoCloseable {
         File directory = new File(entry.getParentFile(), matcher.group(1));
         Path lock = lockOf(directory.toPath());
         if (Files.exists(lock)) {
-          LifeLock.removeIfFree(lock, () -> IoUtil.delete(directory, true));
-        } else if (!isBeating(directory, Long.parseLong(matcher.group(3)))) {
+          ProcessLock.removeIfFree(lock, () -> IoUtil.delete(directory, true));
+        } else if (!hasHeartbeat(directory, Long.parseLong(matcher.group(3)))) {
           IoUtil.delete(directory, true);
         }
       }
@@ -101,7 +101,7 @@ final class DriverDirectory implements AutoCloseable {
    * Returns whether a driver without a lock file is alive. The lock file is missing if an older
    * build created the directory, or if the file system does not support locks.
    */
-  private static boolean isBeating(File directory, long pid) {
+  private static boolean hasHeartbeat(File directory, long pid) {
     if (ProcessHandle.of(pid).isPresent()) {
       return true;
     }
@@ -116,7 +116,7 @@ final class DriverDirectory implements AutoCloseable {
       // The age of the heartbeat proves nothing, because drivers do not follow changes to the
       // system clock. Wait for the heartbeat to change instead.
       while (driver.consumerHeartbeatTime() == beatMs && System.nanoTime() - deadlineNs < 0) {
-        LockSupport.parkNanos(BEAT_LOOK_NS);
+        LockSupport.parkNanos(BEAT_POLL_NS);
       }
       return driver.consumerHeartbeatTime() != beatMs;
     } catch (RuntimeException e) {

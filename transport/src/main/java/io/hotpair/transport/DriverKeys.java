@@ -23,7 +23,7 @@ final class DriverKeys implements AutoCloseable {
   /** Null unless clients have their own keys. */
   private final Speakers speakers;
 
-  private final ErrorHandler told;
+  private final ErrorHandler events;
   private final UnheardSenders unheard;
   private final RejectedDatagrams rejected;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -32,14 +32,14 @@ final class DriverKeys implements AutoCloseable {
   private DriverKeys(MediaDriverContext context) {
     source = context.keys;
     clientSource = context.knownClients;
-    told = context.errorHandler;
+    events = context.errorHandler;
     ring = source == null ? null : new KeyRing(source.get());
     speakers = clientSource == null ? null : new Speakers();
     if (clientSource != null) {
       ring.setClients(clientSource.get());
     }
-    unheard = new UnheardSenders(ring, told);
-    rejected = new RejectedDatagrams(told);
+    unheard = new UnheardSenders(ring, events);
+    rejected = new RejectedDatagrams(events);
   }
 
   static DriverKeys open(MediaDriverContext context) {
@@ -76,7 +76,7 @@ final class DriverKeys implements AutoCloseable {
   private void read() {
     try {
       while (!closed.await(READ_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
-        unheard.look(System.nanoTime());
+        unheard.expire(System.nanoTime());
         readOnce();
       }
     } catch (InterruptedException e) {
@@ -89,18 +89,18 @@ final class DriverKeys implements AutoCloseable {
       List<WireKey> next = source.get();
       if (!next.equals(ring.keys())) {
         ring.set(next);
-        told.onError(new AeronEvent("keys have changed: " + ring));
+        events.onError(new AeronEvent("keys have changed: " + ring));
       }
       if (clientSource != null) {
         List<KnownClient> clients = clientSource.get();
         if (!clients.equals(ring.clients().all())) {
           ring.setClients(clients);
-          told.onError(new AeronEvent("clients with their own keys: " + names(clients)));
+          events.onError(new AeronEvent("clients with their own keys: " + names(clients)));
         }
       }
-      tell(null);
+      report(null);
     } catch (RuntimeException e) {
-      tell(e.getMessage() + ". The previous keys stay in effect");
+      report(e.getMessage() + ". The previous keys stay in effect");
     }
   }
 
@@ -108,11 +108,11 @@ final class DriverKeys implements AutoCloseable {
     return clients.stream().map(KnownClient::name).toList();
   }
 
-  private void tell(String now) {
+  private void report(String now) {
     if (now != null && !now.equals(failure)) {
-      told.onError(new KeyEvent(UNREADABLE, now, false));
+      events.onError(new KeyEvent(UNREADABLE, now, false));
     } else if (now == null && failure != null) {
-      told.onError(new KeyEvent(UNREADABLE, "the keys can be read again", true));
+      events.onError(new KeyEvent(UNREADABLE, "the keys can be read again", true));
     }
     failure = now;
   }

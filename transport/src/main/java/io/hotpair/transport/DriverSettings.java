@@ -58,7 +58,7 @@ public final class DriverSettings {
   private static final int MESSAGES_IN_TERM = 8;
 
   /** An upper bound on the frame and record headers that precede a payload. */
-  private static final int MOST_HEADERS_LENGTH = 512;
+  private static final int MAX_HEADERS_LENGTH = 512;
 
   /**
    * The term length for the longest payload, 16 MiB. A sender that announces longer terms is
@@ -200,7 +200,7 @@ public final class DriverSettings {
    * minimum only if the directory has room for the clients' term buffers.
    */
   static int countersLength(int clients, Path directory) {
-    int length = clients * ClientRoom.COUNTERS_OF_CLIENT * CountersReader.COUNTER_LENGTH;
+    int length = clients * ClientCapacity.COUNTERS_OF_CLIENT * CountersReader.COUNTER_LENGTH;
     boolean isRoomy = length > COUNTERS_LENGTH && directory.toFile().getUsableSpace() > ROOMY_BYTES;
     return isRoomy ? BitUtil.findNextPositivePowerOfTwo(length) : COUNTERS_LENGTH;
   }
@@ -229,7 +229,7 @@ public final class DriverSettings {
    * Returns the term length in bytes for a stream that carries payloads of up to the given length.
    */
   static int termLength(int longestPayload) {
-    int needed = MESSAGES_IN_TERM * (longestPayload + MOST_HEADERS_LENGTH);
+    int needed = MESSAGES_IN_TERM * (longestPayload + MAX_HEADERS_LENGTH);
     return Math.max(DATA_TERM_LENGTH, BitUtil.findNextPositivePowerOfTwo(needed));
   }
 

@@ -22,7 +22,7 @@ final class ExternalDriverLink implements EpochClock {
   private RingBuffer driver;
 
   /** The client's heartbeat counter, or null if the driver tracks its clients in another way. */
-  private AtomicCounter sign;
+  private AtomicCounter heartbeat;
 
   private long beatMs;
   private long heardNs;
@@ -41,19 +41,19 @@ final class ExternalDriverLink implements EpochClock {
    * registered it.
    */
   void open(Aeron aeron) {
-    int signId =
+    int heartbeatId =
         HeartbeatTimestamp.findCounterIdByRegistrationId(
             aeron.countersReader(), HeartbeatTimestamp.HEARTBEAT_TYPE_ID, aeron.clientId());
-    if (signId != CountersReader.NULL_COUNTER_ID) {
-      sign = new AtomicCounter(aeron.context().countersValuesBuffer(), signId);
+    if (heartbeatId != CountersReader.NULL_COUNTER_ID) {
+      heartbeat = new AtomicCounter(aeron.context().countersValuesBuffer(), heartbeatId);
     }
     driver = aeron.context().toDriverBuffer();
   }
 
   /** Updates the client's heartbeat. */
   void beat() {
-    if (sign != null) {
-      sign.setRelease(system.time());
+    if (heartbeat != null) {
+      heartbeat.setRelease(system.time());
     }
   }
 

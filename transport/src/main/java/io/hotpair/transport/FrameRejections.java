@@ -42,7 +42,7 @@ public final class FrameRejections {
   }
 
   private final AtomicLongArray counts = new AtomicLongArray(Reason.values().length);
-  private final AtomicLong toldVersions = new AtomicLong();
+  private final AtomicLong reportedVersions = new AtomicLong();
   private final IntConsumer otherVersions;
 
   /** Creates counters without a listener for unsupported versions. */
@@ -82,8 +82,8 @@ public final class FrameRejections {
     reject(Reason.VERSION);
     // Versions share a bit modulo 64, so random input causes at most 64 notifications.
     long bit = 1L << version;
-    if ((toldVersions.get() & bit) == 0
-        && (toldVersions.getAndUpdate(told -> told | bit) & bit) == 0) {
+    if ((reportedVersions.get() & bit) == 0
+        && (reportedVersions.getAndUpdate(told -> told | bit) & bit) == 0) {
       otherVersions.accept(version);
     }
   }

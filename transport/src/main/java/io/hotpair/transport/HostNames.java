@@ -34,9 +34,9 @@ final class HostNames implements NameResolverAgent {
 
   private final HostLookup lookup;
   private final long lookupIntervalNs;
-  private final ErrorHandler told;
+  private final ErrorHandler events;
   private final Map<String, Host> hosts = new ConcurrentHashMap<>();
-  private final ThreadPoolExecutor asking =
+  private final ThreadPoolExecutor executor =
       new ThreadPoolExecutor(
           1,
           1,
@@ -52,9 +52,9 @@ final class HostNames implements NameResolverAgent {
   private static final class Host {
     private final String name;
     private volatile InetAddress address;
-    private volatile boolean isAsked;
-    private volatile long askedNs = System.nanoTime();
-    private boolean isUnknownTold;
+    private volatile boolean isLookupPending;
+    private volatile long lookupNs = System.nanoTime();
+    private boolean isUnresolvedReported;
 
     private Host(String name) {
       this.name = name;
@@ -65,12 +65,12 @@ final class HostNames implements NameResolverAgent {
    * Creates a resolver.
    *
    * @param lookupIntervalNs the minimum time between two lookups of a name.
-   * @param told receives one event when a host cannot be resolved, and one for each new address.
+   * @param events receives one event when a host cannot be resolved, and one for each new address.
    */
-  HostNames(HostLookup lookup, long lookupIntervalNs, ErrorHandler told) {
+  HostNames(HostLookup lookup, long lookupIntervalNs, ErrorHandler events) {
     this.lookupIntervalNs = lookupIntervalNs;
     this.lookup = lookup;
-    this.told = told;
+    this.events = events;
   }
 
   private static Thread newThread(Runnable work) {
@@ -89,17 +89,17 @@ final class HostNames implements NameResolverAgent {
     Host host = hosts.get(name);
     if (host == null) {
       if (hosts.isEmpty() && !UncachedHostLookup.isAvailable()) {
-        told.onError(new AeronEvent(CACHE_WARNING));
+        events.onError(new AeronEvent(CACHE_WARNING));
       }
       host = new Host(name);
       hosts.put(name, host);
-      asking.prestartCoreThread();
-      ask(host);
-    } else if (!host.isAsked && System.nanoTime() - host.askedNs >= lookupIntervalNs) {
-      host.isAsked = true;
-      host.askedNs = System.nanoTime();
+      executor.prestartCoreThread();
+      lookUp(host);
+    } else if (!host.isLookupPending && System.nanoTime() - host.lookupNs >= lookupIntervalNs) {
+      host.isLookupPending = true;
+      host.lookupNs = System.nanoTime();
       Host again = host;
-      asking.execute(() -> askAgain(again));
+      executor.execute(() -> refresh(again));
     }
     return host.address;
   }
@@ -112,32 +112,32 @@ final class HostNames implements NameResolverAgent {
     }
   }
 
-  private void askAgain(Host host) {
+  private void refresh(Host host) {
     try {
-      ask(host);
+      lookUp(host);
     } finally {
-      host.isAsked = false;
+      host.isLookupPending = false;
     }
   }
 
-  private void ask(Host host) {
+  private void lookUp(Host host) {
     InetAddress former = host.address;
     try {
       InetAddress now = choose(List.of(lookup.addressesOf(host.name)), former);
       if (now != null && !now.equals(former)) {
-        if (former != null || host.isUnknownTold) {
-          told.onError(
+        if (former != null || host.isUnresolvedReported) {
+          events.onError(
               new HostNameEvent(host.name, true, "has the address " + now.getHostAddress()));
         }
-        host.isUnknownTold = false;
+        host.isUnresolvedReported = false;
         host.address = now;
       }
     } catch (UnknownHostException e) {
       // Keep the last address. Some networks remove the name of a host while the host is down.
     }
-    if (host.address == null && !host.isUnknownTold) {
-      host.isUnknownTold = true;
-      told.onError(
+    if (host.address == null && !host.isUnresolvedReported) {
+      host.isUnresolvedReported = true;
+      events.onError(
           new HostNameEvent(
               host.name,
               false,
@@ -167,6 +167,6 @@ final class HostNames implements NameResolverAgent {
 
   @Override
   public void onClose() {
-    asking.shutdownNow();
+    executor.shutdownNow();
   }
 }

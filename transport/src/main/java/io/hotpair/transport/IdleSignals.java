@@ -39,10 +39,10 @@ final class IdleSignals {
    * Marks a heartbeat or status message whose sender uses {@link #TIMEOUT_NS}. Aeron does not use
    * this flag bit.
    */
-  private static final byte PATIENT = 0x01;
+  private static final byte LONG_TIMEOUT_FLAG = 0x01;
 
   /** Exceeds the number of streams that a socket has at any one time. */
-  private static final int MOST_STREAMS = 1 << 14;
+  private static final int MAX_STREAMS = 1 << 14;
 
   private static final int REPORT_TERM_ID_OFFSET = 16;
   private static final int REPORT_TERM_OFFSET_OFFSET = 20;
@@ -67,7 +67,7 @@ final class IdleSignals {
    * timeout from the context immediately after calling these suppliers, on the same thread. The
    * suppliers can therefore set the timeout for each stream.
    */
-  static MediaDriver.Context awaitedBy(MediaDriver.Context driver) {
+  static MediaDriver.Context configureTimeouts(MediaDriver.Context driver) {
     long livenessNs = driver.imageLivenessTimeoutNs();
     CongestionControlSupplier images = new DefaultCongestionControlSupplier();
     driver.congestControlSupplier(
@@ -100,8 +100,8 @@ final class IdleSignals {
     };
   }
 
-  private static long timeoutNs(boolean isSpared, long usualNs) {
-    return isSpared ? Math.max(TIMEOUT_NS, usualNs) : usualNs;
+  private static long timeoutNs(boolean isSuppressed, long usualNs) {
+    return isSuppressed ? Math.max(TIMEOUT_NS, usualNs) : usualNs;
   }
 
   /** Handles a status message or a heartbeat that this socket has received. */
@@ -110,10 +110,10 @@ final class IdleSignals {
       return;
     }
     long stream = Hashing.compoundKey(sessionId, streamId);
-    if ((flags & PATIENT) == 0) {
+    if ((flags & LONG_TIMEOUT_FLAG) == 0) {
       signals.remove(stream);
     } else if (!signals.containsKey(stream)) {
-      if (signals.size() == MOST_STREAMS) {
+      if (signals.size() == MAX_STREAMS) {
         signals.clear(); // most of these streams ended long ago
       }
       signals.put(stream, new Signal());
@@ -124,26 +124,26 @@ final class IdleSignals {
    * Returns whether a frame can be suppressed. Also flags the heartbeats and status messages of
    * client streams, to show that this side uses the longer timeout.
    */
-  boolean isSpared(ByteBuffer frame) {
+  boolean isSuppressed(ByteBuffer frame) {
     int at = frame.position();
     int type = frame.get(at + HeaderFlyweight.TYPE_FIELD_OFFSET);
     if (type == HeaderFlyweight.HDR_TYPE_SM) {
-      return isReportSpared(frame);
+      return isStatusSuppressed(frame);
     }
     boolean isHeartbeat = type == HeaderFlyweight.HDR_TYPE_DATA && frame.getInt(at) == 0;
-    return isHeartbeat && isHeartbeatSpared(frame);
+    return isHeartbeat && isHeartbeatSuppressed(frame);
   }
 
-  private boolean isReportSpared(ByteBuffer report) {
-    return markPatient(report, LifeFrame.streamId(report))
+  private boolean isStatusSuppressed(ByteBuffer report) {
+    return markLongTimeout(report, LifeFrame.streamId(report))
         && isRepeated(
             report, LifeFrame.stream(report), REPORT_TERM_ID_OFFSET, REPORT_TERM_OFFSET_OFFSET);
   }
 
-  private boolean isHeartbeatSpared(ByteBuffer heartbeat) {
+  private boolean isHeartbeatSuppressed(ByteBuffer heartbeat) {
     int sessionId = LifeFrame.intAt(heartbeat, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
     int streamId = LifeFrame.intAt(heartbeat, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET);
-    return markPatient(heartbeat, streamId)
+    return markLongTimeout(heartbeat, streamId)
         && isOfAnswers(streamId)
         && isRepeated(
             heartbeat,
@@ -152,9 +152,9 @@ final class IdleSignals {
             DataHeaderFlyweight.TERM_OFFSET_FIELD_OFFSET);
   }
 
-  private static boolean markPatient(ByteBuffer frame, int streamId) {
+  private static boolean markLongTimeout(ByteBuffer frame, int streamId) {
     if (isOfClient(streamId)) {
-      frame.put(HeaderFlyweight.FLAGS_FIELD_OFFSET, (byte) (flagsOf(frame) | PATIENT));
+      frame.put(HeaderFlyweight.FLAGS_FIELD_OFFSET, (byte) (flagsOf(frame) | LONG_TIMEOUT_FLAG));
     }
     return isOfClient(streamId);
   }

@@ -28,7 +28,7 @@ final class IngressSubscription implements AutoCloseable {
   IngressSubscription(Aeron aeron, ChannelSpec spec, Reassembly reassembly, Subscription first) {
     this.aeron = aeron;
     this.spec = spec;
-    gone = image -> reassembly.senderGone(image.sessionId());
+    gone = image -> reassembly.onSenderGone(image.sessionId());
     subscription = first;
   }
 

@@ -32,12 +32,12 @@ public final class MediaDriverLauncher implements AutoCloseable {
   /** Null unless the driver is embedded and in invoker mode. */
   private final ReadySockets sockets;
 
-  private final DrivenClient client;
+  private final AeronClientInvoker client;
   private final boolean isClientInvoked;
   private final ClientThread clientThread;
 
   /** Null if this process serves no clients. */
-  private final ClientRoom room;
+  private final ClientCapacity room;
 
   /** Null for an external driver. */
   private final DriverKeys keys;
@@ -49,7 +49,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
       MediaDriver driver,
       Aeron aeron,
       ExternalDriverLink link,
-      ClientRoom room,
+      ClientCapacity room,
       DriverKeys keys) {
     this.keys = keys;
     this.ownDirectory = ownDirectory;
@@ -57,7 +57,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
     this.driver = driver;
     this.aeron = aeron;
     driverInvoker = driver == null ? null : driver.sharedAgentInvoker();
-    client = new DrivenClient(aeron, context.name, link);
+    client = new AeronClientInvoker(aeron, context.name, link);
     isClientInvoked = context.clientInvoker;
     this.room = room;
     if (room != null) {
@@ -84,7 +84,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
       checkMemory(context, context.externalDirectory);
       String directory = context.externalDirectory.toString();
       ExternalDriverLink link = new ExternalDriverLink(context.systemClock);
-      ClientRoom room = roomOf(context, context.systemClock);
+      ClientCapacity room = roomOf(context, context.systemClock);
       Aeron aeron = connect(context, directory, null, link);
       return new MediaDriverLauncher(context, null, null, null, aeron, link, room, null);
     }
@@ -98,7 +98,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
       checkMemory(context, directory.path().getParent());
       keys = DriverKeys.open(context);
       EpochClock clock = new SteadyEpochClock(context.systemClock.time());
-      ClientRoom room = roomOf(context, clock);
+      ClientCapacity room = roomOf(context, clock);
       driver = launchEmbedded(context, directory.path(), sockets, clock, room, keys);
       aeron = connect(context, driver.aeronDirectoryName(), driver.sharedAgentInvoker(), clock);
       return new MediaDriverLauncher(context, directory, sockets, driver, aeron, null, room, keys);
@@ -235,7 +235,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
   public int invokeInARow(int limit) {
     long beginNs = System.nanoTime();
     if (sockets != null) {
-      sockets.lookUnlessTold(beginNs);
+      sockets.pollIfStale(beginNs);
     }
     int work = turn();
     for (int i = 1; i < limit && work > 0 && System.nanoTime() - beginNs < ROW_NS; i++) {
@@ -347,7 +347,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
       Path directory,
       ReadySockets sockets,
       EpochClock clock,
-      ClientRoom room,
+      ClientCapacity room,
       DriverKeys keys) {
     Gate senders = keys.newGate();
     Gate receivers = keys.newGate();
@@ -361,7 +361,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
             .epochClock(clock)
             .counterValuesBufferLength(
                 DriverSettings.countersLength(context.clients, directory.getParent()))
-            .errorHandler(error -> tell(context.errorHandler, error))
+            .errorHandler(error -> report(context.errorHandler, error))
             .nameResolver(
                 new HostNames(
                     context.hostLookup, HostNames.LOOKUP_INTERVAL_NS, context.errorHandler))
@@ -393,7 +393,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
     try {
       return MediaDriver.launch(
-          IdleSignals.awaitedBy(context.driverAdjustment.apply(driverContext)));
+          IdleSignals.configureTimeouts(context.driverAdjustment.apply(driverContext)));
     } catch (RuntimeException e) {
       throw new TransportException(
           "cannot start the media driver in "
@@ -405,13 +405,13 @@ public final class MediaDriverLauncher implements AutoCloseable {
     }
   }
 
-  private static ClientRoom roomOf(MediaDriverContext context, EpochClock clock) {
+  private static ClientCapacity roomOf(MediaDriverContext context, EpochClock clock) {
     if (context.clients == 0) {
       return null;
     }
     BufferNeed need = context.bufferNeed;
     int termLength = need == null ? DriverSettings.MAX_TERM_LENGTH : need.ingressTermLength();
-    return new ClientRoom(clock, termLength, context.errorHandler);
+    return new ClientCapacity(clock, termLength, context.errorHandler);
   }
 
   /**
@@ -419,7 +419,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
    * only one stream, and is reported as such. JVM errors, such as running out of memory, affect the
    * whole process and are forwarded unchanged.
    */
-  private static void tell(ErrorHandler handler, Throwable error) {
+  private static void report(ErrorHandler handler, Throwable error) {
     boolean isOfStream =
         error instanceof Exception cause
             && !(cause instanceof AeronException)
@@ -438,7 +438,7 @@ public final class MediaDriverLauncher implements AutoCloseable {
             .aeronDirectoryName(directory)
             .clientName(context.name)
             .epochClock(clock)
-            .errorHandler(error -> tell(context.errorHandler, error))
+            .errorHandler(error -> report(context.errorHandler, error))
             .subscriberErrorHandler(context.errorHandler)
             .useConductorAgentInvoker(true)
             .driverAgentInvoker(driverInvoker);

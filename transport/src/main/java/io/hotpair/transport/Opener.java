@@ -43,7 +43,7 @@ final class Opener {
   }
 
   Subscription subscription(ChannelSpec spec, Reassembly reassembly) {
-    return subscription(spec, image -> reassembly.senderGone(image.sessionId()));
+    return subscription(spec, image -> reassembly.onSenderGone(image.sessionId()));
   }
 
   SubscriptionGroup subscriptions(List<ChannelSpec> specs) {

@@ -43,14 +43,14 @@ final class ReadySockets implements AutoCloseable {
    */
   private static final long REST_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private static final long QUIET_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
    * The selectors are not polled again for this long after a wait. By then, the work that woke the
    * thread has been done and its results sent. If more data has arrived, the next wait returns
    * immediately.
    */
-  static final long TOLD_NS = TimeUnit.MICROSECONDS.toNanos(50);
+  static final long POLL_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
   /**
    * The state of the waiting thread. Waking costs a system call only if the thread is blocked, and
@@ -69,10 +69,10 @@ final class ReadySockets implements AutoCloseable {
   private final IntHashSet quietPorts = new IntHashSet();
   private final IntHashSet cutPorts = new IntHashSet();
   private boolean isWaitedFor;
-  private long toldUntilNs = System.nanoTime();
+  private long nextPollNs = System.nanoTime();
   private boolean mayRest;
   private long busyNs;
-  private long quietLookNs;
+  private long nextQuietPollNs;
 
   ReadySockets() {
     urgent = openSelector();
@@ -168,12 +168,12 @@ final class ReadySockets implements AutoCloseable {
   /** Polls the selectors without blocking or allocating. */
   void look() {
     select(urgent, 0);
-    lookAtQuiet(System.nanoTime());
+    pollQuiet(System.nanoTime());
   }
 
   /** Polls the selectors, unless a wait has just done so. */
-  void lookUnlessTold(long nowNs) {
-    if (nowNs - toldUntilNs >= 0) {
+  void pollIfStale(long nowNs) {
+    if (nowNs - nextPollNs >= 0) {
       look();
     }
   }
@@ -200,27 +200,27 @@ final class ReadySockets implements AutoCloseable {
    * Blocks until an urgent socket has data, another thread calls {@link #wake}, or the given
    * timeout expires.
    */
-  void await(long mostMs) {
-    select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? mostMs : 0);
+  void await(long timeoutMs) {
+    select(urgent, waiter.compareAndSet(Waiter.AWAKE, Waiter.WAITING) ? timeoutMs : 0);
     waiter.getAndSet(Waiter.AWAKE); // the read makes the waking thread's writes visible
     long nowNs = System.nanoTime();
-    lookAtQuiet(nowNs);
-    toldUntilNs = nowNs + TOLD_NS;
+    pollQuiet(nowNs);
+    nextPollNs = nowNs + POLL_PAUSE_NS;
   }
 
-  private void lookAtQuiet(long nowNs) {
-    if (isWaitedFor && nowNs - quietLookNs >= 0) {
-      quietLookNs = nowNs + QUIET_LOOK_NS;
+  private void pollQuiet(long nowNs) {
+    if (isWaitedFor && nowNs - nextQuietPollNs >= 0) {
+      nextQuietPollNs = nowNs + QUIET_POLL_NS;
       select(quiet, 0);
     }
   }
 
-  private static void select(Selector selector, long mostMs) {
+  private static void select(Selector selector, long timeoutMs) {
     try {
-      if (mostMs == 0) {
+      if (timeoutMs == 0) {
         selector.selectNow(MARK);
       } else {
-        selector.select(MARK, mostMs);
+        selector.select(MARK, timeoutMs);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>The handler gets the header of the last fragment. This class allocates only when a message is
  * longer than its sender's earlier messages. Use it only on the polling thread, except for {@link
- * #senderGone}.
+ * #onSenderGone}.
  */
 final class Reassembly implements ControlledFragmentHandler {
   private static final int MAX_MESSAGE_LENGTH =
@@ -97,7 +97,7 @@ final class Reassembly implements ControlledFragmentHandler {
    * Notes that a sender's image is gone. The next call to {@link #tidy} releases the sender's
    * buffer.
    */
-  void senderGone(int aeronSessionId) {
+  void onSenderGone(int aeronSessionId) {
     gone.offer(aeronSessionId);
   }
 

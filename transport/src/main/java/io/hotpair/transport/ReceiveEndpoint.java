@@ -10,7 +10,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.hotpair.transport.FrameRejections.Reason;
-import io.hotpair.transport.Newcomers.Newcomer;
+import io.hotpair.transport.PendingStreams.PendingStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -29,22 +29,22 @@ import org.agrona.concurrent.status.AtomicCounter;
  * <p>With keys, the driver gets only validly signed datagrams. The check cannot happen later,
  * because the driver keeps the first frame for each stream position, and a forged frame would
  * displace the real one. A stream is accepted only after its sender has proved that it is alive
- * ({@link Newcomers}), and at a position that the sender confirms ({@link OutboundStream}).
+ * ({@link PendingStreams}), and at a position that the sender confirms ({@link OutboundStream}).
  *
  * <p>With or without keys, the driver gets only datagrams that pass {@link DatagramCheck} and fit
  * their {@link InboundStream}. All other datagrams are counted and dropped.
  */
 class ReceiveEndpoint extends ReceiveChannelEndpoint {
-  private static final int MOST_IN_TURN = 64;
-  private static final long TELL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final int MAX_BATCH = 64;
+  private static final long HINT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Null if the number of clients is not limited. */
-  private final ClientRoom room;
+  private final ClientCapacity room;
 
   private final Gate gate;
 
   /** Null without keys. */
-  private final Newcomers newcomers;
+  private final PendingStreams pendingStreams;
 
   /** Null unless clients have their own keys. */
   private final Speakers speakers;
@@ -63,19 +63,19 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
    * True while reading a batch. Each read then skips fewer unwanted datagrams, so that a flood
    * cannot stall the duty cycle.
    */
-  private boolean isReadingOn;
+  private boolean isReadingBatch;
 
   /** Set by the driver's conductor thread. */
   private volatile boolean isIngress;
 
-  private long toldNs = System.nanoTime() - TELL_INTERVAL_NS;
+  private long lastHintNs = System.nanoTime() - HINT_INTERVAL_NS;
 
   ReceiveEndpoint(
       UdpChannel channel,
       DataPacketDispatcher dispatcher,
       AtomicCounter status,
       MediaDriver.Context context,
-      ClientRoom room,
+      ClientCapacity room,
       Gate gate,
       Speakers speakers) {
     super(channel, dispatcher, status, context);
@@ -83,7 +83,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     this.gate = gate;
     signals = new IdleSignals(context.receiverCachedNanoClock());
     this.speakers = speakers;
-    newcomers = gate.hasKeys() ? new Newcomers() : null;
+    pendingStreams = gate.hasKeys() ? new PendingStreams() : null;
     streams = new InboundStreams(context.receiverCachedNanoClock());
     overruns = context.systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
   }
@@ -101,7 +101,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     datagram = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
-      if (i >= (isReadingOn ? MOST_IN_TURN : mostInTurn())) {
+      if (i >= (isReadingBatch ? MAX_BATCH : maxBatch())) {
         buffer.position(0); // the driver drops an empty datagram
         return source;
       }
@@ -116,7 +116,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       return !DatagramKind.isForSenders(type) && gate.reject(Reason.DATAGRAM, source);
     }
     if (!gate.opens(received, source)) {
-      tellStranger(received, source);
+      challengeRejectedSender(received, source);
       return false;
     }
     if (!gate.isWellFormed(received, source)) {
@@ -129,7 +129,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       // Every client announces the preparing stream, so rejecting it needs no warning.
       return streamId != Opener.PREPARING_STREAM && gate.reject(Reason.SPEAKER, source);
     }
-    if (isAnswer && newcomers != null) {
+    if (isAnswer && pendingStreams != null) {
       onAnswer(received);
     }
     return !isAnswer;
@@ -155,20 +155,20 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
    * after all data that was already delivered.
    */
   private void onAnswer(ByteBuffer answer) {
-    Newcomer newcomer =
-        newcomers.admit(LifeFrame.stream(answer), LifeFrame.number(answer), gate.signer());
-    InboundStream stream = newcomer == null ? null : admit(newcomer.setup, newcomer.source);
+    PendingStream pending =
+        pendingStreams.admit(LifeFrame.stream(answer), LifeFrame.number(answer), gate.signer());
+    InboundStream stream = pending == null ? null : admit(pending.setup, pending.source);
     if (stream == null) {
       return;
     }
-    stream.joinNoEarlierThan(stream.highWaterMark(), newcomer.setup);
+    stream.joinNoEarlierThan(stream.highWaterMark(), pending.setup);
     if (LifeFrame.hasJoinPosition(answer)) {
       stream.joinNoEarlierThan(
           stream.position(LifeFrame.joinTermId(answer), LifeFrame.joinTermOffset(answer)),
-          newcomer.setup);
+          pending.setup);
     }
     super.onSetupMessage(
-        newcomer.setup, newcomer.buffer, SetupFlyweight.HEADER_LENGTH, newcomer.source, 0);
+        pending.setup, pending.buffer, SetupFlyweight.HEADER_LENGTH, pending.source, 0);
   }
 
   /**
@@ -176,12 +176,12 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
    * The sender then sees a key that it does not have. The challenge is barely longer than the
    * sender's own datagram.
    */
-  private void tellStranger(ByteBuffer received, InetSocketAddress source) {
+  private void challengeRejectedSender(ByteBuffer received, InetSocketAddress source) {
     boolean isIntroduction =
         DatagramKind.of(received) == HeaderFlyweight.HDR_TYPE_SETUP
             && received.position() >= SetupFlyweight.HEADER_LENGTH;
-    if (gate.hasKeys() && isIntroduction && System.nanoTime() - toldNs > TELL_INTERVAL_NS) {
-      toldNs = System.nanoTime();
+    if (gate.hasKeys() && isIntroduction && System.nanoTime() - lastHintNs > HINT_INTERVAL_NS) {
+      lastHintNs = System.nanoTime();
       ask(LifeFrame.setupSessionId(received), LifeFrame.setupStreamId(received), 0, source);
     }
   }
@@ -195,7 +195,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
   @Override
   public int sendTo(ByteBuffer frame, InetSocketAddress sender) {
-    if (signals.isSpared(frame)) {
+    if (signals.isSuppressed(frame)) {
       return frame.remaining();
     }
     KnownClient client = null;
@@ -213,19 +213,20 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       int length,
       InetSocketAddress source,
       int transportIndex) {
-    return onData(header, buffer, length, source, transportIndex) + readOn(buffer, transportIndex);
+    return onData(header, buffer, length, source, transportIndex)
+        + readBatch(buffer, transportIndex);
   }
 
-  private int mostInTurn() {
-    return Math.max(MOST_IN_TURN, room == null ? 0 : room.clients());
+  private int maxBatch() {
+    return Math.max(MAX_BATCH, room == null ? 0 : room.clients());
   }
 
-  private int readOn(UnsafeBuffer buffer, int transportIndex) {
+  private int readBatch(UnsafeBuffer buffer, int transportIndex) {
     int bytes = 0;
-    for (int i = 1; i < mostInTurn() && datagram != null; i++) {
-      isReadingOn = true;
+    for (int i = 1; i < maxBatch() && datagram != null; i++) {
+      isReadingBatch = true;
       InetSocketAddress next = receive(datagram);
-      isReadingOn = false;
+      isReadingBatch = false;
       if (next == null) {
         break;
       }
@@ -297,20 +298,20 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       InetSocketAddress source,
       int transportIndex) {
     onSetup(header, buffer, source, transportIndex);
-    readOn(buffer, transportIndex);
+    readBatch(buffer, transportIndex);
   }
 
   private void onSetup(
       SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, int transportIndex) {
-    if (newcomers == null) {
+    if (pendingStreams == null) {
       if (admit(header, source) != null) {
         super.onSetupMessage(header, buffer, SetupFlyweight.HEADER_LENGTH, source, transportIndex);
       }
       return;
     }
-    Newcomer newcomer = newcomers.add(header, buffer, source, gate.signer());
-    if (newcomer != null) {
-      ask(header.sessionId(), header.streamId(), newcomer.number, source);
+    PendingStream pending = pendingStreams.add(header, buffer, source, gate.signer());
+    if (pending != null) {
+      ask(header.sessionId(), header.streamId(), pending.number, source);
     }
   }
 
@@ -322,11 +323,11 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
       return null;
     }
     boolean isOfClient = isIngress(setup.streamId());
-    if (isOfClient && room != null && !room.takesStream(setup.sessionId())) {
+    if (isOfClient && room != null && !room.acceptsStream(setup.sessionId())) {
       return null; // the room raises its own notice
     }
     if (stream == null) {
-      boolean hasMemory = !isOfClient || room == null || room.takesTerms(setup.termLength());
+      boolean hasMemory = !isOfClient || room == null || room.acceptsTerms(setup.termLength());
       stream = hasMemory ? streams.add(setup) : null;
     }
     if (stream == null

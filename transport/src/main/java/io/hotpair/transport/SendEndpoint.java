@@ -26,7 +26,7 @@ import org.agrona.concurrent.status.AtomicCounter;
  * to the liveness challenges of receivers.
  */
 class SendEndpoint extends SendChannelEndpoint {
-  private static final int MOST_IN_TURN = 64;
+  private static final int MAX_BATCH = 64;
 
   /**
    * The read limit grows with the number of streams. More streams cause more status messages, and
@@ -60,7 +60,7 @@ class SendEndpoint extends SendChannelEndpoint {
    * True while reading a batch. Each read then skips fewer unwanted datagrams, so that a flood
    * cannot stall the duty cycle.
    */
-  private boolean isReadingOn;
+  private boolean isReadingBatch;
 
   SendEndpoint(UdpChannel channel, AtomicCounter status, MediaDriver.Context context, Gate gate) {
     super(channel, status, context);
@@ -100,7 +100,7 @@ class SendEndpoint extends SendChannelEndpoint {
   public int send(ByteBuffer frame) {
     KnownClient client = clientName == null ? null : gate.client(clientName);
     boolean isForNobody = clientName != null && client == null; // its key was revoked
-    if (isForNobody || signals.isSpared(frame)) {
+    if (isForNobody || signals.isSuppressed(frame)) {
       return frame.remaining();
     }
     if (!gate.hasKeys()) {
@@ -140,7 +140,7 @@ class SendEndpoint extends SendChannelEndpoint {
     report = buffer;
     InetSocketAddress source = super.receive(buffer);
     for (int i = 1; source != null && !isForDriver(buffer, source); i++) {
-      if (i >= (isReadingOn ? MOST_IN_TURN : mostInTurn())) {
+      if (i >= (isReadingBatch ? MAX_BATCH : maxBatch())) {
         buffer.position(0); // the driver drops an empty datagram
         return source;
       }
@@ -162,7 +162,7 @@ class SendEndpoint extends SendChannelEndpoint {
       DriverConductorProxy conductor) {
     this.conductor = conductor;
     onReport(message, buffer, length, source);
-    readOn(buffer);
+    readBatch(buffer);
   }
 
   /**
@@ -174,15 +174,15 @@ class SendEndpoint extends SendChannelEndpoint {
       NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress source) {
     super.onNakMessage(message, buffer, length, source);
     if (conductor != null) {
-      readOn(buffer);
+      readBatch(buffer);
     }
   }
 
-  private void readOn(UnsafeBuffer buffer) {
-    for (int i = 1; i < mostInTurn(); i++) {
-      isReadingOn = true;
+  private void readBatch(UnsafeBuffer buffer) {
+    for (int i = 1; i < maxBatch(); i++) {
+      isReadingBatch = true;
       InetSocketAddress next = receive(report);
-      isReadingOn = false;
+      isReadingBatch = false;
       if (next == null) {
         break;
       }
@@ -200,8 +200,8 @@ class SendEndpoint extends SendChannelEndpoint {
     }
   }
 
-  private int mostInTurn() {
-    return MOST_IN_TURN + REPORTS_OF_STREAM * streams.size();
+  private int maxBatch() {
+    return MAX_BATCH + REPORTS_OF_STREAM * streams.size();
   }
 
   private void onReport(

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /** Collects and validates the settings of a {@link Topology}. Not thread-safe. */
 public final class TopologyBuilder {
   private static final int MAX_PORT = 65_535;
-  private static final int LEAST_MTU = 512;
+  private static final int MIN_MTU = 512;
 
   final Topology.Mode mode;
   String interfaceAddress = "127.0.0.1";
@@ -176,14 +176,14 @@ public final class TopologyBuilder {
           "port base " + portBase + " must be 1 to " + (MAX_PORT - lastPort + portBase));
     }
     int mostMtu = Configuration.MAX_UDP_PAYLOAD_LENGTH;
-    if (mtuLength < LEAST_MTU || mtuLength > mostMtu || mtuLength % FRAME_ALIGNMENT != 0) {
+    if (mtuLength < MIN_MTU || mtuLength > mostMtu || mtuLength % FRAME_ALIGNMENT != 0) {
       throw new TransportException(
           "mtu "
               + mtuLength
               + " must be a multiple of "
               + FRAME_ALIGNMENT
               + " from "
-              + LEAST_MTU
+              + MIN_MTU
               + " to "
               + mostMtu);
     }

@@ -33,11 +33,11 @@ final class UnheardSenders {
     }
   }
 
-  private static final int MOST = 8;
+  private static final int MAX_SENDERS = 8;
   private static final long SILENT_NS = TimeUnit.MINUTES.toNanos(1);
 
   private final KeyRing keys;
-  private final ErrorHandler told;
+  private final ErrorHandler events;
   private final List<Sender> senders = new ArrayList<>();
 
   private static final class Sender {
@@ -57,11 +57,11 @@ final class UnheardSenders {
    * Creates an empty tracker.
    *
    * @param keys this process's keys, or null if it has none.
-   * @param told receives a {@link KeyEvent} for each report.
+   * @param events receives a {@link KeyEvent} for each report.
    */
-  UnheardSenders(KeyRing keys, ErrorHandler told) {
+  UnheardSenders(KeyRing keys, ErrorHandler events) {
     this.keys = keys;
-    this.told = told;
+    this.events = events;
   }
 
   /** Records a dropped datagram. */
@@ -75,19 +75,19 @@ final class UnheardSenders {
         return;
       }
     }
-    if (senders.size() < MOST) {
+    if (senders.size() < MAX_SENDERS) {
       Sender sender = new Sender(reason, keyId, host);
       sender.lastNs = nowNs;
       senders.add(sender);
-      tell(sender, false);
+      report(sender, false);
     }
   }
 
   /** Removes and reports the senders that have become silent. */
-  synchronized void look(long nowNs) {
+  synchronized void expire(long nowNs) {
     for (int i = senders.size() - 1; i >= 0; i--) {
       if (nowNs - senders.get(i).lastNs > SILENT_NS) {
-        tell(senders.remove(i), true);
+        report(senders.remove(i), true);
       }
     }
   }
@@ -100,19 +100,19 @@ final class UnheardSenders {
     return senders.isEmpty() ? null : text(senders.get(senders.size() - 1));
   }
 
-  private void tell(Sender sender, boolean isOver) {
+  private void report(Sender sender, boolean isOver) {
     String subject =
         sender.reason + "." + WireKey.text(sender.keyId) + "." + sender.host.getHostAddress();
-    told.onError(new KeyEvent(subject, text(sender), isOver));
+    events.onError(new KeyEvent(subject, text(sender), isOver));
   }
 
   private String text(Sender sender) {
-    String wayOut = keys == null ? "" : " give it the hotpair.key.file with " + keys.signing();
+    String remedy = keys == null ? "" : " give it the hotpair.key.file with " + keys.signing();
     String id = WireKey.text(sender.keyId);
     String what =
         sender.reason == Reason.NO_KEY
-            ? sender.reason.text.formatted(wayOut)
-            : sender.reason.text.formatted(id, wayOut);
+            ? sender.reason.text.formatted(remedy)
+            : sender.reason.text.formatted(id, remedy);
     return "a process on " + sender.host.getHostAddress() + what;
   }
 }

@@ -16,7 +16,7 @@ final class WatchedReceiveEndpoint extends ReceiveEndpoint {
       DataPacketDispatcher dispatcher,
       AtomicCounter status,
       MediaDriver.Context context,
-      ClientRoom room,
+      ClientCapacity room,
       Gate gate,
       Speakers speakers,
       ReadySockets sockets) {

@@ -75,7 +75,7 @@ class BufferNeedTest {
   }
 
   @Test
-  void shouldRefuseANodeThatWouldStartWellAndEndLater() throws Exception {
+  void shouldRefuseANodeThatWouldRunOutOfMemoryLater() throws Exception {
     mount(32);
     String message =
         assertThrows(TransportException.class, () -> launch(BufferNeed.ofNode(TOPOLOGY)))
@@ -89,7 +89,7 @@ class BufferNeedTest {
   }
 
   @Test
-  void shouldDoWithWhatAContainerHas() throws Exception {
+  void shouldFitInAContainersSharedMemory() throws Exception {
     mount(64);
     launch(BufferNeed.ofNode(TOPOLOGY)).close();
     launch(BufferNeed.ofWatchdog(TOPOLOGY)).close();
@@ -98,7 +98,7 @@ class BufferNeedTest {
   }
 
   @Test
-  void shouldTellAClientThatItMayHaveTooLittle() throws Exception {
+  void shouldWarnAClientThatMayRunOutOfMemory() throws Exception {
     mount(17);
     launch(BufferNeed.ofClient(TOPOLOGY)).close();
     assertEquals(1, errors.size());

@@ -23,7 +23,7 @@ class ChannelsTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldSendDatagramsOfTheLengthThatTheTopologySays(Topology.Mode mode) {
+  void shouldUseTheTopologysMtu(Topology.Mode mode) {
     Channels channels =
         new Channels(
             Topology.builder(mode)
@@ -57,7 +57,7 @@ class ChannelsTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
-  void shouldKeepRecordsOffThePortsThatTheWatchdogHears(Topology.Mode mode) {
+  void shouldKeepRecordsOffTheWatchdogsPorts(Topology.Mode mode) {
     Channels channels = new Channels(topology(mode, 0, 1, 2));
     Set<String> heard = new HashSet<>();
     channels
@@ -93,7 +93,7 @@ class ChannelsTest {
     "239.191.0.1, ",
     Topology.DEFAULT_GROUP + ", "
   })
-  void shouldPassRoutersWhereTheGroupIsAnOrganizationsOwn(String group, String ttl) {
+  void shouldRouteOrganizationLocalGroups(String group, String ttl) {
     Channels channels =
         new Channels(
             Topology.builder(Topology.Mode.MULTICAST)
@@ -116,7 +116,7 @@ class ChannelsTest {
   }
 
   @Test
-  void shouldHearRecordsWhereTheyAreSent() {
+  void shouldSubscribeWhereRecordsArePublished() {
     Channels channels = new Channels(topology(Topology.Mode.MULTICAST, 0, 1));
     List<ChannelSpec> heard = channels.subscriptions(StreamKind.RECORDS, 0);
     assertEquals(1, heard.size());
@@ -187,7 +187,7 @@ class ChannelsTest {
 
   @ParameterizedTest
   @EnumSource
-  void shouldHaveAnObserverHearRecordsAndWhoAsksItButNoOperations(Topology.Mode mode) {
+  void shouldSendRecordsAndQueriesButNoOperationsToAnObserver(Topology.Mode mode) {
     Channels channels = new Channels(observed(mode));
     assertEquals(
         mode == Topology.Mode.UNICAST ? 1 : 2,

@@ -80,7 +80,7 @@ class ClientKeysTest {
 
   @Test
   @Tag("slow")
-  void shouldNotHearAClientAsANode() {
+  void shouldRejectAClientThatPosesAsANode() {
     try (Group group = new Group(Topology.Mode.MULTICAST, 3)) {
       group.useKeys(() -> List.of(PAIR));
       group.know(() -> List.of(RETAIL));
@@ -102,7 +102,7 @@ class ClientKeysTest {
   }
 
   @Test
-  void shouldLetNobodyIntoTheStreamOfAnother() {
+  void shouldRejectWritesToAnotherSendersStream() {
     Speakers speakers = new Speakers();
     assertTrue(speakers.mayUse(7, RETAIL));
     assertTrue(speakers.mayUse(7, MARKET), "nobody has it yet");

@@ -14,9 +14,10 @@ class ClientTermsTest {
     MediaDriverContext context =
         new MediaDriverContext().baseDirectory(memory).errorHandler(error -> {});
     try (MediaDriverLauncher node = MediaDriverLauncher.launch(context)) {
-      ClientRoom room = new ClientRoom(() -> 0, DriverSettings.DATA_TERM_LENGTH, error -> {});
+      ClientCapacity room =
+          new ClientCapacity(() -> 0, DriverSettings.DATA_TERM_LENGTH, error -> {});
       room.open(node.aeron());
-      room.look();
+      room.sample();
       long mapped =
           node.aeron()
               .countersReader()
@@ -24,12 +25,12 @@ class ClientTermsTest {
       long fitting = (memory.toFile().getTotalSpace() - mapped) / (48 << 20);
 
       long accepted = 0;
-      while (accepted <= fitting && room.takesTerms(16 << 20)) {
+      while (accepted <= fitting && room.acceptsTerms(16 << 20)) {
         accepted++;
       }
 
       assertEquals(fitting, accepted);
-      assertTrue(room.takesTerms(DriverSettings.DATA_TERM_LENGTH));
+      assertTrue(room.acceptsTerms(DriverSettings.DATA_TERM_LENGTH));
     }
   }
 }

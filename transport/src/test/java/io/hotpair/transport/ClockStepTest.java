@@ -69,7 +69,7 @@ class ClockStepTest {
   }
 
   @Test
-  void shouldGoOnWithTheEmbeddedDriver() {
+  void shouldKeepRunningWithTheEmbeddedDriver() {
     MediaDriverContext context = context();
     context.driverAdjustment =
         driver ->
@@ -83,7 +83,7 @@ class ClockStepTest {
   }
 
   @Test
-  void shouldGoOnWithAnExternalDriverThatFollowsTheSystemsClock() {
+  void shouldKeepRunningWithAnExternalDriverThatUsesTheSystemClock() {
     external =
         MediaDriver.launch(
             new MediaDriver.Context()
@@ -121,7 +121,7 @@ class ClockStepTest {
 
   /** Without file locks, only the heartbeat shows that a driver in another container is alive. */
   @Test
-  void shouldLeaveADriverInPlaceWhoseBeatsAreOfAnotherTime() {
+  void shouldKeepTheDirectoryOfALiveDriverWithASkewedClock() {
     String prefix = "hotpair-" + System.getProperty("user.name", "unknown") + "-clock-step-";
     Path dead = base.resolve(prefix + "999999999-0b0b0b0b");
     Path living = base.resolve(prefix + "999999999-0a0a0a0a");

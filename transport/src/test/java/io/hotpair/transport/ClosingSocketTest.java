@@ -35,7 +35,7 @@ class ClosingSocketTest {
   }
 
   @Test
-  void shouldHearClientsAgainOnceTheFormerSocketIsClosed() {
+  void shouldReopenIngressOnceThePreviousSocketIsClosed() {
     try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
       group.useThreads(new Lockable());
       TestNode node = new TestNode(group, 0);

@@ -73,7 +73,7 @@ class ClustersTest {
   }
 
   @Test
-  void shouldHearOnlyAWelcomeWhileItsClusterIsNotKnown() {
+  void shouldReceiveOnlyAWelcomeWhileTheClusterIsUnknown() {
     try (Group group = new Group(Topology.Mode.MULTICAST, 2)) {
       ClusterId cluster = new ClusterId((id, source) -> heardOthers.add("newcomer " + id));
       TestNode newcomer = new TestNode(group, 0, cluster);

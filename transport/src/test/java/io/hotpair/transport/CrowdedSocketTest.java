@@ -76,7 +76,7 @@ class CrowdedSocketTest {
   }
 
   @Test
-  void shouldHearAllClientsInOneTurn() {
+  void shouldReadAllClientsInOneDutyCycle() {
     UnsafeBuffer operation = new UnsafeBuffer(new byte[100]);
     clients.forEach(client -> assertTrue(client.offer(operation) > 0));
     sender.invoke(); // one datagram for each client
@@ -85,7 +85,7 @@ class CrowdedSocketTest {
   }
 
   @Test
-  void shouldHearAllClientsBehindAnIntroduction() throws IOException {
+  void shouldReadAllClientsAfterASetupFrame() throws IOException {
     ByteBuffer introduction = ByteBuffer.allocateDirect(SetupFlyweight.HEADER_LENGTH);
     new SetupFlyweight(introduction)
         .streamId(STREAM_ID + 1)
@@ -98,11 +98,11 @@ class CrowdedSocketTest {
       newcomer.send(introduction, new InetSocketAddress("127.0.0.1", port));
     }
 
-    shouldHearAllClientsInOneTurn();
+    shouldReadAllClientsInOneDutyCycle();
   }
 
   @Test
-  void shouldLeaveTheRestOfABurstToTheNextTurns() {
+  void shouldLeaveTheRestOfABurstToLaterDutyCycles() {
     UnsafeBuffer operation = new UnsafeBuffer(new byte[1_000]); // one per datagram
     for (int i = 0; i < 5; i++) {
       clients.forEach(client -> assertTrue(client.offer(operation) > 0));
@@ -113,7 +113,7 @@ class CrowdedSocketTest {
   }
 
   @Test
-  void shouldHearAllReportsInAFewTurns() {
+  void shouldReadAllStatusMessagesInAFewDutyCycles() {
     SystemCounterDescriptor sent = SystemCounterDescriptor.STATUS_MESSAGES_SENT;
     SystemCounterDescriptor received = SystemCounterDescriptor.STATUS_MESSAGES_RECEIVED;
     long before = count(receiver, sent);

@@ -44,7 +44,7 @@ class DatagramSealTest {
 
   @ParameterizedTest
   @ValueSource(ints = {28, 32, 40, 96, 1376})
-  void shouldSignAsTheStandardSays(int length) {
+  void shouldSignWithStandardHmac(int length) {
     byte[] frame = frame(length);
     ByteBuffer log = ByteBuffer.allocateDirect(4096).position(64).put(frame).flip().position(64);
 

@@ -61,7 +61,7 @@ class FrameRefusalTest {
 
   @ParameterizedTest
   @MethodSource("frames")
-  void shouldPassOverWhatTheNextVersionHasMore(Map.Entry<String, byte[]> sample) {
+  void shouldSkipTheExtraFieldsOfTheNextVersion(Map.Entry<String, byte[]> sample) {
     deliver(sample.getKey(), sample.getValue());
     String heard = listener.last;
     byte[] frame = FrameSamples.ofNextVersion(sample.getKey(), sample.getValue());
@@ -141,7 +141,7 @@ class FrameRefusalTest {
   }
 
   @Test
-  void shouldRefuseASpeakerThatNoPairHas() {
+  void shouldRejectASpeakerIdOutOfRange() {
     byte[] speaks = FrameSamples.all().get("Speaks");
     speaks[HEADER_LENGTH + SpeaksDecoder.speakerIdEncodingOffset()] = 64;
     deliver("Speaks", speaks);

@@ -23,7 +23,7 @@ import org.agrona.concurrent.IdleStrategy;
  * that all share one driver in IPC mode. The test's thread runs all drivers.
  */
 final class Group implements AutoCloseable {
-  private static final long PATIENCE_NS = 60_000_000_000L;
+  private static final long TIMEOUT_NS = 60_000_000_000L;
   private static final int PORTS = 92;
 
   final List<String> errors = new CopyOnWriteArrayList<>();
@@ -67,7 +67,7 @@ final class Group implements AutoCloseable {
     adjustment =
         context ->
             context
-                .imageLivenessTimeoutNs(PATIENCE_NS)
+                .imageLivenessTimeoutNs(TIMEOUT_NS)
                 .receiveChannelEndpointSupplier(
                     (channel, dispatcher, status, driver) ->
                         new DebugReceiveChannelEndpoint(
@@ -149,7 +149,7 @@ final class Group implements AutoCloseable {
     long startNs = System.nanoTime();
     while (!condition.getAsBoolean()) {
       turn();
-      if (System.nanoTime() - startNs > PATIENCE_NS) {
+      if (System.nanoTime() - startNs > TIMEOUT_NS) {
         fail("waited in vain until " + what + "; errors: " + errors + "; " + rejections);
       }
     }

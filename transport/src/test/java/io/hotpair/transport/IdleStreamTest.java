@@ -53,7 +53,7 @@ class IdleStreamTest {
     "ANSWERS, false, true, 9, 6",
     "INGRESS, false, true, 9, 6"
   })
-  void shouldStayConnectedWhileItSaysNothing(
+  void shouldStayConnectedWhileIdle(
       StreamKind kind,
       boolean isHearingPlain,
       boolean isSpeakingPlain,
@@ -73,7 +73,7 @@ class IdleStreamTest {
 
   /** Otherwise the loss of the last answer would be detected only a second later. */
   @Test
-  void shouldSayAtOnceAndAgainHowFarAStreamHasCome() {
+  void shouldRepeatHeartbeatsPromptlyAfterNewData() {
     connect(StreamKind.ANSWERS, false, false);
     staySilent();
     assertTrue(silent.offer(new UnsafeBuffer(new byte[8])) > 0);
@@ -90,7 +90,7 @@ class IdleStreamTest {
    * The long timeout applies only to answer streams, regardless of which stream was created last.
    */
   @Test
-  void shouldGiveUpTheSilentStreamOfAClientAsSoonAsThatOfANode() {
+  void shouldTimeOutIngressAsQuicklyAsANodesStream() {
     connect(StreamKind.ANSWERS, false, false);
     open(StreamKind.INGRESS);
     long stoppedNs = nowNs;

@@ -55,7 +55,7 @@ class Ipv6Test {
   }
 
   @Test
-  void shouldRefuseWhatMeansAnotherHostOnEachLink() {
+  void shouldRefuseLinkLocalAddresses() {
     Channels channels =
         new Channels(
             Topology.builder(Topology.Mode.UNICAST)

@@ -38,7 +38,7 @@ class KeysTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
-  void shouldCarryEverythingBetweenThoseWhoHaveTheKey(Topology.Mode mode) {
+  void shouldCarryEverythingBetweenProcessesWithTheKey(Topology.Mode mode) {
     try (Group group = new Group(mode, 2)) {
       group.useKeys(() -> List.of(OLD));
       TestNode a = new TestNode(group, 0);
@@ -66,7 +66,7 @@ class KeysTest {
   }
 
   @Test
-  void shouldNotHearWhoHasNoKeyOrAnotherAndNameEachOnceOnBothSides() {
+  void shouldRejectMissingAndWrongKeysAndReportEachOnceOnBothSides() {
     try (Group group = new Group(Topology.Mode.MULTICAST, 3)) {
       group.useKeys(() -> List.of(NEW, OLD));
       TestNode own = new TestNode(group, 0);
@@ -146,7 +146,7 @@ class KeysTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("slow")
-  void shouldNotBelieveWhatWasRecorded(boolean hasKeys) throws IOException {
+  void shouldRejectReplayedDatagrams(boolean hasKeys) throws IOException {
     try (Group group = new Group(Topology.Mode.MULTICAST, 2);
         Recorder recorder = new Recorder(group.topology)) {
       if (hasKeys) {

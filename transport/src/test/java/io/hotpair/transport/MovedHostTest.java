@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A host returns with the same name but a new address, as is common in clouds. */
 class MovedHostTest {
-  private static final long PATIENCE_NS = 20_000_000_000L;
+  private static final long TIMEOUT_NS = 20_000_000_000L;
   private static final String HOST = "node-b.test";
 
   /** Longer than Aeron waits before it resolves a silent destination again. */
@@ -50,7 +50,7 @@ class MovedHostTest {
   }
 
   @Test
-  void shouldBeHeardAgainByThoseWhoKnowItsName() {
+  void shouldReachAMovedHostByItsName() {
     FrameRejections rejections = new FrameRejections();
     try (MediaDriverLauncher driver = driver("a");
         NodeTransport a =
@@ -92,7 +92,7 @@ class MovedHostTest {
         if (turn % 1000 == 999) {
           skippedNs.addAndGet(SILENCE_NS);
         }
-        assertTrue(System.nanoTime() - startNs < PATIENCE_NS, "not heard at " + address);
+        assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, "not heard at " + address);
       }
     }
   }

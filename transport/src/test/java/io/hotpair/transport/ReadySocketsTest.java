@@ -39,7 +39,7 @@ class ReadySocketsTest {
   }
 
   @Test
-  void shouldSayWhichSocketHasSomethingUntilItIsEmpty() throws IOException {
+  void shouldReportASocketAsReadyUntilItIsEmpty() throws IOException {
     sockets.look();
     assertFalse(socket.isReady());
     send();
@@ -67,7 +67,7 @@ class ReadySocketsTest {
   }
 
   @Test
-  void shouldReadAQuietSocketAtOnceWhereNobodyWaits() throws IOException {
+  void shouldReadAQuietSocketImmediatelyIfNoThreadWaits() throws IOException {
     sockets.setQuiet(address.getPort(), true);
     send();
     sockets.await(FOREVER_MS);
@@ -75,7 +75,7 @@ class ReadySocketsTest {
   }
 
   @Test
-  void shouldNeverBeWokenByWhatReceiversReport() throws IOException {
+  void shouldNeverBeWokenByStatusMessages() throws IOException {
     ReadySocket reports = new ReadySocket(sockets, true);
     try (DatagramChannel sender = DatagramChannel.open()) {
       sender.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -92,14 +92,14 @@ class ReadySocketsTest {
   }
 
   @Test
-  void shouldWakeWhoWaitsOrIsAboutTo() {
+  void shouldEndTheCurrentOrNextWait() {
     sockets.wake();
     sockets.await(FOREVER_MS);
     assertFalse(socket.isReady());
   }
 
   @Test
-  void shouldWaitOnlyAfterATurnInVain() {
+  void shouldWaitOnlyAfterAnIdleDutyCycle() {
     SocketIdleStrategy idle = new SocketIdleStrategy(sockets);
     long beganNs = System.nanoTime();
     idle.idle(0);
@@ -113,7 +113,7 @@ class ReadySocketsTest {
   }
 
   @Test
-  void shouldWaitLongerWhereNobodyIsBusyAnyMore() {
+  void shouldWaitLongerWhenNoLongerBusy() {
     sockets.onBusy(System.nanoTime() - TimeUnit.SECONDS.toNanos(1));
     long beganNs = System.nanoTime();
     sockets.await();
@@ -121,14 +121,14 @@ class ReadySocketsTest {
   }
 
   @Test
-  void shouldNotAskAgainWhatAWaitHasTold() throws IOException {
+  void shouldNotPollAgainRightAfterAWait() throws IOException {
     send();
     long beganNs = System.nanoTime();
     sockets.await(FOREVER_MS);
     socket.onRead(null);
-    sockets.lookUnlessTold(beganNs + ReadySockets.TOLD_NS - 1);
+    sockets.pollIfStale(beganNs + ReadySockets.POLL_PAUSE_NS - 1);
     assertFalse(socket.isReady());
-    sockets.lookUnlessTold(System.nanoTime() + ReadySockets.TOLD_NS);
+    sockets.pollIfStale(System.nanoTime() + ReadySockets.POLL_PAUSE_NS);
     assertTrue(socket.isReady());
   }
 

@@ -75,7 +75,7 @@ class ReassemblyTest {
 
     send(0, END, 0);
     send(1, BEGIN, MAX_MESSAGE_LENGTH); // takes the memory of the idle sender
-    reassembly.senderGone(1);
+    reassembly.onSenderGone(1);
     reassembly.tidy();
     send(2, BEGIN, 32);
     send(2, END, 32);

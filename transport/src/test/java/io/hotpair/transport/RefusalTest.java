@@ -35,8 +35,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldNameTheSystemsPortsWhenThatForClientsWasTakenWhileTheyWereNotHeard()
-      throws IOException {
+  void shouldMentionEphemeralPortsIfTheIngressPortWasTakenWhileClosed() throws IOException {
     try (Group group = new Group(Topology.Mode.UNICAST, 1)) {
       TestNode node = new TestNode(group, 0);
       int port = group.topology.ingressPort(0);
@@ -145,7 +144,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldSayThatNoExternalDriverRuns(@TempDir Path directory) {
+  void shouldReportAMissingExternalDriver(@TempDir Path directory) {
     MediaDriverContext context =
         new MediaDriverContext().externalDirectory(directory).errorHandler(error -> {});
     assertMessage(

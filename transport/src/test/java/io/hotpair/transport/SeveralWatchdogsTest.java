@@ -40,7 +40,7 @@ class SeveralWatchdogsTest {
   @EnumSource(
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
-  void shouldAllHearTheNodes(Topology.Mode mode) {
+  void shouldConnectEveryWatchdogToTheNodes(Topology.Mode mode) {
     Acks first = new Acks();
     Acks second = new Acks();
     try (Group group = new Group(mode, 2);

@@ -32,7 +32,7 @@ class SharedDriverTest {
    */
   @ParameterizedTest
   @ValueSource(ints = {HeaderFlyweight.HDR_TYPE_NAK, HeaderFlyweight.HDR_TYPE_DATA})
-  void shouldReadAReportForEachClientInOneTurn(int typeInFront) throws IOException {
+  void shouldReadAStatusMessageForEachClientInOneDutyCycle(int typeInFront) throws IOException {
     MediaDriverContext context =
         new MediaDriverContext()
             .baseDirectory(base)

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class LifeLockTest {
+final class ProcessLockTest {
   private static final int THREADS = 4;
   private static final int ROUNDS = 200;
 
@@ -26,8 +26,8 @@ final class LifeLockTest {
   @Test
   void shouldLeaveWhatThisProcessHolds() throws Exception {
     Path file = directory.resolve("held.lock");
-    LifeLock held = LifeLock.hold(file);
-    LifeLock.removeIfFree(file, () -> fail("it is held"));
+    ProcessLock held = ProcessLock.hold(file);
+    ProcessLock.removeIfFree(file, () -> fail("it is held"));
     assertTrue(Files.exists(file));
     held.close();
     assertFalse(Files.exists(file));
@@ -48,7 +48,7 @@ final class LifeLockTest {
               threads.submit(
                   () -> {
                     together.await();
-                    LifeLock.removeIfFree(file, removals::incrementAndGet);
+                    ProcessLock.removeIfFree(file, removals::incrementAndGet);
                     return null;
                   }));
         }

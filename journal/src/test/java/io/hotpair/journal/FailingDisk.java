@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * tmpfs, and writes fail while the tmpfs is full. As with a real disk, the kernel reports the
  * failure once, and keeps the page cached as if it had been written.
  */
-final class RefusingDisk implements AutoCloseable {
+final class FailingDisk implements AutoCloseable {
   private static final long MEMORY_BYTES = 48 << 20;
   private static final long DISK_BYTES = 512 << 20;
 
@@ -24,14 +24,14 @@ final class RefusingDisk implements AutoCloseable {
   private final Path image;
   private final Path directory;
 
-  private RefusingDisk(Path memory) {
+  private FailingDisk(Path memory) {
     this.memory = memory;
     image = memory.resolve("image");
     directory = memory.resolve("disk");
   }
 
   /** Mounts a disk. Returns empty if that is not possible, because it requires Linux and root. */
-  static Optional<RefusingDisk> mount(Path memory) throws IOException {
+  static Optional<FailingDisk> mount(Path memory) throws IOException {
     Files.createDirectories(memory);
     if (!isDone(
         "mount",
@@ -43,7 +43,7 @@ final class RefusingDisk implements AutoCloseable {
         memory.toString())) {
       return Optional.empty();
     }
-    RefusingDisk disk = new RefusingDisk(memory);
+    FailingDisk disk = new FailingDisk(memory);
     if (disk.format() && disk.mountImage()) {
       return Optional.of(disk);
     }

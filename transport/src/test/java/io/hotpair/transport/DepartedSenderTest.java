@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @EnabledOnOs(OS.LINUX)
 @Tag("slow")
-class LeftBehindTest {
+class DepartedSenderTest {
   private static final int STREAM = 7;
 
   @TempDir private Path directory;

@@ -13,18 +13,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WrittenFileTest {
+class NativeFileTest {
   @TempDir private Path directory;
 
   @BeforeEach
   void requireSystem() {
-    assumeTrue(WrittenFile.isSupported(), "skipped: only Linux writes parts of files");
+    assumeTrue(NativeFile.isSupported(), "skipped: only Linux writes parts of files");
   }
 
   @Test
   void shouldNameAFileThatIsNotThere() {
     Path missing = directory.resolve("missing");
-    IOException e = assertThrows(IOException.class, () -> WrittenFile.open(missing));
+    IOException e = assertThrows(IOException.class, () -> NativeFile.open(missing));
     assertTrue(e.getMessage().contains(missing.toString()), e.getMessage());
     assertTrue(Files.notExists(missing), "and does not make it");
   }
@@ -32,7 +32,7 @@ class WrittenFileTest {
   @Test
   void shouldLeaveAFileAsLongAsItIs() throws IOException {
     Path path = Files.write(directory.resolve("cut"), new byte[1000]);
-    try (WrittenFile file = WrittenFile.open(path)) {
+    try (NativeFile file = NativeFile.open(path)) {
       file.write(0, 4096);
       file.write(8192, 4096);
     }
@@ -40,9 +40,9 @@ class WrittenFileTest {
   }
 
   @Test
-  void shouldNotTakeWhatTheSystemDoesNotDoForWhatADiskRefuses() throws IOException {
+  void shouldNotMistakeAnUnsupportedCallForADiskError() throws IOException {
     Path path = Files.write(directory.resolve("refused"), new byte[1000]);
-    try (WrittenFile file = WrittenFile.open(path)) {
+    try (NativeFile file = NativeFile.open(path)) {
       assertFalse(file.write(-4096, 4096), "there is no such part");
     }
   }
@@ -50,7 +50,7 @@ class WrittenFileTest {
   @Test
   void shouldOpenAFileWhateverItsName() throws IOException {
     Path path = Files.write(directory.resolve("a file, 100 %"), new byte[1000]);
-    try (WrittenFile file = WrittenFile.open(path)) {
+    try (NativeFile file = NativeFile.open(path)) {
       file.force();
       assertTrue(file.write(0, 1000));
     }

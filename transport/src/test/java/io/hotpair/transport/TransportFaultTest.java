@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the transport with processes that crash, pause and restart, and with packet loss. */
-class TroubleTest {
+class TransportFaultTest {
   private static final int RECORD_LENGTH = 10 * 1024;
 
   /** Enough records to exceed all flow-control windows plus a whole term. */
@@ -59,7 +59,7 @@ class TroubleTest {
 
   @ParameterizedTest
   @EnumSource(Topology.Mode.class)
-  void shouldHearClientsAgainWhereTheirStreamIsThen(Topology.Mode mode) {
+  void shouldRejoinIngressAtTheCurrentPosition(Topology.Mode mode) {
     try (Group group = new Group(mode, 2)) {
       TestNode hearing = new TestNode(group, 0);
       TestNode joining = new TestNode(group, 1);
@@ -81,7 +81,7 @@ class TroubleTest {
 
   @ParameterizedTest
   @EnumSource(Topology.Mode.class)
-  void shouldHearNoClientWhenItIsToldSoBeforeItBegan(Topology.Mode mode) {
+  void shouldReceiveNoIngressIfClosedWhileOpening(Topology.Mode mode) {
     try (Group group = new Group(mode, 2)) {
       TestNode hearing = new TestNode(group, 0);
       TestNode deaf = new TestNode(group, 1);
@@ -136,7 +136,7 @@ class TroubleTest {
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
   @Tag("slow")
-  void shouldHearARestartedProcessAndBeHeardByIt(Topology.Mode mode) {
+  void shouldReconnectToARestartedProcess(Topology.Mode mode) {
     try (Group group = new Group(mode, 3)) {
       TestNode first = new TestNode(group, 0);
       TestNode peer = new TestNode(group, 1);
@@ -165,7 +165,7 @@ class TroubleTest {
       value = Topology.Mode.class,
       names = {"MULTICAST", "UNICAST"})
   @Tag("slow")
-  void shouldBeHeardAgainAfterAPause(Topology.Mode mode) {
+  void shouldReconnectAfterAPause(Topology.Mode mode) {
     try (Group group = new Group(mode, 3)) {
       TestNode a = new TestNode(group, 0);
       TestNode b = new TestNode(group, 1);
@@ -213,7 +213,10 @@ class TroubleTest {
       for (TestNode node : List.of(receiver, other)) {
         group.await("all came, seed " + seed, () -> lastOf(node) == 2000);
         int[] numbers =
-            node.records.stream().mapToInt(TroubleTest::numberOf).filter(n -> n > 0).toArray();
+            node.records.stream()
+                .mapToInt(TransportFaultTest::numberOf)
+                .filter(n -> n > 0)
+                .toArray();
         for (int i = 0; i < 2000; i++) {
           assertEquals(i + 1, numbers[i], "seed " + seed);
         }
@@ -240,7 +243,10 @@ class TroubleTest {
       receiver.takesRecords = true;
       group.await("all came", () -> lastOf(receiver) == 5);
       int[] numbers =
-          receiver.records.stream().mapToInt(TroubleTest::numberOf).filter(n -> n > 0).toArray();
+          receiver.records.stream()
+              .mapToInt(TransportFaultTest::numberOf)
+              .filter(n -> n > 0)
+              .toArray();
       assertEquals(List.of(1, 2, 3, 4, 5), java.util.Arrays.stream(numbers).boxed().toList());
     }
   }

@@ -14,7 +14,7 @@ import org.agrona.CloseHelper;
  * A file that a process keeps locked until it exits, even if it crashes. The lock proves that the
  * process is alive to every process that can see the file, including processes in other containers.
  */
-final class LifeLock implements AutoCloseable {
+final class ProcessLock implements AutoCloseable {
   /*
    * A POSIX lock belongs to the process, and closing any of the process's descriptors for the file
    * releases the lock. A process must therefore never probe its own lock files. Tracking those
@@ -25,7 +25,7 @@ final class LifeLock implements AutoCloseable {
   private final Path file;
   private final FileChannel channel;
 
-  private LifeLock(Path file, FileChannel channel) {
+  private ProcessLock(Path file, FileChannel channel) {
     this.file = file;
     this.channel = channel;
   }
@@ -37,7 +37,7 @@ final class LifeLock implements AutoCloseable {
    * @param file a path that no other process creates.
    * @throws IOException if the file cannot be created.
    */
-  static LifeLock hold(Path file) throws IOException {
+  static ProcessLock hold(Path file) throws IOException {
     HELD_BY_THIS_PROCESS.add(file);
     FileChannel channel = null;
     try {
@@ -45,7 +45,7 @@ final class LifeLock implements AutoCloseable {
         CloseHelper.quietClose(channel);
         channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       } while (channel.tryLock() == null || !Files.exists(file));
-      return new LifeLock(file, channel);
+      return new ProcessLock(file, channel);
     } catch (IOException e) {
       HELD_BY_THIS_PROCESS.remove(file);
       CloseHelper.quietClose(channel);
@@ -53,7 +53,7 @@ final class LifeLock implements AutoCloseable {
         throw e;
       }
       Files.deleteIfExists(file);
-      return new LifeLock(file, null);
+      return new ProcessLock(file, null);
     }
   }
 

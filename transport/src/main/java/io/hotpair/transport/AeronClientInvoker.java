@@ -12,7 +12,7 @@ import org.agrona.concurrent.AgentInvoker;
  * This class therefore stops invoking the client. The memory stays mapped until the client is
  * closed, after those threads have ended.
  */
-final class DrivenClient {
+final class AeronClientInvoker {
   private static final int TYPE_ID = 1_999;
 
   private final AgentInvoker invoker;
@@ -21,15 +21,15 @@ final class DrivenClient {
    * Aeron closes this counter as soon as it detects the loss of the driver. No other indication
    * comes early enough.
    */
-  private final Counter sign;
+  private final Counter livenessCounter;
 
   /** Null for an embedded driver, which shares the client's clock. */
   private final ExternalDriverLink link;
 
-  DrivenClient(Aeron aeron, String name, ExternalDriverLink link) {
+  AeronClientInvoker(Aeron aeron, String name, ExternalDriverLink link) {
     this.link = link;
     invoker = aeron.conductorAgentInvoker();
-    sign = aeron.addCounter(TYPE_ID, "client of " + name);
+    livenessCounter = aeron.addCounter(TYPE_ID, "client of " + name);
     if (link != null) {
       link.open(aeron);
     }
@@ -37,7 +37,7 @@ final class DrivenClient {
 
   /** Returns whether the driver is gone. Thread-safe. */
   boolean isLost() {
-    return sign.isClosed();
+    return livenessCounter.isClosed();
   }
 
   /** Runs one duty cycle of the client, unless the driver is gone. */

@@ -13,18 +13,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * this by signing a fresh nonce. A signature alone is not enough, because replayed datagrams are
  * validly signed too. Use it only on the receiver thread.
  */
-final class Newcomers {
+final class PendingStreams {
   /**
    * Bounds the table, because an attacker can replay any number of setup frames. Legitimate senders
    * stay below this limit.
    */
-  private static final int MOST = 4096;
+  private static final int MAX_STREAMS = 4096;
 
   /**
    * Challenges expire, because a response proves only that the sender was alive at the time of the
    * challenge.
    */
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CHALLENGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * A sender repeats its setup frame at most ten times a second. A setup frame that arrives sooner
@@ -32,11 +32,11 @@ final class Newcomers {
    */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final Long2ObjectHashMap<Newcomer> newcomers = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<PendingStream> pendingStreams = new Long2ObjectHashMap<>();
   private long lastNumber = new SecureRandom().nextLong();
 
   /** A new stream and its most recent setup frame. */
-  static final class Newcomer {
+  static final class PendingStream {
     final UnsafeBuffer buffer = new UnsafeBuffer(new byte[SetupFlyweight.HEADER_LENGTH]);
     final SetupFlyweight setup = new SetupFlyweight(buffer);
     InetSocketAddress source;
@@ -56,46 +56,46 @@ final class Newcomers {
    * Records a setup frame. Returns the stream if its sender should be challenged now, or null
    * otherwise.
    */
-  Newcomer add(
+  PendingStream add(
       SetupFlyweight header, UnsafeBuffer buffer, InetSocketAddress source, KnownClient signer) {
     long stream = Hashing.compoundKey(header.sessionId(), header.streamId());
     long nowNs = System.nanoTime();
-    Newcomer newcomer = newcomers.get(stream);
-    if (newcomer == null) {
-      if (newcomers.size() >= MOST) {
-        newcomers.clear();
+    PendingStream pending = pendingStreams.get(stream);
+    if (pending == null) {
+      if (pendingStreams.size() >= MAX_STREAMS) {
+        pendingStreams.clear();
       }
-      newcomer = new Newcomer();
-      newcomers.put(stream, newcomer);
-    } else if (nowNs - newcomer.heardNs < PAUSE_NS) {
+      pending = new PendingStream();
+      pendingStreams.put(stream, pending);
+    } else if (nowNs - pending.heardNs < PAUSE_NS) {
       return null;
     }
-    if (newcomer.isAdmitted || nowNs - newcomer.numberNs >= PATIENCE_NS) {
-      newcomer.isAdmitted = false;
-      newcomer.number = ++lastNumber;
-      newcomer.numberNs = nowNs;
+    if (pending.isAdmitted || nowNs - pending.numberNs >= CHALLENGE_TIMEOUT_NS) {
+      pending.isAdmitted = false;
+      pending.number = ++lastNumber;
+      pending.numberNs = nowNs;
     }
-    newcomer.buffer.putBytes(0, buffer, 0, SetupFlyweight.HEADER_LENGTH);
-    newcomer.source = source;
-    newcomer.signer = signer;
-    newcomer.heardNs = nowNs;
-    return newcomer;
+    pending.buffer.putBytes(0, buffer, 0, SetupFlyweight.HEADER_LENGTH);
+    pending.source = source;
+    pending.signer = signer;
+    pending.heardNs = nowNs;
+    return pending;
   }
 
   /**
    * Handles a signed response. Returns the stream, or null if the response does not match an
    * outstanding challenge.
    */
-  Newcomer admit(long stream, long number, KnownClient signer) {
-    Newcomer newcomer = newcomers.get(stream);
-    if (newcomer == null
-        || newcomer.isAdmitted
-        || newcomer.number != number
-        || !Speakers.isSame(newcomer.signer, signer)
-        || System.nanoTime() - newcomer.numberNs >= PATIENCE_NS) {
+  PendingStream admit(long stream, long number, KnownClient signer) {
+    PendingStream pending = pendingStreams.get(stream);
+    if (pending == null
+        || pending.isAdmitted
+        || pending.number != number
+        || !Speakers.isSame(pending.signer, signer)
+        || System.nanoTime() - pending.numberNs >= CHALLENGE_TIMEOUT_NS) {
       return null;
     }
-    newcomer.isAdmitted = true;
-    return newcomer;
+    pending.isAdmitted = true;
+    return pending;
   }
 }

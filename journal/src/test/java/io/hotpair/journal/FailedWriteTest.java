@@ -19,18 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a disk that temporarily fails writes. The tests require root and loop devices, and are
  * skipped without them.
  */
-class RefusedWriteTest {
+class FailedWriteTest {
   private static final int RECORDS = 900;
   private static final int PAYLOAD = 1_000;
 
   @TempDir private Path temp;
   private final JournalFixture fixture = new JournalFixture();
-  private RefusingDisk disk;
+  private FailingDisk disk;
   private Path directory;
 
   @BeforeEach
   void mount() throws IOException {
-    Optional<RefusingDisk> mounted = RefusingDisk.mount(temp.resolve("memory"));
+    Optional<FailingDisk> mounted = FailingDisk.mount(temp.resolve("memory"));
     assumeTrue(mounted.isPresent(), "skipped: a disk can be mounted by root only");
     disk = mounted.get();
     directory = disk.directory().resolve("journal");
@@ -48,7 +48,7 @@ class RefusedWriteTest {
   }
 
   @Test
-  void shouldNeverCallForcedWhatWasRefusedBehindTheAppends() throws IOException {
+  void shouldNeverReportAsFsyncedAfterAFailedWriteBehind() throws IOException {
     ChronicleJournal journal = open();
     WriteBehind writer = journal.writeBehind(256 << 10);
     fixture.append(journal, 1, PAYLOAD, 10);
@@ -64,11 +64,11 @@ class RefusedWriteTest {
     assertThrows(JournalException.class, () -> journal.forceUpTo(RECORDS));
     assertThrows(JournalException.class, () -> fixture.append(journal, 1, PAYLOAD));
     assertThrows(JournalException.class, journal::close);
-    assertGoesOnWithWhatTheDiskHas(10);
+    assertRecoversFromDisk(10);
   }
 
   @Test
-  void shouldNeverCallForcedWhatAnotherForceWasRefused() throws IOException {
+  void shouldNeverReportAsFsyncedAfterAnotherFsyncFailed() throws IOException {
     ChronicleJournal journal = open();
     fixture.append(journal, 1, PAYLOAD, RECORDS);
     disk.refuse();
@@ -78,11 +78,11 @@ class RefusedWriteTest {
     assertThrows(JournalException.class, journal::forceAppended);
     assertThrows(JournalException.class, journal::force);
     assertThrows(JournalException.class, journal::close);
-    assertGoesOnWithWhatTheDiskHas(0);
+    assertRecoversFromDisk(0);
   }
 
   @Test
-  void shouldNotCountOnWhatWasRefusedWhenNobodyLooked() throws IOException {
+  void shouldNotTrustDataAfterAnUnnoticedWriteFailure() throws IOException {
     open().close();
     try (WritableSegments killed = JournalFixture.segments(directory, JournalFixture.BLOCK_BYTES)) {
       killed.begin(new EpochTable(), 0);
@@ -93,11 +93,11 @@ class RefusedWriteTest {
     }
     disk.write();
     disk.accept();
-    assertGoesOnWithWhatTheDiskHas(0);
+    assertRecoversFromDisk(0);
   }
 
   @Test
-  void shouldForgetWhatWasRefusedBeforeTheHostWasStarted() throws IOException {
+  void shouldIgnoreWriteFailuresFromBeforeTheLastBoot() throws IOException {
     open().close();
     Files.writeString(directory.resolve(WriteErrors.FILE_NAME), "another boot\nwhy\n");
     try (ChronicleJournal journal = open()) {
@@ -107,7 +107,7 @@ class RefusedWriteTest {
   }
 
   @Test
-  void shouldNameTheWayOutWhereWhatWasRefusedCannotBeRead() throws IOException {
+  void shouldGiveARemedyIfTheFailedRangeIsUnreadable() throws IOException {
     open().close();
     new WriteErrors(directory).note(new IOException("refused"));
     SegmentStore store = new SegmentStore(directory);
@@ -136,7 +136,7 @@ class RefusedWriteTest {
     }
   }
 
-  private void assertGoesOnWithWhatTheDiskHas(long forced) throws IOException {
+  private void assertRecoversFromDisk(long forced) throws IOException {
     long found;
     try (ChronicleJournal journal = open()) {
       found = journal.lastSequence();

@@ -18,7 +18,7 @@ import java.util.Set;
  * commits the file system's journal nor flushes the disk's cache. This class requires 64-bit Linux
  * and is not thread-safe.
  */
-final class WrittenFile implements AutoCloseable {
+final class NativeFile implements AutoCloseable {
   private static final boolean IS_SUPPORTED = Platform.isLinux() && Platform.is64Bit();
   private static final int READ_WRITE = 2;
   private static final int CLOSE_ON_EXEC = 0x80000;
@@ -32,7 +32,7 @@ final class WrittenFile implements AutoCloseable {
    * EPERM, EINVAL, ESPIPE and ENOSYS. Sandboxes and some file systems return these errors, and none
    * of them indicates a disk failure.
    */
-  private static final Set<Integer> NOT_DONE_HERE = Set.of(1, 22, 29, 38);
+  private static final Set<Integer> UNSUPPORTED_ERRORS = Set.of(1, 22, 29, 38);
 
   static {
     if (IS_SUPPORTED) {
@@ -42,7 +42,7 @@ final class WrittenFile implements AutoCloseable {
 
   private final int descriptor;
 
-  private WrittenFile(int descriptor) {
+  private NativeFile(int descriptor) {
     this.descriptor = descriptor;
   }
 
@@ -63,9 +63,9 @@ final class WrittenFile implements AutoCloseable {
   }
 
   /** Opens an existing file. */
-  static WrittenFile open(Path path) throws IOException {
+  static NativeFile open(Path path) throws IOException {
     try {
-      return new WrittenFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
+      return new NativeFile(open(nameOf(path), READ_WRITE | CLOSE_ON_EXEC));
     } catch (LastErrorException e) {
       throw new IOException("cannot open " + path + " for background writeback", e);
     }
@@ -104,7 +104,7 @@ final class WrittenFile implements AutoCloseable {
       sync_file_range(descriptor, offset, bytes, WRITE_AND_WAIT);
       return true;
     } catch (LastErrorException e) {
-      if (NOT_DONE_HERE.contains(e.getErrorCode())) {
+      if (UNSUPPORTED_ERRORS.contains(e.getErrorCode())) {
         return false;
       }
       throw new IOException(

@@ -23,7 +23,7 @@ import org.agrona.concurrent.status.CountersReader;
  * <p>One thread samples the resources periodically, because sampling takes up to a millisecond with
  * thousands of clients. Any thread may read the result.
  */
-final class ClientRoom {
+final class ClientCapacity {
   /** The number of driver counters that a client's two streams use. */
   static final int COUNTERS_OF_CLIENT = 12;
 
@@ -35,7 +35,7 @@ final class ClientRoom {
    * The number of new clients that may arrive between two samples, or be awaiting a refusal at the
    * same time.
    */
-  private static final int NEWCOMERS = 128;
+  private static final int MAX_NEW_CLIENTS = 128;
 
   /** Counters that are reserved for other nodes and watchdogs that reconnect. */
   private static final int COUNTERS_OF_PEERS = 16;
@@ -43,15 +43,15 @@ final class ClientRoom {
   /** Counters that are reserved for known clients that reconnect, for example after a pause. */
   private static final int COUNTERS_OF_KNOWN = 512;
 
-  private static final int MOST_KNOWN = 1 << 14;
+  private static final int MAX_KNOWN = 1 << 14;
 
   /**
    * The reserve of file descriptors: two for each new client, plus some for the node's journal
    * segments and snapshots.
    */
-  private static final long FILES = 2 * NEWCOMERS + 64;
+  private static final long FILES = 2 * MAX_NEW_CLIENTS + 64;
 
-  static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+  static final long SAMPLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
    * A memory shortage is tolerated for this long, because the buffers of a restarted node briefly
@@ -59,13 +59,13 @@ final class ClientRoom {
    */
   private static final long RESTART_NS = TimeUnit.SECONDS.toNanos(5);
 
-  private final ErrorHandler told;
+  private final ErrorHandler events;
   private final EpochClock clock;
   private final int expectedTermLength;
   private CountersReader counters;
   private Path directory;
-  private long nextLookNs = System.nanoTime();
-  private long coveredNs = nextLookNs;
+  private long nextSampleNs = System.nanoTime();
+  private long coveredNs = nextSampleNs;
   private final IntHashSet known = new IntHashSet();
   private volatile int countersLeft = Integer.MAX_VALUE;
   private volatile long unmappedBytes = Long.MAX_VALUE;
@@ -78,12 +78,12 @@ final class ClientRoom {
    * @param clock the driver's clock.
    * @param expectedTermLength the ingress term length of a client that is configured like this
    *     process.
-   * @param told receives an event when a shortage begins or ends.
+   * @param events receives an event when a shortage begins or ends.
    */
-  ClientRoom(EpochClock clock, int expectedTermLength, ErrorHandler told) {
+  ClientCapacity(EpochClock clock, int expectedTermLength, ErrorHandler events) {
     this.expectedTermLength = expectedTermLength;
     this.clock = clock;
-    this.told = told;
+    this.events = events;
   }
 
   /** Starts tracking. Call this once the driver is running. */
@@ -96,19 +96,19 @@ final class ClientRoom {
    * Samples the resources if the interval has elapsed. Call this on the thread that runs the Aeron
    * client.
    */
-  void look() {
+  void sample() {
     long nowNs = System.nanoTime();
-    if (nowNs - nextLookNs < 0) {
+    if (nowNs - nextSampleNs < 0) {
       return;
     }
-    nextLookNs = nowNs + LOOK_INTERVAL_NS;
+    nextSampleNs = nowNs + SAMPLE_INTERVAL_NS;
     countersLeft = freeCounters(counters, clock.time());
     clients = (counters.maxCounterId() - countersLeft) / COUNTERS_OF_CLIENT;
     unmappedBytes = directory.getParent().toFile().getTotalSpace() - mappedBytes();
     String now = lack(countersLeft, nowNs);
     if (!Objects.equals(now, lack)) {
       lack = now;
-      told.onError(new ClientRoomEvent(now));
+      events.onError(new ClientRoomEvent(now));
     }
   }
 
@@ -129,7 +129,7 @@ final class ClientRoom {
    * length, and a write to a page without memory crashes the process. Terms that are longer than
    * expected must therefore fit in full. Call this on the receiver thread.
    */
-  boolean takesTerms(int termLength) {
+  boolean acceptsTerms(int termLength) {
     if (termLength <= expectedTermLength) {
       return true;
     }
@@ -146,13 +146,13 @@ final class ClientRoom {
    *
    * @param id the stream's Aeron session id, which the sender chose.
    */
-  boolean takesStream(int id) {
+  boolean acceptsStream(int id) {
     int left = countersLeft;
     if (left < (known.contains(id) ? COUNTERS_OF_PEERS : COUNTERS_OF_KNOWN)) {
       return false;
     }
     countersLeft = left - COUNTERS_OF_CLIENT; // an estimate until the next sample
-    if (known.size() == MOST_KNOWN) {
+    if (known.size() == MAX_KNOWN) {
       known.clear(); // most of these clients left long ago
     }
     known.add(id);
@@ -160,7 +160,7 @@ final class ClientRoom {
   }
 
   private String lack(int free, long nowNs) {
-    if (free < NEWCOMERS * COUNTERS_OF_CLIENT) {
+    if (free < MAX_NEW_CLIENTS * COUNTERS_OF_CLIENT) {
       return "its media driver is nearly out of counters. Close unused clients, or provide 1 GiB of"
           + " shared memory, which allows more counters";
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a new client that arrives when the node's media driver has no counters left. */
 @Tag("slow")
-class ClientRoomTest {
+class ClientCapacityTest {
   private static final int TYPE_ID = 2_000;
   private static final int CLIENTS = 8;
 
@@ -23,7 +23,7 @@ class ClientRoomTest {
   private final UnsafeBuffer nothing = new UnsafeBuffer(new byte[0]);
 
   @Test
-  void shouldHearAndAnswerThoseWhoAreThereAndTheNewcomerOnceThereIsRoom() {
+  void shouldServeExistingClientsAndAcceptANewClientOnceThereIsCapacity() {
     try (Group group = new Group(Topology.Mode.MULTICAST, 1)) {
       group.serve(CLIENTS);
       TestNode node = new TestNode(group, 0);
@@ -40,7 +40,7 @@ class ClientRoomTest {
                   .errorHandler(error -> {}));
       take(group, node, others);
       group.await("it is told", () -> node.driver.lackForClients() != null);
-      group.turnFor(2 * ClientRoom.LOOK_INTERVAL_NS, () -> {});
+      group.turnFor(2 * ClientCapacity.SAMPLE_INTERVAL_NS, () -> {});
       TestClient newcomer = new TestClient(group);
       AnswerPublisher late = answersTo(node, newcomer);
       node.ingress.clear();
@@ -91,6 +91,6 @@ class ClientRoomTest {
   }
 
   private static int free(TestNode node) {
-    return ClientRoom.freeCounters(node.driver.aeron().countersReader(), Long.MAX_VALUE);
+    return ClientCapacity.freeCounters(node.driver.aeron().countersReader(), Long.MAX_VALUE);
   }
 }
