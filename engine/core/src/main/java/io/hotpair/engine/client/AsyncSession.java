@@ -241,8 +241,8 @@ final class AsyncSession {
     if (reported != null) {
       return reported;
     }
-    boolean isSilent =
-        state == State.CONNECTING && connection != null && silenceNs(nowNs) >= Silence.LONG_NS;
+    // The connection's own measure leaves out the start of its media driver, which can be slow.
+    boolean isSilent = connection != null && connection.silenceNs() >= Silence.LONG_NS;
     return isSilent && lastProblem == null ? Silence.NO_PRIMARY : lastProblem;
   }
 

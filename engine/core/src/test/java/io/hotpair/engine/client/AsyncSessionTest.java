@@ -164,9 +164,9 @@ class AsyncSessionTest {
   @Test
   void shouldReportAClusterThatNeverResponds() {
     start(null);
-    pass(4);
+    pass(10); // a slow start is not the cluster's fault
     assertNull(session.problem(nowNs));
-    pass(1);
+    connection.silenceNs = Silence.LONG_NS;
     assertEquals(Silence.NO_PRIMARY, session.problem(nowNs));
   }
 
