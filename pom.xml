@@ -472,6 +472,10 @@
     <!-- mvn verify -Pslow: both tiers. It also builds the Javadoc. -->
     <profile>
       <id>slow</id>
+      <modules>
+        <!-- The Spring Boot example, for PositionsIT. It has its own parent, and gets this build's jars. -->
+        <module>docs/positions</module>
+      </modules>
       <properties>
         <test.tags/>
         <it.tags/>

@@ -159,6 +159,25 @@
   </build>
 
   <profiles>
+    <!-- PositionsIT runs the example's jar. This only orders the build, and adds nothing to the class path. -->
+    <profile>
+      <id>slow</id>
+      <dependencies>
+        <dependency>
+          <groupId>positions</groupId>
+          <artifactId>positions</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Only the fuzz targets need these, so a build without tests neither builds nor downloads them. -->
     <profile>
       <id>fuzzing</id>
