@@ -14,6 +14,7 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.KeyFile;
+import io.hotpair.engine.session.SessionName;
 import io.hotpair.transport.WireKey;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -119,6 +120,33 @@ class KeyedPairTest implements AnswerListener {
     }
   }
 
+  @Test
+  void shouldReserveASessionNameForTheClientKeyThatFirstUsedIt() throws IOException {
+    Path own = directory.resolve("retail.key");
+    KeyFile.write(own, List.of("retail " + KeyFile.newKey()));
+    Path clients = directory.resolve("clients");
+    Files.copy(own, clients, StandardCopyOption.COPY_ATTRIBUTES);
+    try (TestPair started = pair.set(Setting.CLIENT_KEYS, clients).start()) {
+      Settings retail = started.settings().with(Setting.KEY_FILE, own);
+      long first = openName(retail);
+      String refusal =
+          assertThrows(IllegalStateException.class, () -> openName(started.settings()))
+              .getMessage();
+      assertTrue(refusal.contains("it belongs to another key"), refusal);
+      assertTrue(openName(retail) > first);
+    }
+  }
+
+  /** Returns the generation. */
+  private long openName(Settings settings) {
+    ClientContext context = new ClientContext().settings(settings).listener(this);
+    try (HotpairClient client =
+        HotpairClient.connect(context.sessionName(SessionName.of("gateway")))) {
+      client.awaitOpen(60_000);
+      return client.namedSession().generation();
+    }
+  }
+
   /** A service without outputs refuses owners, too: those that come so far. */
   private static void assertRefused(TestPair pair, Path key, long owner, String why) {
     List<String> stopped = new ArrayList<>();
@@ -165,6 +193,11 @@ class KeyedPairTest implements AnswerListener {
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {
     throw new AssertionError("a stranger is answered");
+  }
+
+  @Override
+  public void onNameRefused(String reason) {
+    // awaitOpen throws with the same reason
   }
 
   @Override

@@ -106,7 +106,7 @@ final class InProcessClients {
   void onClosed(long sessionId) {
     InProcessClient client = client(sessionId);
     if (client != null) {
-      client.loseName("The session timed out while another node was the primary.");
+      client.loseName("The primary has timed the session out.");
     }
     if (!isLive(sessionId)) {
       ingresses.remove(sessionId);
