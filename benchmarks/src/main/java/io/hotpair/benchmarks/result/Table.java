@@ -62,14 +62,24 @@ public final class Table {
     List<List<String>> rows = rows();
     int[] widths = widths(rows);
     StringJoiner tables = new StringJoiner("\n");
-    for (int from = 1, to; from < widths.length; from = to) {
-      int used = 1 + widths[0] + widths[from] + 2 * CELL_MARGIN;
-      for (to = from + 1; to < widths.length && used + widths[to] + CELL_MARGIN <= width; to++) {
-        used += widths[to] + CELL_MARGIN;
-      }
+    int from = 1;
+    while (from < widths.length) {
+      int to = endOfFit(widths, from, width);
       tables.add(format(select(rows, from, to)));
+      from = to;
     }
     return tables.toString();
+  }
+
+  /** Returns the end of the columns that fit beside the first one. At least one is taken. */
+  private static int endOfFit(int[] widths, int from, int width) {
+    int used = 1 + widths[0] + widths[from] + 2 * CELL_MARGIN;
+    int to = from + 1;
+    while (to < widths.length && used + widths[to] + CELL_MARGIN <= width) {
+      used += widths[to] + CELL_MARGIN;
+      to++;
+    }
+    return to;
   }
 
   /** Returns the first column and a range of other columns. */

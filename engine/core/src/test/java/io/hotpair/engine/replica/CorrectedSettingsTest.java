@@ -62,7 +62,8 @@ class CorrectedSettingsTest {
       pair.start(1, changes);
       PairHarness.await(
           "node 1 is refused",
-          () -> says(pair.journal(1), "node 1 has hotpair.digest.interval=100; the pair has"));
+          () ->
+              says(pair.journal(1), "Node 1 has hotpair.digest.interval=100, but the cluster has"));
       assertEquals(0, pair.replica(1).incarnation());
       PairHarness.await("node 0 carries on", () -> pair.primary() == 0);
 

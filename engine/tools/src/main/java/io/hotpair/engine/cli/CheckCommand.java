@@ -30,7 +30,7 @@ final class CheckCommand extends Subcommand {
   @Mixin private ServiceOptions serviceOptions;
   @Mixin private OperationsOption operations;
 
-  @Option(names = "--count", description = "Operations.", defaultValue = "10000")
+  @Option(names = "--count", description = "Number of operations.", defaultValue = "10000")
   private long count;
 
   @Option(

@@ -29,10 +29,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "simulate",
     description = {
-      "Runs the production protocol through hostile worlds, one per seed, and checks every promise"
-          + " after every step. With --service or --jar, that service goes through each world"
-          + " beside the simulator's own.",
-      "Exit code 0 only if no world failed (with --breaks: if each was caught)."
+      "Tests the protocol with deterministic fault injection. Runs the production code once per"
+          + " seed, and checks every invariant after every step. With --service or --jar, your"
+          + " service runs beside the simulator's own.",
+      "The exit code is 0 only if no run failed, or with --breaks if every injected bug was caught."
     })
 final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
@@ -43,7 +43,7 @@ final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--seeds",
-      description = "How many seeds (default: ${DEFAULT-VALUE}).",
+      description = "Number of seeds (default: ${DEFAULT-VALUE}).",
       defaultValue = "2000")
   private long seeds;
 
@@ -55,12 +55,12 @@ final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--nodes",
-      description = "Nodes of a world, 2 or 3 (default: both, one after the other).")
+      description = "Number of nodes, 2 or 3 (default: both, one after the other).")
   private Integer nodes;
 
   @Option(
       names = "--watchdogs",
-      description = "Watchdogs of a world, 1 to 3 (default: ${DEFAULT-VALUE}).",
+      description = "Number of watchdogs, 1 to 3 (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private int watchdogs;
 
@@ -69,12 +69,13 @@ final class SimulateCommand extends Subcommand {
       split = ",",
       paramLabel = "FAULT",
       description =
-          "What may go wrong; each world has its own mix (default: all): ${COMPLETION-CANDIDATES}.")
+          "Faults to inject. Each run uses its own mix of them (default: all):"
+              + " ${COMPLETION-CANDIDATES}.")
   private List<Fault> faults = List.of();
 
   @Option(
       names = "--threads",
-      description = "Worlds at the same time (default: ${DEFAULT-VALUE}).",
+      description = "Number of parallel runs (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private int threads;
 
@@ -89,8 +90,7 @@ final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--trace",
-      description =
-          "How many of the last events of a failed world are shown (default: ${DEFAULT-VALUE}).",
+      description = "Number of final events to show for a failed run (default: ${DEFAULT-VALUE}).",
       defaultValue = "60")
   private int events;
 
@@ -100,8 +100,8 @@ final class SimulateCommand extends Subcommand {
   @Option(
       names = "--breaks",
       description =
-          "Break one rule after the other on purpose, and show how many seeds it takes to catch"
-              + " each; --seeds is the most that are tried (20000 is enough for all).")
+          "Inject known bugs one at a time, and show how many seeds it takes to catch each. --seeds"
+              + " limits the search; 20000 is enough for all.")
   private boolean isBreaks;
 
   @Override

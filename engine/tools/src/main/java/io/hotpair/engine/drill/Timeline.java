@@ -1,8 +1,10 @@
 package io.hotpair.engine.drill;
 
+import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.harness.PairObserver;
 import io.hotpair.engine.harness.PairSite;
+import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
@@ -63,16 +65,16 @@ record Timeline(Screen screen, PairSite site) {
           case "granted" ->
               String.format(
                   Locale.ROOT,
-                  "view %d (%s): %s primary, members %s, epoch %d",
-                  event.number("version"),
+                  "view %s (%s): %s primary, members %s, epoch %s",
+                  shortForm(event, "version"),
                   event.text("why").toLowerCase(Locale.ROOT).replace('_', ' '),
                   letter(event.number("primary")),
                   members(event),
-                  event.number("epoch"));
+                  shortForm(event, "epoch"));
           case "sequencing" ->
               self
                   + " is primary: epoch "
-                  + event.number("epoch")
+                  + shortForm(event, "epoch")
                   + " starts at record "
                   + event.number("firstSequence");
           case "replayed" ->
@@ -89,7 +91,8 @@ record Timeline(Screen screen, PairSite site) {
                   ? null
                   : self + " registered as incarnation " + event.number("incarnation");
           case "view" -> roleOf(event, self);
-          case "waitingFor" -> letters(event.fields().get("nodes")) + ": " + event.text("why");
+          case "waitingFor" ->
+              letters(event.fields().get("nodes")) + " (" + NoticeCode.of(event.text("why")) + ")";
           case "allSilent" ->
               String.format(
                   Locale.ROOT,
@@ -102,11 +105,15 @@ record Timeline(Screen screen, PairSite site) {
 
   private static String roleOf(LoggedEvent event, String self) {
     return switch (event.text("role")) {
-      case "CATCHING_UP" -> self + " is catching up in view " + event.number("version");
-      case "OBSERVER" -> self + " is an observer in view " + event.number("version");
-      case "HOT" -> self + " is a hot standby in view " + event.number("version");
+      case "CATCHING_UP" -> self + " is catching up in view " + shortForm(event, "version");
+      case "OBSERVER" -> self + " is an observer in view " + shortForm(event, "version");
+      case "HOT" -> self + " is a hot standby in view " + shortForm(event, "version");
       default -> null;
     };
+  }
+
+  private static String shortForm(LoggedEvent event, String key) {
+    return ViewNumbers.format(event.number(key));
   }
 
   private static double patienceMs(LoggedEvent event) {

@@ -89,7 +89,7 @@ class SystemOperatorIT {
     place("a, b, c");
     restart("watchdog", "watchdog");
     start("c", "node", "--host", "c");
-    await(it -> it.out().contains("does not know node 2"), "status");
+    await(it -> it.out().contains("do not list node 2"), "status");
     await(it -> it.out().contains("STANDBY_MISSING: Node 2 is not in the view"), "status");
     restart("b", "node", "--host", "b");
     awaitHot(1);

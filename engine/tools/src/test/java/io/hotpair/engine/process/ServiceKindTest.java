@@ -122,11 +122,12 @@ class ServiceKindTest {
         "",
         "chess: this is not orderbook, risk, clearing or kv, and not the fully qualified name of a"
             + " class");
-    assertRefused("tally.Tally", jar, "tally.Tally: neither", "in " + jar);
+    assertRefused("tally.Tally", jar, "tally.Tally: this is not", "in " + jar);
     assertRefused(ServiceJar.TALLY, "none.jar", "none.jar: there is no such file");
     assertRefused(ServiceJar.TALLY, "none/*", "none/*: there is no such directory");
     assertRefused("orderbook", jar, jar + ": give the service class with hotpair.service");
-    assertRefused("java.lang.String", "", "is no io.hotpair.engine.service.ReplicatedService");
+    assertRefused(
+        "java.lang.String", "", "does not implement io.hotpair.engine.service.ReplicatedService");
     assertRefused(Demanding.class.getName(), "", "has no constructor without parameters");
     CommandException error =
         assertThrows(

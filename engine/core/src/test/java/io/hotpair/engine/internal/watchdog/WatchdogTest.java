@@ -143,7 +143,7 @@ class WatchdogTest {
     CompletableFuture<View> refused = rig.watchdog.force(0);
     runUntil(refused::isDone);
     Throwable cause = assertThrows(ExecutionException.class, refused::get).getCause();
-    assertEquals("node 0 is not heard: start it before it is forced", cause.getMessage());
+    assertEquals("node 0 is not running. Start it first", cause.getMessage());
   }
 
   @Test
