@@ -110,6 +110,13 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} {{ $labels.process }}: snapshots fail; the node serves, but its journal grows"
           action: Run 'hotpair status' on that host for the cause. Fix it, then run 'hotpair snapshot'.
+      - alert: HotpairBackupStale
+        expr: min by (cluster) (hotpair_backup_age_seconds) > 25 * 3600
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.cluster }}: the newest backup is more than 25 hours old"
+          action: Run 'hotpair backup' on a node's host, and read its error. See docs/backup.md.
       - alert: HotpairStorageTaskFails
         expr: hotpair_storage_tasks_failing > 0
         for: 1m

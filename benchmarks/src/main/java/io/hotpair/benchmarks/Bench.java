@@ -26,6 +26,8 @@ import picocli.CommandLine.Command;
       RigCommand.Stages.class,
       RateCommand.Outputs.class,
       RigCommand.Crowd.class,
+      BackupCommands.Latency.class,
+      BackupCommands.LargeState.class,
       ReportCommand.class
     })
 public final class Bench {

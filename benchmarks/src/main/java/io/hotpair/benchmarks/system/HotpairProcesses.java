@@ -6,6 +6,7 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.EventLogs;
 import io.hotpair.engine.harness.LoggedEvent;
 import io.hotpair.engine.harness.PairObserver;
+import io.hotpair.engine.harness.ProcessFleet;
 import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.lab.LinkState;
 import io.hotpair.engine.harness.load.HotpairTarget;
@@ -27,7 +28,11 @@ class HotpairProcesses extends RunningSystem {
 
   /** The watchdog starts first, so it ends first: nobody is promoted because another node ends. */
   HotpairProcesses(Scratch scratch, Site site) {
-    super(scratch, site.processes(), site::command, sink -> connect(site, sink));
+    this(scratch, site, site::command);
+  }
+
+  HotpairProcesses(Scratch scratch, Site site, ProcessFleet.Commands commands) {
+    super(scratch, site.processes(), commands, sink -> connect(site, sink));
     this.site = site;
     observer = new PairObserver(site.pair());
   }

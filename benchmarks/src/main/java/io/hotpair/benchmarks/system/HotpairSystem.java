@@ -28,7 +28,7 @@ public record HotpairSystem(
 
   private static final String NAME = "hotpair";
   private static final String HOME = "pair";
-  private static final Map<Setting, String> CROWD_DEFAULTS =
+  private static final Map<Setting, String> PATIENT_DEFAULTS =
       Map.of(
           Setting.PATIENCE_FLOOR_US,
           "3000000",
@@ -94,8 +94,14 @@ public record HotpairSystem(
    * timeouts that docs/tuning.md recommends, and idle threads that leave the cores to the crowd.
    */
   public HotpairSystem forCrowd(int count) {
-    Settings settings = pair.with(Setting.CLIENTS_MAX, count);
-    for (Map.Entry<Setting, String> entry : CROWD_DEFAULTS.entrySet()) {
+    return new HotpairSystem(name, pair.with(Setting.CLIENTS_MAX, count), nodeClass, cores, isInLab)
+        .patient();
+  }
+
+  /** The same with long timeouts and idle threads that leave the cores to others, unless given. */
+  public HotpairSystem patient() {
+    Settings settings = pair;
+    for (Map.Entry<Setting, String> entry : PATIENT_DEFAULTS.entrySet()) {
       if (!settings.isGiven(entry.getKey())) {
         settings = settings.with(entry.getKey(), entry.getValue());
       }

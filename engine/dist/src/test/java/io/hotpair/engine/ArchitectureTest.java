@@ -24,6 +24,7 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage(
               "io.hotpair.engine",
+              "io.hotpair.engine.backup",
               "io.hotpair.engine.client",
               "io.hotpair.engine.config",
               "io.hotpair.engine.events",

@@ -65,6 +65,7 @@ public final class Fuzzer {
             MessageTargets.all(),
             LifelineTargets.all(),
             JournalTargets.all(),
+            BackupTargets.all(),
             SnapshotTargets.all(),
             WatchdogTargets.all(),
             ReplicaTargets.all(),

@@ -82,15 +82,14 @@ public final class Restore {
               directories.get(i).staging(),
               throttle,
               context.diskHook);
-      clusters.put(name, writer.write(plan.id().clusterId(name)));
+      clusters.put(name, writer.write(plan.clusterId(node)));
     }
     for (NodeDirectory directory : directories) {
       directory.complete();
     }
     for (WatchdogSettings watchdog : plan.watchdogs()) {
       context.diskHook.beforeChanging(SourceNode.directoryOf(watchdog.all()));
-      long clusterId = plan.id().clusterId(watchdog.all().get(Setting.CLUSTER));
-      RestoredRegister.create(watchdog, clusterId, plan.id().registerId());
+      RestoredRegister.create(watchdog, plan.clusterId(watchdog.all()), plan.id().registerId());
     }
     return new RestoreResult(
         plan.id().toString(), List.copyOf(clusters.values()), RestorePlan.directories(context));

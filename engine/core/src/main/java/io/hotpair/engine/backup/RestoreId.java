@@ -1,14 +1,15 @@
 package io.hotpair.engine.backup;
 
 import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.journal.BackupManifest;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Ties together the directories of one restore, which may be filled on different hosts.
@@ -16,16 +17,18 @@ import java.util.regex.Pattern;
  * @param nonce random, so that each restore creates a different cluster.
  * @param ballot the upper half of the new register's id.
  * @param points a hash of the restore points, so that no host restores a different one.
+ * @param lineages of the original clusters, in the order of the system's components.
  */
-record RestoreId(long nonce, int ballot, int points) {
-  private static final Pattern FORMAT =
-      Pattern.compile("([0-9a-f]{16})-([0-7][0-9a-f]{7})-([0-9a-f]{8})");
+record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
+  private static final Pattern FORMAT = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{8}){3,}");
 
   /**
    * The original cluster may have drawn more ballots after the backup. A subscriber learns the
    * exact output at which the histories differ only if the new epochs are above its own (O6).
    */
   private static final int SKIPPED_BALLOTS = 8;
+
+  private static final int FIXED_PARTS = 3;
 
   static RestoreId create(Collection<RestorePoint> points) {
     long registerId = 0;
@@ -37,21 +40,25 @@ record RestoreId(long nonce, int ballot, int points) {
     for (int i = 0; i < SKIPPED_BALLOTS; i++) {
       registerId = Ballot.above(registerId, 0, 0);
     }
+    List<Integer> lineages =
+        points.stream().map(point -> Lineage.of(point.manifest().source().clusterId())).toList();
     return new RestoreId(
-        new SecureRandom().nextLong(), (int) (registerId >>> Integer.SIZE), hash(points));
+        new SecureRandom().nextInt(), (int) (registerId >>> Integer.SIZE), hash(points), lineages);
   }
 
-  static RestoreId parse(String text) {
-    Matcher parts = FORMAT.matcher(text);
-    if (!parts.matches()) {
+  static RestoreId parse(String text, int clusters) {
+    List<Integer> parts =
+        FORMAT.matcher(text).matches()
+            ? Stream.of(text.split("-")).map(part -> Integer.parseUnsignedInt(part, 16)).toList()
+            : List.of();
+    if (parts.size() != FIXED_PARTS + clusters || parts.get(1) < 0) {
       throw BackupException.refusal(
-          "'%s' is not a restore id. Use the one that the restore on the first host printed.",
+          "'%s' is not a restore id for these settings. Use the one that the restore on the first"
+              + " host printed.",
           text);
     }
     return new RestoreId(
-        Long.parseUnsignedLong(parts.group(1), 16),
-        Integer.parseInt(parts.group(2), 16),
-        Integer.parseUnsignedInt(parts.group(3), 16));
+        parts.get(0), parts.get(1), parts.get(2), parts.subList(FIXED_PARTS, parts.size()));
   }
 
   boolean isFor(Collection<RestorePoint> others) {
@@ -65,10 +72,11 @@ record RestoreId(long nonce, int ballot, int points) {
         .hashCode();
   }
 
-  /** Returns the id of the new cluster with this name; never 0. */
-  long clusterId(String clusterName) {
-    byte[] seed = (this + clusterName).getBytes(StandardCharsets.UTF_8);
-    return UUID.nameUUIDFromBytes(seed).getMostSignificantBits(); // its version bits are not 0
+  /** Returns the id of the new cluster for a component; the index is 0 without a system. */
+  long clusterId(int index) {
+    // Every part counts, so hosts with different restore ids never form a cluster.
+    int member = (this + ":" + index).hashCode();
+    return Lineage.clusterId(lineages.get(index), member == 0 ? 1 : member);
   }
 
   /**
@@ -81,6 +89,8 @@ record RestoreId(long nonce, int ballot, int points) {
 
   @Override
   public String toString() {
-    return String.format(Locale.ROOT, "%016x-%08x-%08x", nonce, ballot, points);
+    return Stream.concat(Stream.of(nonce, ballot, points), lineages.stream())
+        .map(part -> String.format(Locale.ROOT, "%08x", part))
+        .collect(Collectors.joining("-"));
   }
 }

@@ -30,7 +30,10 @@ import java.util.stream.Stream;
  * @param points by cluster name; empty if only watchdogs are restored.
  */
 record RestorePlan(
-    RestoreId id, Map<String, RestorePoint> points, List<WatchdogSettings> watchdogs) {
+    RestoreId id,
+    List<String> clusterNames,
+    Map<String, RestorePoint> points,
+    List<WatchdogSettings> watchdogs) {
   static RestorePlan of(RestoreContext context) throws IOException {
     if (context.nodes.isEmpty() && context.watchdogs.isEmpty()) {
       throw new IllegalArgumentException("a restore needs node(..), watchdog(..) or system(..)");
@@ -40,7 +43,30 @@ record RestorePlan(
         context.watchdogs.stream().map(WatchdogSettings::read).toList();
     requireEmptyDirectories(context);
     Map<String, RestorePoint> points = context.nodes.isEmpty() ? Map.of() : choosePoints(context);
-    return new RestorePlan(chooseId(context, points.values()), points, watchdogs);
+    return new RestorePlan(
+        chooseId(context, points.values()), clusterNames(context), points, watchdogs);
+  }
+
+  long clusterId(Settings process) {
+    return id.clusterId(clusterNames.indexOf(process.get(Setting.CLUSTER)));
+  }
+
+  private static List<String> clusterNames(RestoreContext context) {
+    SystemSettings system = context.system;
+    if (system != null) {
+      return system.components().stream()
+          .map(it -> system.component(it).get(Setting.CLUSTER))
+          .toList();
+    }
+    List<String> names =
+        Stream.concat(context.nodes.stream(), context.watchdogs.stream())
+            .map(process -> process.get(Setting.CLUSTER))
+            .distinct()
+            .toList();
+    if (names.size() > 1) {
+      throw BackupException.refusal("All processes must have the same hotpair.cluster: %s.", names);
+    }
+    return names;
   }
 
   private static void requireListed(Settings node) {
@@ -84,10 +110,7 @@ record RestorePlan(
     }
     SystemSettings system = context.system;
     if (system == null) {
-      String name = context.nodes.get(0).get(Setting.CLUSTER);
-      if (context.nodes.stream().anyMatch(node -> !node.get(Setting.CLUSTER).equals(name))) {
-        throw BackupException.refusal("All nodes must have the same hotpair.cluster.");
-      }
+      String name = clusterNames(context).get(0);
       return Map.of(name, PointChoice.choose(context, backup, name));
     }
     if (context.toSequence != 0 || context.snapshotBefore != Long.MAX_VALUE) {
@@ -125,7 +148,7 @@ record RestorePlan(
       }
       return RestoreId.create(points);
     }
-    RestoreId id = RestoreId.parse(context.restoreId);
+    RestoreId id = RestoreId.parse(context.restoreId, clusterNames(context).size());
     if (!points.isEmpty() && !id.isFor(points)) {
       throw BackupException.refusal(
           "The restore id %s belongs to another backup or another restore point. Nothing was"

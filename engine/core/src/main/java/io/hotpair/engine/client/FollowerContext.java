@@ -16,6 +16,7 @@ public final class FollowerContext {
   OutputListener listener;
   long lastNumber;
   long lastEpoch;
+  long lastClusterId;
   Path positionFile;
   ErrorHandler errorHandler =
       error -> System.err.println("hotpair subscriber: " + error.getMessage());
@@ -105,8 +106,22 @@ public final class FollowerContext {
    * @return this.
    */
   public FollowerContext after(long number, long epoch) {
+    return after(number, epoch, 0);
+  }
+
+  /**
+   * Like {@link #after(long, long)}, and also stops the subscriber if the cluster was created anew
+   * in the meantime. Epochs do not show that, because a new cluster counts them from 1 again.
+   *
+   * @param number {@link Output#number()} of the last processed output.
+   * @param epoch its {@link Output#epoch()}.
+   * @param clusterId {@link StreamFollower#clusterId()} at that time; 0 skips the check.
+   * @return this.
+   */
+  public FollowerContext after(long number, long epoch, long clusterId) {
     lastNumber = number;
     lastEpoch = epoch;
+    lastClusterId = clusterId;
     return this;
   }
 
@@ -117,9 +132,7 @@ public final class FollowerContext {
    * @return this.
    */
   public FollowerContext fromNow() {
-    lastNumber = OutputMerge.NOW;
-    lastEpoch = 0;
-    return this;
+    return after(OutputMerge.NOW, 0);
   }
 
   /**

@@ -9,9 +9,10 @@ import org.jspecify.annotations.NullMarked;
  * @param after the position that the sink has committed. Updating the stored position only if it
  *     still equals this one keeps a second subscriber from writing the same outputs.
  * @param outputs one or more, in stream order. They are copies, which the sink may keep.
+ * @param clusterId of the cluster that sent them; see {@link OutputSink#clusterId}.
  */
 @NullMarked
-public record OutputBatch(StreamPosition after, List<Output> outputs) {
+public record OutputBatch(StreamPosition after, List<Output> outputs, long clusterId) {
   /**
    * Copies the list.
    *

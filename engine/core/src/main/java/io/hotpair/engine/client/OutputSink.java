@@ -20,6 +20,17 @@ public interface OutputSink {
   StreamPosition position() throws Exception;
 
   /**
+   * Reads the cluster id that was committed with the position. With it, the subscriber also stops
+   * if the cluster was created anew, which the position alone does not show.
+   *
+   * @return the last committed {@link OutputBatch#clusterId}; 0, the default, skips that check.
+   * @throws Exception if the store is unavailable.
+   */
+  default long clusterId() throws Exception {
+    return 0;
+  }
+
+  /**
    * Writes the outputs' effects and {@link OutputBatch#end} in one transaction, and commits it.
    *
    * @param batch the next outputs.

@@ -14,17 +14,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a follower is, as one line of text of one length, so that one write replaces it. It
- * survives the process, not a loss of power. One thread.
+ * A subscriber's position, as text of a fixed length, so that one write replaces it. Files of
+ * earlier releases lack the second line, which has the cluster id. The file survives a crash of the
+ * process, but not a power failure. One thread.
  */
 final class PositionFile implements AutoCloseable {
-  private static final Pattern LINE = Pattern.compile("([0-9]{19}) ([0-9]{19}) (\\S+)\\s*");
+  private static final Pattern LINE =
+      Pattern.compile("([0-9]{19}) ([0-9]{19}) (\\S+)\\s*(?:\ncluster ([0-9a-f]{16})\\s*)?");
 
   private final Path path;
   private final String what;
   private final FileChannel channel;
   private long number;
   private long epoch;
+  private long clusterId;
 
   /**
    * Opens or makes it.
@@ -65,6 +68,7 @@ final class PositionFile implements AutoCloseable {
     }
     number = Long.parseLong(line.group(1));
     epoch = Long.parseLong(line.group(2));
+    clusterId = line.group(4) == null ? 0 : Long.parseUnsignedLong(line.group(4), 16);
   }
 
   private static boolean isLong(String digits) {
@@ -79,11 +83,23 @@ final class PositionFile implements AutoCloseable {
     return epoch;
   }
 
-  void write(long newNumber, long newEpoch) {
+  /** Returns the cluster that the position came from when the file was opened; 0 if unknown. */
+  long clusterId() {
+    return clusterId;
+  }
+
+  void write(long newNumber, long newEpoch, long newClusterId) {
     if (newNumber == number) {
       return;
     }
-    String line = String.format(Locale.ROOT, "%019d %019d %s%n", newNumber, newEpoch, what);
+    String line =
+        String.format(
+            Locale.ROOT,
+            "%019d %019d %s%ncluster %016x%n",
+            newNumber,
+            newEpoch,
+            what,
+            newClusterId);
     try {
       channel.write(ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8)), 0);
     } catch (IOException e) {

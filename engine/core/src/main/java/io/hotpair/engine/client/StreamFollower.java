@@ -5,6 +5,7 @@ import io.hotpair.engine.internal.client.Following;
 import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.output.OutputMerge;
+import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.internal.threads.UseGuard;
 import io.hotpair.transport.ClientTransport;
@@ -50,6 +51,10 @@ public final class StreamFollower implements AutoCloseable {
   private final Following following;
   private final OutputMerge merge;
   private final PositionFile positionFile;
+
+  /** The cluster that the position came from; 0 if unknown. */
+  private long clusterId;
+
   private boolean isFound;
   private boolean isAmbiguous;
   private String standstill;
@@ -61,6 +66,7 @@ public final class StreamFollower implements AutoCloseable {
         context.positionFile == null ? null : new PositionFile(context.positionFile, what);
     boolean isKept =
         positionFile != null && positionFile.number() > Math.max(0, context.lastNumber);
+    clusterId = isKept ? positionFile.clusterId() : context.lastClusterId;
     Host host = Host.of(context.settings);
     usedDriver = ClientDriver.of(this, context.driver, host, context.errorHandler);
     driver = usedDriver.launcher();
@@ -131,7 +137,7 @@ public final class StreamFollower implements AutoCloseable {
       int work = driver.invokeInARow() + receive(Math.min(limit, POLL_LIMIT));
       onTime(clock.nanoTime());
       if (positionFile != null) {
-        positionFile.write(number(), epoch());
+        positionFile.write(number(), epoch(), clusterId);
       }
       deliveries.throwFailure();
       return work;
@@ -155,13 +161,37 @@ public final class StreamFollower implements AutoCloseable {
         isAmbiguous = true;
         taker.onStopped(finder.ambiguity());
       } else {
-        cluster.set(finder.clusterId());
-        isFound = true;
+        onFound(finder.clusterId());
       }
     }
     if (!isAmbiguous) {
       following.onTime(nowNs);
     }
+  }
+
+  private void onFound(long foundId) {
+    cluster.set(foundId);
+    isFound = true;
+    if (clusterId != 0 && merge.number() > 0 && Lineage.of(clusterId) != Lineage.of(foundId)) {
+      merge.onRefused(
+          "history differs from output 1 on: the position is from cluster "
+              + ClusterId.text(clusterId)
+              + ", and cluster "
+              + ClusterId.text(foundId)
+              + " was created anew and is unrelated to it. Check the settings. If that cluster is"
+              + " the right one, undo the effects of all outputs, and start without a position");
+    }
+    clusterId = foundId;
+  }
+
+  /**
+   * Returns the id of the cluster that sends the outputs. Store it with the position, and pass it
+   * to {@link FollowerContext#after(long, long, long)}.
+   *
+   * @return the id from the stored position, or 0, until a node has responded.
+   */
+  public long clusterId() {
+    return clusterId;
   }
 
   /**

@@ -134,14 +134,14 @@ public final class TransactionalSubscriber implements AutoCloseable {
     StreamPosition position =
         Objects.requireNonNull(inSink(sink::position), "position() returned null");
     status = new SubscriberStatus(status.state(), position, status.failures(), status.problem());
-    followerContext.after(position.number(), position.epoch());
+    followerContext.after(position.number(), position.epoch(), inSink(sink::clusterId));
     try (StreamFollower follower = StreamFollower.follow(followerContext)) {
       IdleStrategy idle = ClientIdle.mode(followerContext.settings).newStrategy(follower.driver());
       long startNs = System.nanoTime();
       while (isActive()) {
         int work = receive(follower);
         if (!received.isEmpty()) {
-          position = commit(position);
+          position = commit(position, follower.clusterId());
         } else if (status.state() != State.RETRYING
             || System.nanoTime() - startNs > RECOVERED_AFTER_NS) {
           update(follower.isConnected() ? State.RUNNING : State.CONNECTING, follower.standstill());
@@ -167,8 +167,8 @@ public final class TransactionalSubscriber implements AutoCloseable {
     return total;
   }
 
-  private StreamPosition commit(StreamPosition after) throws Exception {
-    OutputBatch batch = new OutputBatch(after, received);
+  private StreamPosition commit(StreamPosition after, long clusterId) throws Exception {
+    OutputBatch batch = new OutputBatch(after, received, clusterId);
     inSink(
         () -> {
           sink.commit(batch);

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node, a backup directory, and helpers to restore and to inspect files. */
 abstract class BackupFixture {
+  static final long CLUSTER_ID = 0xabcdef01_00000042L;
+
   @TempDir Path temp;
   FakeNode node;
   Path backup;
@@ -29,7 +31,7 @@ abstract class BackupFixture {
 
   @BeforeEach
   void startNode() {
-    node = new FakeNode(temp.resolve("node"), 42);
+    node = new FakeNode(temp.resolve("node"), CLUSTER_ID);
     backup = temp.resolve("backup");
   }
 

@@ -83,7 +83,9 @@ class BackupTest extends BackupFixture {
   @Test
   void shouldFillAGapFromTheArchive() {
     node.close();
-    node = new FakeNode(in(newDirectory()).with(Setting.RETENTION_ARCHIVE_DIR, newDirectory()), 42);
+    node =
+        new FakeNode(
+            in(newDirectory()).with(Setting.RETENTION_ARCHIVE_DIR, newDirectory()), CLUSTER_ID);
     node.runTo(10).backUp(backup);
 
     BackupResult result = node.runTo(65).snapshotAndPrune().backUp(backup);
@@ -150,7 +152,7 @@ class BackupTest extends BackupFixture {
     try (FakeNode other = new FakeNode(newDirectory(), 43)) {
       assertRefused("another cluster", () -> other.runTo(30).backUp(backup));
     }
-    try (FakeNode diverged = new FakeNode(newDirectory(), 42)) {
+    try (FakeNode diverged = new FakeNode(newDirectory(), CLUSTER_ID)) {
       assertRefused("has applied only 8", () -> diverged.runTo(8).backUp(backup));
       assertRefused("that the cluster has lost", () -> diverged.runTo(30).backUp(backup));
     }

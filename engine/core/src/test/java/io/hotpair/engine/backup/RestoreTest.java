@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.protocol.identity.Ballot;
+import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.engine.internal.watchdog.FileRegister;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalException;
@@ -81,7 +82,8 @@ class RestoreTest extends BackupFixture {
 
     long clusterId = Membership.open(first).clusterId();
     assertEquals(clusterId, other.clusters().get(0).clusterId());
-    assertNotEquals(42, clusterId);
+    assertNotEquals(CLUSTER_ID, clusterId);
+    assertEquals(Lineage.of(CLUSTER_ID), Lineage.of(clusterId));
     assertNotEquals(clusterId, assertRestores(30, from(backup).toSequence(30)).clusterId());
     String name = second.get(Setting.CLUSTER);
     try (FileRegister register =

@@ -1,5 +1,6 @@
 package io.hotpair.engine.client;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,12 +8,28 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PositionFileTest {
   @TempDir Path directory;
+
+  @Test
+  void shouldAddTheClusterIdToAFileOfAnEarlierRelease() throws IOException {
+    Path file = directory.resolve("position");
+    Files.writeString(file, "0000000000000000007 0000000000000000002 trades\n");
+    try (PositionFile old = new PositionFile(file, "trades")) {
+      assertEquals(List.of(7L, 2L, 0L), List.of(old.number(), old.epoch(), old.clusterId()));
+      old.write(8, 3, -5);
+    }
+
+    try (PositionFile next = new PositionFile(file, "trades")) {
+      assertEquals(List.of(8L, 3L, -5L), List.of(next.number(), next.epoch(), next.clusterId()));
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(

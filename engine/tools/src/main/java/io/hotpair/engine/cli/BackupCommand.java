@@ -9,7 +9,7 @@ import io.hotpair.engine.backup.CopyProgress;
 import io.hotpair.engine.backup.SequenceRange;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.text.JsonText;
-import io.hotpair.engine.process.EndSignals;
+import io.hotpair.engine.process.Lifetime;
 import io.hotpair.engine.tools.Sizes;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -78,6 +78,9 @@ final class BackupCommand extends Subcommand implements BackupListener {
   @Option(names = "--json", description = "Print one JSON object for each run and cluster.")
   private boolean isJson;
 
+  @Option(names = "--end-with-stdin", hidden = true)
+  private boolean isTied;
+
   private String lastWarning = "";
 
   @Override
@@ -88,7 +91,7 @@ final class BackupCommand extends Subcommand implements BackupListener {
     BackupContext context =
         source().to(target).maxBytesPerSecond(Math.round(rate * MIB)).keep(keep).listener(this);
     try (Backup backup = Backup.open(context)) {
-      EndSignals.handle(backup::stop);
+      stopAtEnd(backup);
       if (isFollowing) {
         backup.follow(interval);
       } else {
@@ -96,6 +99,23 @@ final class BackupCommand extends Subcommand implements BackupListener {
       }
     }
     return 0;
+  }
+
+  private void stopAtEnd(Backup backup) {
+    Lifetime lifetime = new Lifetime(isTied);
+    Thread stopper =
+        new Thread(
+            () -> {
+              try {
+                lifetime.await();
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+              backup.stop();
+            },
+            "backup-stopper");
+    stopper.setDaemon(true);
+    stopper.start();
   }
 
   private BackupContext source() {

@@ -90,6 +90,7 @@ final class HostMetrics {
     if (kept.journalBytes() != DiskUsage.UNKNOWN) {
       metrics.add(Metric.JOURNAL_BYTES, of, (double) kept.journalBytes());
     }
+    kept.backup().ifPresent(age -> metrics.add(Metric.BACKUP_AGE, of, (double) age.seconds()));
     metrics.add(Metric.SNAPSHOTS, of, kept.snapshots());
     if (kept.snapshots() > 0) {
       metrics.add(Metric.SNAPSHOT_AGE, of, (double) kept.snapshotAgeS());

@@ -136,6 +136,12 @@ public enum Metric {
       "Age of the newest snapshot. Absent if there is none.",
       "cluster",
       "process"),
+  BACKUP_AGE(
+      Type.GAUGE,
+      "hotpair_backup_age_seconds",
+      "Age of the last backup of this node. Absent if the node was never backed up.",
+      "cluster",
+      "process"),
   SNAPSHOT_FAILURES(
       Type.COUNTER,
       "hotpair_snapshot_failures",

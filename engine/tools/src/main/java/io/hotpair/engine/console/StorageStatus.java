@@ -4,6 +4,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
+import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.tools.DiskUsage;
 import io.hotpair.engine.tools.Sizes;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -28,6 +30,7 @@ import java.util.concurrent.TimeUnit;
  * @param archiveBytes that the archive takes; {@link DiskUsage#UNKNOWN} without one.
  * @param retention policy for journal segments that nobody needs.
  * @param lowBytes free space below which intake stops.
+ * @param backup the last one; empty if this node was never backed up.
  */
 record StorageStatus(
     long journalBytes,
@@ -38,8 +41,25 @@ record StorageStatus(
     long allSnapshotBytes,
     long archiveBytes,
     String retention,
-    long lowBytes) {
+    long lowBytes,
+    Optional<BackupAge> backup) {
   private static final String SEGMENTS = "segments";
+
+  /** The last backup, and the seconds since the moment up to which it is complete. */
+  record BackupAge(LastBackup last, long seconds) {
+    static BackupAge of(LastBackup last, long nowMs) {
+      return new BackupAge(last, Math.max(0, nowMs / 1000 - last.time().getEpochSecond()));
+    }
+
+    String text() {
+      return String.format(
+          Locale.ROOT,
+          "%s old, up to record %,d, in %s",
+          age(seconds),
+          last.sequence(),
+          last.target());
+    }
+  }
 
   static StorageStatus of(Settings settings, long nowMs) {
     Path directory = Path.of(settings.get(Setting.DIR));
@@ -69,7 +89,8 @@ record StorageStatus(
         DiskUsage.realBytes(store.directory()),
         archive.isEmpty() ? DiskUsage.UNKNOWN : DiskUsage.realBytes(Path.of(archive)),
         settings.get(Setting.RETENTION),
-        settings.getLong(Setting.DISK_LOW_BYTES));
+        settings.getLong(Setting.DISK_LOW_BYTES),
+        LastBackup.read(directory).map(last -> BackupAge.of(last, nowMs)));
   }
 
   /** Lines for people; the counters are those of the running node. */
@@ -86,7 +107,7 @@ record StorageStatus(
                 Sizes.text(allSnapshotBytes),
                 snapshotSequence,
                 Sizes.text(snapshotBytes),
-                age());
+                age(snapshotAgeS));
     return List.of(
         String.format(
             Locale.ROOT,
@@ -101,16 +122,17 @@ record StorageStatus(
             "  disk: %s free, intake pauses below %s%s",
             Sizes.text(free),
             Sizes.text(lowBytes),
-            isLow ? ": LOW, INTAKE IS PAUSED. Free disk space" : ""));
+            isLow ? ": LOW, INTAKE IS PAUSED. Free disk space" : ""),
+        "  backup: " + backup.map(BackupAge::text).orElse("none of this node"));
   }
 
-  private String age() {
-    if (snapshotAgeS < TimeUnit.MINUTES.toSeconds(2)) {
-      return snapshotAgeS + " s";
+  private static String age(long seconds) {
+    if (seconds < TimeUnit.MINUTES.toSeconds(2)) {
+      return seconds + " s";
     }
-    return snapshotAgeS < TimeUnit.HOURS.toSeconds(2)
-        ? TimeUnit.SECONDS.toMinutes(snapshotAgeS) + " min"
-        : TimeUnit.SECONDS.toHours(snapshotAgeS) + " h";
+    return seconds < TimeUnit.HOURS.toSeconds(2)
+        ? TimeUnit.SECONDS.toMinutes(seconds) + " min"
+        : TimeUnit.SECONDS.toHours(seconds) + " h";
   }
 
   Map<String, Object> toJson() {
@@ -124,6 +146,8 @@ record StorageStatus(
     object.put("archiveBytes", orNull(archiveBytes));
     object.put("retention", retention);
     object.put("diskLowBytes", lowBytes);
+    object.put("backupAgeSeconds", backup.map(BackupAge::seconds).orElse(null));
+    object.put("backupSequence", backup.map(it -> it.last().sequence()).orElse(null));
     return object;
   }
 

@@ -85,7 +85,7 @@ public final class RestoreDrill {
     start();
     long sequence = backUpUnderLoad();
     Path original = pair.directoryOf(observer.primary());
-    system.end();
+    stop();
     RestoreReference reference = new RestoreReference(plan).advance(original, sequence);
     Position atPoint = reference.lastOutput();
     Position beyond = new RestoreReference(plan).advance(original, Long.MAX_VALUE).lastOutput();
@@ -96,11 +96,13 @@ public final class RestoreDrill {
     check(restored.equals(expected), "digest " + restored + ", reference " + expected);
     start();
     checkSubscriberBeyond(atPoint, beyond);
-    serve();
-    checkSubscriberBeyond(atPoint, beyond); // the restored cluster has now passed its position
-    checkSubscriber(atPoint, ResumingSubscriber.continuesWith(atPoint.number() + 1));
+    serveUntilPast(beyond);
+    checkSubscriberBeyond(atPoint, beyond);
+    if (beyond.number() > 0) {
+      checkSubscriber(atPoint, ResumingSubscriber.continuesWith(atPoint.number() + 1));
+    }
     await("all nodes have applied the load", system.levelling()::isLevel);
-    system.end();
+    stop();
     checkFinalStates(reference);
 
     problems.forEach(problem -> screen.line("PROBLEM: " + problem));
@@ -112,6 +114,12 @@ public final class RestoreDrill {
     system.start();
     await("the cluster is fully redundant", observer::isWhole);
     screen.note("serving", "node " + pair.letterOf(observer.primary()) + " is primary");
+  }
+
+  /** The watchdogs end first, so that they promote nobody. */
+  private void stop() throws InterruptedException {
+    system.fleet().end(system.site().watchdogs().toArray(String[]::new));
+    system.fleet().end(system.site().processes().toArray(String[]::new));
   }
 
   /** Returns a sequence that was committed after the failover, and is not the backup's last. */
@@ -210,15 +218,23 @@ public final class RestoreDrill {
     }
   }
 
-  private void serve() throws InterruptedException {
+  /** Runs a load until the restored cluster has more outputs than the original had. */
+  private void serveUntilPast(Position beyond) throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
+    LoadRunner load = client.load();
+    load.goOn(true);
     client.start();
     try {
-      LoadRunner load = client.load();
-      Polling.until(load::isDone, Polling.FOR_EVER, STEP_MS, this::step);
+      awaitPart(load);
+      if (beyond.number() > 0) {
+        // Without an epoch, a subscriber simply waits for the next number.
+        screen.note("serving", resume(new Position(beyond.number(), 0)));
+      }
+      load.finish();
+      await("the load has ended", load::isDone);
       check(
-          load.trouble() == null && load.answered() == plan.count(),
-          "the restored cluster answered " + load.answered() + " of " + plan.count());
+          load.answered() > 0 && load.answered() == load.offered(),
+          "the restored cluster answered " + load.answered() + " of " + load.offered());
     } finally {
       client.stop();
     }
@@ -232,14 +248,19 @@ public final class RestoreDrill {
   }
 
   private void checkSubscriber(Position position, String expected) throws InterruptedException {
-    List<String> streams = StreamNames.of(plan.service().newService());
-    if (!streams.isEmpty()) {
-      String stream = streams.get(0);
-      String outcome = ResumingSubscriber.outcome(system.site().clientSettings(), stream, position);
-      check(
-          outcome.contains(expected),
-          "a subscriber of '" + stream + "' at output " + position.number() + " " + outcome);
-    }
+    String outcome = resume(position);
+    check(outcome.contains(expected), outcome);
+  }
+
+  private String resume(Position position) throws InterruptedException {
+    String stream = StreamNames.of(plan.service().newService()).get(0);
+    return String.format(
+        Locale.ROOT,
+        "a subscriber of '%s' at output %d%s %s",
+        stream,
+        position.number(),
+        position.epoch() == 0 ? "" : " of epoch " + position.epoch(),
+        ResumingSubscriber.outcome(system.site().clientSettings(), stream, position));
   }
 
   /** The nodes' own states must be the reference state plus the records since the restore. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,10 @@ class AlertRulesIT {
     expect(running("snapshot").with("n1", "snapshot failing", 1), List.of("SnapshotFails"));
     expect(running("recovered").with("n1", "snapshot failures", 3), List.of());
     expect(running("archive").with("n0", "failing storage tasks", 1), List.of("StorageTaskFails"));
+    expect(running("stale").withBackup("n0", Duration.ofDays(2)), List.of("BackupStale"));
+    expect(
+        running("moved").withBackup("n0", Duration.ofDays(2)).withBackup("n1", Duration.ZERO),
+        List.of());
     expect(running("slow").withSlowOperations(), List.of("Slow"));
     expect(running("nervous").with("w0", "false suspicions", 9), List.of("FalseSuspicions"));
     expect(

@@ -3,10 +3,13 @@ package io.hotpair.engine.console;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.counters.WaitTimes;
+import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.status.ProcessState;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +45,7 @@ final class ScrapedCluster {
   private final Fault fault;
   private final Set<String> hit;
   private final Map<String, Map<String, Long>> overrides = new HashMap<>();
+  private final Map<String, StorageStatus> storage = new HashMap<>();
   private final long[] waits = new long[BUCKETS];
 
   ScrapedCluster(String name, List<String> hosts, Fault fault, Set<String> hit) {
@@ -58,6 +62,13 @@ final class ScrapedCluster {
 
   ScrapedCluster with(String host, String counter, long value) {
     overrides.computeIfAbsent(host, any -> new HashMap<>()).put(counter, value);
+    return this;
+  }
+
+  ScrapedCluster withBackup(String host, Duration age) {
+    LastBackup last = new LastBackup(Instant.EPOCH, 1, "");
+    StorageStatus.BackupAge backup = new StorageStatus.BackupAge(last, age.toSeconds());
+    storage.put(host, new StorageStatus(0, 0, 0, 0, 0, 0, 0, "", 0, Optional.of(backup)));
     return this;
   }
 
@@ -115,7 +126,7 @@ final class ScrapedCluster {
     if (runs(host) || fault != Fault.STOPPED) {
       metrics.add(
           new ShownProcess(host, state(host), settings),
-          Optional.empty(),
+          Optional.ofNullable(storage.get(host)),
           Optional.of(new WaitTimes.Counted(waits, 0)),
           FailoverSteps.Known.NOTHING);
     }

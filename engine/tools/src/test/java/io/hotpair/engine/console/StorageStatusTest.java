@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.status.LastBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,17 @@ class StorageStatusTest {
   void shouldTellThatThereIsNoSnapshot() {
     assertEquals("  snapshots: none", status().text(Map.of()).get(1));
     assertEquals(0L, status().toJson().get("snapshotSequence"));
+  }
+
+  @Test
+  void shouldShowTheAgeOfTheLastBackup() throws IOException {
+    assertEquals("  backup: none of this node", status().text(Map.of()).get(3));
+
+    new LastBackup(Instant.ofEpochMilli(NOW_MS - 300_000), 1_234, "/my backup").write(directory);
+
+    assertEquals(
+        "  backup: 5 min old, up to record 1,234, in /my backup", status().text(Map.of()).get(3));
+    assertEquals(300L, status().toJson().get("backupAgeSeconds"));
   }
 
   @Test

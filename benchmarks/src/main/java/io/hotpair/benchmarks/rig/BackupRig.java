@@ -1,0 +1,49 @@
+package io.hotpair.benchmarks.rig;
+
+import io.hotpair.benchmarks.result.RunResult;
+import io.hotpair.benchmarks.system.BackupProcesses;
+import io.hotpair.benchmarks.system.BenchSystem;
+import io.hotpair.benchmarks.system.RunningSystem;
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.internal.status.LastBackup;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import org.agrona.concurrent.YieldingIdleStrategy;
+
+/**
+ * Measures the latency with {@code hotpair backup --follow} running beside the primary, or without
+ * it. It also reports how much the backup had copied: a backup that starves disturbs nothing.
+ *
+ * @param backedUp the one of the systems that gets the backup.
+ */
+public record BackupRig(LoadOptions options, long rate, BenchSystem backedUp) implements Rig {
+  private static final long TIMEOUT_S = 300;
+
+  @Override
+  public void run(BenchSystem system, int run, Findings findings) {
+    try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
+      BackupProcesses pair = (BackupProcesses) trial.system();
+      Path primary = pair.directoryOf(pair.leader());
+      ChildProcess backup = null;
+      if (system.equals(backedUp)) {
+        backup = pair.startBackup(pair.leader(), "--follow", "--every=1s");
+        RunningSystem.await(
+            "the first backup",
+            TIMEOUT_S,
+            () -> LastBackup.read(primary).isPresent(),
+            backup::requireAlive);
+      }
+      Measurement measured = trial.measure(options.plan(rate));
+      Map<String, Double> figures = measured.figures();
+      if (backup != null) {
+        backup.requireAlive();
+        long copied = LastBackup.read(primary).orElseThrow().sequence();
+        figures.put("backed up %", 100.0 * copied / pair.lastSequence());
+      }
+      String label = String.format(Locale.ROOT, "%,d/s", rate);
+      findings.add(
+          new RunResult(system.name(), label, run, figures, measured.curve(), measured.series()));
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.hotpair.benchmarks.system;
+
+import io.hotpair.engine.harness.ChildProcess;
+import io.hotpair.engine.harness.JavaCommand;
+import io.hotpair.engine.harness.NodeProgress;
+import io.hotpair.engine.harness.Site;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A running cluster, and the backup and restore commands beside it. */
+public final class BackupProcesses extends HotpairProcesses {
+  /** The heap that the {@code hotpair} script gives these commands. */
+  private static final List<String> TOOL_HEAP = List.of("-Xms16m", "-Xmx256m");
+
+  private final Path directory;
+  private final Site site;
+  private final List<ChildProcess> tools = new ArrayList<>();
+
+  BackupProcesses(Scratch scratch, Site site, long heapMib) {
+    super(scratch, site, (name, isFirst) -> command(site, name, isFirst, heapMib));
+    this.site = site;
+    directory = scratch.directory();
+  }
+
+  /** A fixed heap spares the nodes the full collections by which it would grow. */
+  private static List<String> command(Site site, String name, boolean isFirst, long heapMib) {
+    List<String> command = site.command(name, isFirst);
+    return heapMib == 0 || name.equals(Site.WATCHDOG)
+        ? command
+        : withOptions(command, List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
+  }
+
+  /** Of two values for one JVM option, the later one counts. */
+  private static List<String> withOptions(List<String> command, List<String> options) {
+    List<String> changed = new ArrayList<>(command);
+    changed.addAll(changed.indexOf("-cp"), options);
+    return changed;
+  }
+
+  /** Returns a node's {@code hotpair.dir}. */
+  public Path directoryOf(int nodeId) {
+    return site.pair().directoryOf(nodeId);
+  }
+
+  /** Returns the target of {@link #startBackup}. */
+  public Path backupDirectory() {
+    return directory.resolve("backup");
+  }
+
+  /** Returns the directory that {@link #startRestore} fills. */
+  public Path restoredDirectory() {
+    return directory.resolve("restored");
+  }
+
+  /** Returns the last record that any node has appended. */
+  public long lastSequence() {
+    return new NodeProgress(site.pair()).held();
+  }
+
+  /** Starts {@code hotpair backup} with the low priority that the script gives it. */
+  public ChildProcess startBackup(int nodeId, String... options) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "backup",
+                "--config=" + configOf(nodeId),
+                "--to=" + backupDirectory(),
+                "--end-with-stdin"));
+    arguments.addAll(List.of(options));
+    return startTool(List.of("chrt", "--idle", "0"), arguments);
+  }
+
+  /** Starts {@code hotpair restore} for one node. */
+  public ChildProcess startRestore() {
+    return startTool(
+        List.of(),
+        List.of(
+            "restore",
+            "--config=" + configOf(0),
+            "--from=" + backupDirectory(),
+            "--node=0=" + restoredDirectory()));
+  }
+
+  private Path configOf(int nodeId) {
+    return site.directory().resolve(Site.nameOf(nodeId) + ".properties");
+  }
+
+  private ChildProcess startTool(List<String> prefix, List<String> arguments) {
+    List<String> command = ChildJava.command(prefix, JavaCommand.MAIN_CLASS, arguments);
+    ChildProcess tool = fleet.startClient(arguments.get(0), withOptions(command, TOOL_HEAP));
+    tools.add(tool);
+    return tool;
+  }
+
+  @Override
+  public void close() {
+    tools.forEach(ChildProcess::close);
+    super.close();
+  }
+}
