@@ -27,12 +27,13 @@ final class SmallerCommands {
           ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT, WhoIsWhoIT
           ".* watchdog .*--component .*", // adds to a system that runs
           ".* shadow .*", // ShadowIT
+          ".* drill --restore", // RestoreDrillIT
           ".* skip .*", // asks for a service that has failed
           ".* --breaks", // minutes; BreaksTest
           ".* (soak|matrix) .*", // minutes; FaultMatrixIT
           ".* (soak|matrix)",
           // longer than the others of their kind, which run
-          ".* bench (durability|floor|outputs|stages|throughput|report).*",
+          ".* bench (backup|state|durability|floor|outputs|stages|throughput|report).*",
           ".* bench .*(--against|--blow|--measure (failover|throughput|cost)) .*",
           "HOTPAIR_CHILD_OPTIONS=.*",
           "\\./hotpair (follow|move|snapshot|status --check) .*--config .*"); // run with --system

@@ -86,6 +86,7 @@ public final class Backup implements AutoCloseable {
    * @throws BackupException if the run fails or is stopped.
    */
   public List<BackupResult> run() {
+    requireOpen();
     try {
       List<BackupResult> results = new ArrayList<>();
       for (ClusterBackup cluster : clusters) {
@@ -132,6 +133,7 @@ public final class Backup implements AutoCloseable {
     if (interval.isNegative() || interval.isZero()) {
       throw new IllegalArgumentException("interval must be positive: " + interval);
     }
+    requireOpen();
     do {
       clusters.forEach(this::runOrWarn);
     } while (!stopped.await(TimeUnit.NANOSECONDS.convert(interval), TimeUnit.NANOSECONDS));
@@ -153,6 +155,12 @@ public final class Backup implements AutoCloseable {
   /** Makes {@link #follow} return soon, and a long {@link #run} fail. It cannot be undone. */
   public void stop() {
     stopped.countDown();
+  }
+
+  private void requireOpen() {
+    if (clusters.isEmpty()) {
+      throw new IllegalStateException("the backup is closed");
+    }
   }
 
   private boolean isStopped() {

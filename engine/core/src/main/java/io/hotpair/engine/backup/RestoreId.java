@@ -51,7 +51,8 @@ record RestoreId(int nonce, int ballot, int points, List<Integer> lineages) {
         FORMAT.matcher(text).matches()
             ? Stream.of(text.split("-")).map(part -> Integer.parseUnsignedInt(part, 16)).toList()
             : List.of();
-    if (parts.size() != FIXED_PARTS + clusters || parts.get(1) < 0) {
+    if (parts.size() != FIXED_PARTS + clusters
+        || Ballot.base((long) parts.get(1) << Integer.SIZE) <= 0) {
       throw BackupException.refusal(
           "'%s' is not a restore id for these settings. Use the one that the restore on the first"
               + " host printed.",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class RestoreTest extends BackupFixture {
+class RestoreFromBackupTest extends BackupFixture {
   @BeforeEach
   void backUp() {
     node.runTo(20).snapshot().backUp(backup);
