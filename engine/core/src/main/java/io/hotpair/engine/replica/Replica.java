@@ -4,34 +4,13 @@ import io.hotpair.engine.client.AsyncClient;
 import io.hotpair.engine.client.AsyncClientContext;
 import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
-import io.hotpair.engine.internal.adapter.AdapterLog;
-import io.hotpair.engine.internal.adapter.AdapterParts;
-import io.hotpair.engine.internal.adapter.AdapterSettings;
-import io.hotpair.engine.internal.adapter.MembershipKeeper;
-import io.hotpair.engine.internal.adapter.NodeAdapters;
-import io.hotpair.engine.internal.adapter.RegistrationTimings;
-import io.hotpair.engine.internal.adapter.TransportPeerOutput;
-import io.hotpair.engine.internal.counters.NodeCounters;
-import io.hotpair.engine.internal.counters.WaitTimes;
-import io.hotpair.engine.internal.host.ClockNotices;
 import io.hotpair.engine.internal.host.FailureHandlerThread;
-import io.hotpair.engine.internal.host.HostClocks;
 import io.hotpair.engine.internal.host.IsolatedFaults;
 import io.hotpair.engine.internal.host.NetworkWarnings;
-import io.hotpair.engine.internal.host.OtherClusters;
-import io.hotpair.engine.internal.host.OtherVersions;
-import io.hotpair.engine.internal.node.KeptRegister;
 import io.hotpair.engine.internal.node.Node;
-import io.hotpair.engine.internal.node.NodeClocks;
-import io.hotpair.engine.internal.node.NodeSettings;
 import io.hotpair.engine.internal.node.OtherHistoryException;
-import io.hotpair.engine.internal.node.ProtocolSettings;
-import io.hotpair.engine.internal.node.StageObserver;
 import io.hotpair.engine.internal.session.LinkSession;
-import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
-import io.hotpair.engine.internal.status.DiskProbe;
-import io.hotpair.engine.internal.status.ProcessFile;
 import io.hotpair.engine.internal.threads.CloseOnce;
 import io.hotpair.engine.pipeline.InProcessAnswers;
 import io.hotpair.engine.pipeline.InProcessIngress;
@@ -41,23 +20,13 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.SetAside;
-import io.hotpair.transport.ClusterId;
-import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.MediaDriverLauncher;
-import io.hotpair.transport.NodeHandlers;
-import io.hotpair.transport.NodeTransport;
-import io.hotpair.transport.Topology;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.NullMarked;
 
@@ -76,52 +45,31 @@ public final class Replica implements AutoCloseable {
   private final ReplicaSettings settings;
   private final EventLog log;
   private final FailureLatch failure;
-  private final RoleAgent roles;
   private final StorageRepair repair;
-  private final NodeStorage files;
   private final ChronicleJournal journal;
-  private final StorageHealth storage;
-  private final NodeSnapshots snapshots;
   private final MediaDriverLauncher driver;
-  private final TransportPeerOutput output;
-  private final HostClocks clocks;
-  private final EpochNanoClock epochClock;
   private final Node node;
-  private final NodeOutputs outputs;
   private volatile ReplicaThreads threads;
 
   /** Recovers the node from its journal, and a snapshot that the journal continues. */
   private Replica(ReplicaContext context) {
     this.context = context;
     settings = context.checked;
-    log = context.isOwnEventLog ? opened(context.eventLog) : context.eventLog;
-    storage = new StorageHealth(log);
+    log = context.isOwnEventLog ? resources.add(context.eventLog) : context.eventLog;
+    StorageHealth storage = new StorageHealth(log);
     repair = new StorageRepair(context);
     failure = new FailureLatch(this::onFailure, new NetworkWarnings(log)::add);
     closer = new CloseOnce(this::release, failure::fail);
-    roles = context.roleListener == null ? null : newRoleAgent();
+    RoleAgent roles = context.roleListener == null ? null : newRoleAgent();
     try {
-      files = repair.open(() -> new NodeStorage(context, storage, resources));
+      NodeStorage files = repair.open(() -> new NodeStorage(context, storage, resources));
       journal = files.journal;
       log.event(
           "recovered", "lastEpoch", journal.epochs().lastEpoch(), "held", journal.lastSequence());
-      snapshots = files.snapshots;
-      SnapshotFile base = files.base;
-      driver = openDriver();
-      output = new TransportPeerOutput(settings.nodeId, driver::invoke);
-      clocks = new HostClocks(settings.nodeId);
-      epochClock =
-          context.clock == null ? clocks : new GuardedClock(context.clock, new IsolatedFaults(log));
-      node = opened(newNode());
-      if (settings.isObserver) {
-        node.observe();
-      }
-      outputs = NodeOutputs.open(context, files, node, driver::wake, storage);
-      if (base != null) {
-        node.startFrom(base);
-        log.event("restored", "sequence", base.sequence(), "snapshot", base.path().toString());
-      }
-      start();
+      ReplicaWiring wiring = new ReplicaWiring(context, resources, files, failure, roles);
+      driver = wiring.driver();
+      node = wiring.node();
+      wiring.start(storage, repair, created -> threads = created);
     } catch (OutOfMemoryError e) {
       CloseHelper.quietClose(this);
       throw settings.outOfMemory(e);
@@ -361,191 +309,5 @@ public final class Replica implements AutoCloseable {
     LongSupplier heldByPrimary = () -> node.sharedRole().heldByPrimary();
     return new RoleAgent(
         context.roleListener, this::applied, heldByPrimary, failure, log, SystemNanoClock.INSTANCE);
-  }
-
-  private MediaDriverLauncher openDriver() {
-    if (context.process == null) {
-      return opened(settings.host.driver().forNode(settings.nodeId, failure::onError));
-    }
-    opened(context.process.listen(failure::onError));
-    return context.process.driver();
-  }
-
-  private Node newNode() {
-    ProtocolSettings protocol =
-        context.isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
-    // For measuring: a service that wants to see the stages says so itself.
-    StageObserver stages = context.service instanceof StageObserver own ? own : StageObserver.NONE;
-    return new Node(
-        new NodeSettings(settings.nodeId, protocol, settings.pipeline),
-        journal,
-        snapshots.depot(),
-        context.service,
-        output,
-        new LoggedNodeEvents(log, snapshots::onInstalled, stages, waitTimes(), roles),
-        new NodeClocks(epochClock, SystemNanoClock.INSTANCE));
-  }
-
-  /** Opens the network, and starts the threads. */
-  private void start() {
-    Topology topology = settings.host.topology();
-    NodeDirectory directory = new NodeDirectory(settings.directory, journal);
-    MembershipKeeper keeper = new MembershipKeeper(directory, node);
-    ClusterId cluster = new ClusterId(new OtherClusters(log));
-    NodeAdapters adapters = opened(newAdapters(directory, keeper, cluster));
-    NodeTransport transport = connect(adapters.handlers(), cluster);
-    int nodes = topology.nodeIds().size();
-    NodeCounters counters =
-        openOnDriver(() -> new NodeCounters(driver.aeron(), settings.nodeId, group(), nodes));
-    node.protocol().peers().expect(topology.nodeIds());
-    Upkeep upkeep = new Upkeep(settings, journal, node, log, storage);
-    ReplicaAgent sequencing =
-        new ReplicaAgent(
-            driver,
-            transport,
-            node,
-            journal,
-            adapters,
-            new ClockNotices(log.notices(), clocks, topology),
-            counters,
-            () -> upkeep.show(counters, snapshots.newest()),
-            repair.trigger(node, files),
-            new RoleNotices(log.notices(), topology.watchdogs()),
-            failure);
-    // Closed once no thread touches the state any more, and before anything else is closed.
-    opened(this::logStop);
-    opened(this::takeLastSnapshot);
-    opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
-    threads = opened(new ReplicaThreads(context, driver, failure, new Duties(node, failure)));
-    threads.startDuties(sequencing, new ApplyAgent(node, failure, log));
-    startBackground(cluster, directory, keeper, upkeep, counters);
-    opened(ProcessFile.write(settings.all, name(), driver.directory(), group(), log));
-  }
-
-  private NodeAdapters newAdapters(
-      NodeDirectory directory, MembershipKeeper keeper, ClusterId cluster) {
-    KeptViewFile file = KeptViewFile.open(settings.directory);
-    node.keep(new KeptRegister(keeper.register(), file, file.found(), file.foundNewcomer()));
-    RegistrationTimings timings = RegistrationTimings.DEFAULT;
-    return new NodeAdapters(
-        new AdapterSettings(
-            settings.clusterName,
-            settings.host.topology().nodeIds(),
-            settings.heartbeatIntervalNs,
-            context.isInTest ? timings.withoutDiscovery() : timings),
-        directory.claim(settings),
-        new AdapterParts(
-            node,
-            journal,
-            keeper,
-            output,
-            cluster,
-            clocks,
-            SystemNanoClock.INSTANCE,
-            AdapterLog.of(log)),
-        (primaryId, sequence) -> {
-          throw new DivergenceException(settings.nodeId, primaryId, sequence);
-        });
-  }
-
-  private NodeTransport connect(NodeHandlers handlers, ClusterId cluster) {
-    NodeTransport transport =
-        openOnDriver(
-            () ->
-                NodeTransport.launch(
-                    driver.aeron(),
-                    settings.host.topology(),
-                    settings.nodeId,
-                    handlers,
-                    new FrameRejections(new OtherVersions(log.notices())),
-                    cluster,
-                    driver.speakers()));
-    output.open(transport, node.protocol());
-    node.sharedRole().limitClients(driver::lackForClients);
-    if (!settings.isObserver) {
-      for (FollowedLink.Source link : context.links) {
-        node.linkTo(
-            link.component() + "." + link.stream(),
-            openOnDriver(() -> new FollowedLink(link, settings.clusterName, driver.aeron())));
-      }
-    }
-    return transport;
-  }
-
-  /** What a replica does beside its duty cycles: each on a thread of its own. */
-  private void startBackground(
-      ClusterId cluster,
-      NodeDirectory directory,
-      MembershipKeeper keeper,
-      Upkeep upkeep,
-      NodeCounters counters) {
-    if (!settings.isObserver) {
-      threads.holdLifelines(cluster, node.sharedRole());
-    }
-    threads.repeat(
-        "hotpair-membership",
-        () -> {
-          keeper.flush();
-          directory.forceIfDue();
-          return 0;
-        },
-        ReplicaThreads.UPKEEP_IDLE_NS);
-    threads.repeatIsolated("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
-    snapshots.takeOf(node);
-    threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
-    threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
-    if (roles != null) {
-      threads.startInBackground(roles, ReplicaThreads.BACKGROUND_IDLE_NS);
-    }
-    if (!context.isInTest && !settings.isObserver) {
-      Path stage = settings.directory.resolve("rehearsal");
-      Agent rehearsal = new RehearsalAgent(stage, epochClock, node.sharedRole(), log);
-      threads.startInBackground(rehearsal, ReplicaThreads.UPKEEP_IDLE_NS);
-    } else {
-      node.sharedRole().onWarm();
-    }
-    threads.keepJournal(journal);
-    Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
-    threads.startIsolated(probe, DiskProbe.IDLE_NS);
-  }
-
-  /** A node whose times cannot be shown serves all the same. */
-  private LongConsumer waitTimes() {
-    try {
-      return opened(WaitTimes.create(Path.of(driver.directory()), name(), group()))::add;
-    } catch (IOException e) {
-      log.event("notShown", "file", e.getMessage());
-      return ns -> {};
-    }
-  }
-
-  private String name() {
-    return "node-" + settings.nodeId;
-  }
-
-  /** By which the node's counters are told apart, where the driver has those of several. */
-  private String group() {
-    return context.process == null ? "" : settings.clusterName;
-  }
-
-  private void takeLastSnapshot() {
-    // The service may have called System.exit in the middle of an operation.
-    if (!failure.hasFailed() && !node.replicated().isInDoubt()) {
-      snapshots.takeLast(node);
-    }
-  }
-
-  private void logStop() {
-    String digest = Long.toHexString(node.replicated().digest());
-    log.event("stopped", "applied", node.applied(), "digest", digest);
-  }
-
-  /** Uses the media driver's client, which others of this process may be using, too. */
-  private <T extends AutoCloseable> T openOnDriver(Supplier<T> opening) {
-    return opened(context.process == null ? opening.get() : context.process.call(opening::get));
-  }
-
-  private <T extends AutoCloseable> T opened(T resource) {
-    return resources.add(resource);
   }
 }

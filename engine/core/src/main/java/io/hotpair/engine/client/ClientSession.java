@@ -1,0 +1,427 @@
+package io.hotpair.engine.client;
+
+import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.client.Following;
+import io.hotpair.engine.internal.client.PairFinder;
+import io.hotpair.engine.internal.host.Host;
+import io.hotpair.engine.session.NamedSession;
+import io.hotpair.engine.session.NamedSessionListener;
+import io.hotpair.transport.ClientTransport;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.FrameRejections;
+import io.hotpair.transport.IngressHandler;
+import io.hotpair.transport.MediaDriverLauncher;
+import io.hotpair.transport.TransportException;
+import io.hotpair.transport.sbe.AnswerStatus;
+import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The session of a {@link HotpairClient}. This class opens the session and its name, keeps the
+ * session alive and detects its end. It passes responses on to {@link SessionRequests}. Not
+ * thread-safe.
+ */
+final class ClientSession {
+  /**
+   * Answers of one turn, of both nodes: enough for what comes while others have the core. A client
+   * with many operations unanswered has one turn in each {@link PollPace} at most.
+   */
+  private static final int POLL_LIMIT = 1024;
+
+  private static final long OPEN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** How long a reported stall stays valid. The cluster repeats the report every second. */
+  private static final long STANDSTILL_NS = TimeUnit.SECONDS.toNanos(3);
+
+  private enum State {
+    OPENING,
+    /** The session exists, and its durable name is being opened. */
+    NAMING,
+    OPEN,
+    /** The name is being released. */
+    RELEASING,
+    OVER
+  }
+
+  private final NanoClock clock = SystemNanoClock.INSTANCE;
+  private final Silence silence = new Silence(clock.nanoTime());
+  private final DirectBuffer noPayload = new UnsafeBuffer(new byte[0]);
+  private final PairFinder finder = new PairFinder();
+  private final ClusterId cluster = new ClusterId((other, source) -> {});
+  private final ClientContext context;
+  private final Deliveries deliveries;
+  private final AnswerListener listener;
+  private final long timeoutNs;
+  private final String clusterName;
+  private final MediaDriverLauncher driver;
+  private final ClientTransport transport;
+  private final SessionRequests requests;
+  private PairTerms terms = PairTerms.UNKNOWN;
+  private Following outputs;
+  private NameExchange naming;
+  private NamedSession namedSession;
+  private State state = State.OPENING;
+  private long sessionId;
+  private String lostBecause;
+  private long openUntilNs;
+  private long nextOpenNs;
+  private long nextKeepAliveNs;
+  private long lastAnswerNs;
+  private String standstill;
+  private long standstillToldNs;
+
+  ClientSession(
+      ClientContext context, Host host, MediaDriverLauncher driver, Deliveries deliveries) {
+    this.context = context;
+    this.driver = driver;
+    this.deliveries = deliveries;
+    listener = new RedeliveredAnswers(context.listener, deliveries);
+    timeoutNs = TimeUnit.MILLISECONDS.toNanos(context.settings.getLong(Setting.SESSION_TIMEOUT_MS));
+    clusterName = ClientContext.clusterName(context.settings);
+    transport =
+        ClientTransport.launch(
+            driver.aeron(),
+            host.topology(),
+            context.settings.get(Setting.INTERFACE),
+            this::onAnswer,
+            new FrameRejections(),
+            cluster);
+    sessionId = driver.newClientId();
+    requests = new SessionRequests(context, transport, listener);
+    long nowNs = clock.nanoTime();
+    nextOpenNs = nowNs;
+    openUntilNs = nowNs + timeoutNs;
+    nextKeepAliveNs = nowNs;
+    lastAnswerNs = nowNs;
+  }
+
+  long offer(DirectBuffer buffer, int offset, int length) {
+    return isOpen() ? requests.offer(buffer, offset, length) : refusal();
+  }
+
+  long query(DirectBuffer buffer, int offset, int length, boolean isSequenced) {
+    return isOpen() ? requests.query(buffer, offset, length, isSequenced) : refusal();
+  }
+
+  private long refusal() {
+    boolean isOpening = state == State.OPENING || state == State.NAMING;
+    return isOpening ? HotpairClient.NOT_OPEN : HotpairClient.CLOSED;
+  }
+
+  /** Delivers responses, runs the timers, and returns the amount of work done. */
+  int poll() {
+    int work = receive();
+    onTime(clock.nanoTime());
+    return work;
+  }
+
+  private int receive() {
+    int work = deliveries.redeliver(POLL_LIMIT) + turnDriver();
+    if (deliveries.isClear()) {
+      return work + transport.poll(POLL_LIMIT);
+    }
+    // Answers wait unread because of the listener, which must not count as the nodes' silence.
+    lastAnswerNs = clock.nanoTime();
+    silence.reset();
+    return work;
+  }
+
+  private void onTime(long nowNs) {
+    silence.onPoll(nowNs);
+    switch (state) {
+      case OPENING -> open(nowNs);
+      case NAMING, RELEASING -> awaitNameReply(nowNs);
+      case OPEN -> {
+        keepAlive(nowNs);
+        requests.resendQueries(nowNs);
+        if (outputs != null) {
+          outputs.onTime(nowNs);
+        }
+      }
+      case OVER -> {
+        // nothing is due any more
+      }
+    }
+  }
+
+  private int turnDriver() {
+    try {
+      return driver.invokeInARow();
+    } catch (TransportException e) {
+      lose(e.getMessage());
+      return 0;
+    }
+  }
+
+  private void open(long nowNs) {
+    if (finder.isDone(nowNs)) {
+      conclude();
+      return;
+    }
+    if (nowNs - openUntilNs >= 0) {
+      // It may have been opened and have timed out without this client, which may have stood still,
+      // having heard of it: a session that is over is never opened again.
+      openUntilNs = nowNs + timeoutNs;
+      sessionId = driver.newClientId();
+    }
+    if (nowNs - nextOpenNs >= 0) {
+      nextOpenNs = nowNs + OPEN_INTERVAL_NS;
+      sendOpen();
+    }
+  }
+
+  private void sendOpen() {
+    transport
+        .ingress()
+        .sessionOpen(
+            sessionId, transport.responseStreamId(), transport.responseChannel(), clusterName);
+  }
+
+  private void awaitNameReply(long nowNs) {
+    if (nowNs - lastAnswerNs > timeoutNs) {
+      loseToSilence();
+    } else {
+      naming.onTime(nowNs);
+    }
+  }
+
+  private void loseToSilence() {
+    lose("no answer for " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
+  }
+
+  /** What is sent from now on carries the pair's id. Until then all pairs hear it. */
+  private void conclude() {
+    if (finder.isAmbiguous()) {
+      leaveAll();
+    } else {
+      cluster.set(finder.clusterId());
+      transport.carryOperations(terms.maxOperationLength());
+      requests.start(sessionId, terms);
+      outputs = context.following(sessionId, transport, deliveries);
+      standstill = null; // what was said while nobody served
+      if (context.sessionName == null) {
+        state = State.OPEN;
+      } else {
+        naming =
+            new NameExchange(
+                context.sessionName,
+                sessionId,
+                terms,
+                transport.ingress(),
+                this::sendOpen,
+                new NameEvents());
+        state = State.NAMING;
+      }
+    }
+  }
+
+  private void leaveAll() {
+    transport.ingress().sessionClose(sessionId);
+    lose(finder.ambiguity());
+  }
+
+  private void onOpened(DirectBuffer told, int offset, int length) {
+    if (!requests.hasOperationsInFlight()) {
+      silence.reset();
+    }
+    if (state == State.OPEN && transport.answeringCluster() == cluster.get()) {
+      return; // the response to a probe, which must not allocate
+    }
+    finder.onOpened(transport.answeringCluster(), transport.answeringSource(), lastAnswerNs);
+    if (state == State.OPENING) {
+      terms = PairTerms.read(told, offset, length);
+      openUntilNs = lastAnswerNs + timeoutNs;
+    } else if (state != State.OVER && finder.isAmbiguous()) {
+      leaveAll(); // the second one was late
+    } else if (state == State.NAMING) {
+      naming.onTerms(PairTerms.read(told, offset, length));
+    }
+  }
+
+  private void keepAlive(long nowNs) {
+    requests.acknowledge(false, nowNs);
+    if (nowNs - nextKeepAliveNs >= 0) {
+      nextKeepAliveNs = nowNs + terms.keepAliveIntervalNs();
+      transport.ingress().keepAlive(sessionId);
+      if (!requests.hasOperationsInFlight() && silence.isProbeDue()) {
+        transport.ingress().offer(sessionId, IngressHandler.PROBE, noPayload, 0, 0);
+      }
+    }
+    if (!requests.hasOperationsInFlight() && requests.queriesInFlight() == 0) {
+      lastAnswerNs = nowNs;
+    } else if (nowNs - lastAnswerNs > timeoutNs) {
+      loseToSilence();
+    } else {
+      requests.resendOperations(nowNs);
+    }
+  }
+
+  private void onAnswer(
+      int nodeId,
+      AnswerStatus status,
+      long answeredSessionId,
+      long clientSequence,
+      long sequence,
+      DirectBuffer payload,
+      int offset,
+      int length) {
+    if (answeredSessionId != sessionId) {
+      return;
+    }
+    if (Following.isAbout(status)) {
+      if (outputs != null) {
+        outputs.onFrame(nodeId, status, clientSequence, payload, offset, length, clock.nanoTime());
+      }
+      return;
+    }
+    lastAnswerNs = clock.nanoTime();
+    switch (status) {
+      case OK, REPEAT, NO_ANSWER -> {
+        boolean isRefused = status == AnswerStatus.NO_ANSWER;
+        if (requests.onAnswer(
+            nodeId, isRefused, clientSequence, sequence, payload, offset, length, lastAnswerNs)) {
+          silence.reset();
+        }
+      }
+      case QUERY_ANSWERED ->
+          requests.onQueryAnswer(
+              nodeId, clientSequence, sequence, payload, offset, length, lastAnswerNs);
+      case QUERY_REFUSED -> requests.onQueryRefused(clientSequence, payload, offset, length);
+      case TAKES_NOTHING -> {
+        standstill = payload.getStringWithoutLengthUtf8(offset, length);
+        standstillToldNs = lastAnswerNs;
+      }
+      case SESSION_OPENED -> {
+        if (length >= 2 * Integer.BYTES) {
+          onOpened(payload, offset, length);
+        }
+      }
+      case SESSION_NAME -> {
+        if (naming != null && state != State.OVER) {
+          naming.onReply(payload, offset, length);
+        }
+      }
+      case SESSION_REFUSED -> lose(payload.getStringWithoutLengthUtf8(offset, length));
+      case SESSION_CLOSED, SESSION_UNKNOWN, NULL_VAL -> lose("the cluster closed the session");
+      case OUTPUT, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> {
+        // handled above
+      }
+    }
+  }
+
+  private void lose(String reason) {
+    if (state != State.OVER) {
+      state = State.OVER;
+      lostBecause = reason;
+      listener.onSessionLost(reason);
+    }
+  }
+
+  void releaseName() {
+    state = State.RELEASING;
+    naming.release();
+  }
+
+  /** Ends the session, if it is not over yet, and closes the transport. */
+  void close() {
+    try {
+      if (state != State.OVER) {
+        state = State.OVER;
+        transport.ingress().sessionClose(sessionId);
+        turnDriver();
+      }
+    } finally {
+      CloseHelper.quietClose(transport);
+    }
+  }
+
+  String standstill() {
+    boolean isTold = standstill != null && clock.nanoTime() - standstillToldNs < STANDSTILL_NS;
+    if (isTold) {
+      return standstill;
+    }
+    return switch (state) {
+      case OPENING -> driver.unheard();
+      case NAMING -> naming.obstacle();
+      case OPEN -> silence.isLong() ? Silence.NO_PRIMARY : null;
+      case RELEASING, OVER -> null;
+    };
+  }
+
+  boolean isOpen() {
+    return state == State.OPEN;
+  }
+
+  boolean isReleasing() {
+    return state == State.RELEASING;
+  }
+
+  boolean isOver() {
+    return state == State.OVER;
+  }
+
+  String lostBecause() {
+    return lostBecause;
+  }
+
+  long id() {
+    return sessionId;
+  }
+
+  long silenceNs() {
+    return silence.ns();
+  }
+
+  PairTerms terms() {
+    return terms;
+  }
+
+  @Nullable NamedSession namedSession() {
+    return namedSession;
+  }
+
+  SessionRequests requests() {
+    return requests;
+  }
+
+  /** Updates this client before the application learns of a change of the name. */
+  private final class NameEvents implements NamedSessionListener {
+    @Override
+    public void onNameOpened(NamedSession session) {
+      namedSession = session;
+      requests.continueAfter(session);
+      state = State.OPEN;
+      silence.reset();
+      listener.onNameOpened(session);
+    }
+
+    @Override
+    public void onFenced(long lastApplied, String reason) {
+      end(reason);
+      listener.onFenced(lastApplied, reason);
+    }
+
+    @Override
+    public void onNameRefused(String reason) {
+      end(reason);
+      listener.onNameRefused(reason);
+    }
+
+    @Override
+    public void onNameReleased() {
+      end("its name was released");
+      listener.onNameReleased();
+    }
+
+    private void end(String reason) {
+      state = State.OVER;
+      lostBecause = reason;
+      transport.ingress().sessionClose(sessionId);
+    }
+  }
+}
