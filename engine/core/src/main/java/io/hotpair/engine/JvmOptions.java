@@ -12,9 +12,8 @@ import net.openhft.chronicle.core.OS;
 import org.agrona.DirectBuffer;
 
 /**
- * The options that a JVM with Hotpair in it is started with, out of this artifact: {@code java -jar
- * hotpair-core.jar >java-options} writes them into a file, {@code java @java-options ...} takes
- * them from there.
+ * Provides the JVM options that Hotpair needs. Write them to a file with {@code java -jar
+ * hotpair-core.jar >java-options}. Then start your application with {@code java @java-options ...}.
  */
 public final class JvmOptions {
   private static final String RESOURCE = "java-options";
@@ -22,9 +21,9 @@ public final class JvmOptions {
   private JvmOptions() {}
 
   /**
-   * Prints them.
+   * Prints the options to standard output, in the format of a Java argument file.
    *
-   * @param arguments none.
+   * @param arguments ignored.
    * @throws IOException if standard output is closed.
    */
   public static void main(String[] arguments) throws IOException {
@@ -38,11 +37,7 @@ public final class JvmOptions {
     }
   }
 
-  /**
-   * The same for a program that starts another JVM.
-   *
-   * @return one option each.
-   */
+  /** Returns the options, one per element, for a program that starts another JVM. */
   public static List<String> list() {
     try {
       return text().lines().filter(line -> !line.startsWith("#")).toList();
@@ -52,10 +47,11 @@ public final class JvmOptions {
   }
 
   /**
-   * Refuses a JVM in which neither a client nor a watchdog nor a node would run: Agrona's buffers
-   * need the JDK's own memory access.
+   * Checks that this JVM gives Agrona's buffers access to the JDK's internal memory API. Clients,
+   * watchdogs and nodes all need this access.
    *
-   * @throws IllegalStateException that says how to start it.
+   * @throws IllegalStateException if an option is missing. The message explains how to start the
+   *     JVM.
    */
   public static void requireBuffers() {
     require(
@@ -63,9 +59,11 @@ public final class JvmOptions {
   }
 
   /**
-   * Refuses a JVM in which no journal could be opened, either.
+   * Checks that this JVM has all the options that a node needs. These are the options for {@link
+   * #requireBuffers} and the options for opening a journal.
    *
-   * @throws IllegalStateException that says how to start it.
+   * @throws IllegalStateException if an option is missing. The message explains how to start the
+   *     JVM.
    */
   public static void requireAll() {
     requireBuffers();
@@ -90,7 +88,7 @@ public final class JvmOptions {
       return Path.of(JvmOptions.class.getProtectionDomain().getCodeSource().getLocation().toURI())
           .toString();
     } catch (URISyntaxException | RuntimeException e) {
-      return "hotpair-core.jar"; // a class loader of the application's own
+      return "hotpair-core.jar"; // for example, under a custom class loader
     }
   }
 }

@@ -1,9 +1,11 @@
 /**
- * What an engine embeds. Start with {@code service}, the contract of an engine; {@code replica},
- * {@code watchdog} and {@code client} run the three kinds of process. Packages below {@code
- * internal} may change at any time.
+ * Hotpair runs a deterministic service as a replicated state machine, with automatic failover.
  *
- * <p>The options that a JVM with Hotpair in it needs:
+ * <p>Start with the {@code service} package, which defines the interface that your service
+ * implements. The {@code replica}, {@code watchdog} and {@code client} packages run the three kinds
+ * of process. Packages under {@code internal} may change at any time.
+ *
+ * <p>Hotpair needs some JVM options. This command writes them to a file:
  *
  * <pre>{@code
  * java -cp hotpair-core.jar io.hotpair.engine.JvmOptions >java-options

@@ -5,72 +5,83 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Takes the answers of a {@link HotpairClient}. Called from within {@link HotpairClient#poll}.
+ * Receives the answers for a {@link HotpairClient}. The methods are called from within {@link
+ * HotpairClient#poll}.
  *
- * <p>If a method throws, {@code poll} throws the same exception, and the next {@code poll} repeats
- * the call before it delivers anything newer. To skip an answer, return normally.
+ * <p>If a method throws an exception, {@code poll} throws the same exception. The next {@code poll}
+ * repeats the call before it delivers anything newer. To skip an answer, return normally.
  */
 public interface AnswerListener extends NamedSessionListener {
   /**
-   * The first answer to an operation; it comes once for each, in the order of the operations.
+   * Called with the answer to an operation. This method is called once per operation, in the order
+   * in which the operations were offered.
    *
-   * @param clientSequence that {@link HotpairClient#offer} returned.
-   * @param sequence of the record that carries the operation.
-   * @param nodeId node whose answer came first.
-   * @param buffer that holds the answer; valid only during the call.
-   * @param offset where it begins.
-   * @param length in bytes.
+   * @param clientSequence the number that {@link HotpairClient#offer} returned.
+   * @param sequence the sequence number of the operation's journal record.
+   * @param nodeId the node whose answer arrived first.
+   * @param buffer the buffer that contains the answer. It is valid only during the call.
+   * @param offset the index at which the answer starts.
+   * @param length the length of the answer in bytes.
    */
   void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length);
 
   /**
-   * An operation was applied, but its answer cannot be given: it is longer than {@link
-   * io.hotpair.engine.service.ReplicatedService#MAX_ANSWER_LENGTH}, or it was lost on its way and
-   * the nodes no longer keep it, as later answers of the session took its room. Comes in place of
-   * {@link #onAnswer}, in the order of the operations. By default it is passed on as an answer of 0
-   * bytes.
+   * Called instead of {@link #onAnswer} when an operation was applied, but its answer is
+   * unavailable. The call keeps its place in the order of the operations. The default
+   * implementation passes an empty answer to {@link #onAnswer}.
    *
-   * @param clientSequence that {@link HotpairClient#offer} returned.
-   * @param sequence of the record that carries the operation; 0 if it is no longer known.
-   * @param nodeId node that said so.
-   * @param reason for people.
+   * <p>An answer is unavailable if it is longer than {@link
+   * io.hotpair.engine.service.ReplicatedService#MAX_ANSWER_LENGTH}. It is also unavailable if it
+   * was lost in transit, and the session's later answers have since evicted it from the nodes'
+   * cache.
+   *
+   * @param clientSequence the number that {@link HotpairClient#offer} returned.
+   * @param sequence the sequence number of the operation's journal record, or 0 if it is no longer
+   *     known.
+   * @param nodeId the node that responded.
+   * @param reason a human-readable explanation.
    */
   default void onNoAnswer(long clientSequence, long sequence, int nodeId, String reason) {
     onAnswer(clientSequence, sequence, nodeId, new UnsafeBuffer(0, 0), 0, 0);
   }
 
   /**
-   * The answer to a question; it comes once for each, in any order. By default nobody asks.
+   * Called with the answer to a query. This method is called once per query, in any order. The
+   * default implementation does nothing.
    *
-   * @param query that {@link HotpairClient#query} returned.
-   * @param sequence of the last record in the state that it was answered from.
-   * @param nodeId node that answered.
-   * @param buffer that holds the answer; valid only during the call.
-   * @param offset where it begins.
-   * @param length in bytes.
+   * @param query the number that {@link HotpairClient#query} returned.
+   * @param sequence the sequence number of the last record that the node had applied when it
+   *     answered.
+   * @param nodeId the node that answered.
+   * @param buffer the buffer that contains the answer. It is valid only during the call.
+   * @param offset the index at which the answer starts.
+   * @param length the length of the answer in bytes.
    */
   default void onQueryAnswer(
       long query, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {}
 
   /**
-   * There is no answer to a question: the service has none, or threw. By default that is passed on
-   * as an answer of 0 bytes.
+   * Called when the service does not support a query, or threw an exception while answering it. The
+   * default implementation passes an empty answer to {@link #onQueryAnswer}.
    *
-   * @param query that {@link HotpairClient#query} returned.
-   * @param reason for people.
+   * @param query the number that {@link HotpairClient#query} returned.
+   * @param reason a human-readable explanation.
    */
   default void onQueryRefused(long query, String reason) {
     onQueryAnswer(query, 0, -1, new UnsafeBuffer(0, 0), 0, 0);
   }
 
   /**
-   * The session is over: closed, timed out, or no node has answered for longer than the session
-   * timeout. The outcome of each operation without an answer is unknown: it may have been applied,
-   * and it may still be applied long after this call. Offering it again in a new session can apply
-   * it twice. A named session ({@link ClientContext#sessionName}) settles these outcomes.
+   * Called when the session has ended. Either the session was closed or timed out, or no node has
+   * responded within the session timeout.
    *
-   * @param reason for people.
+   * <p>The outcome of every unanswered operation is unknown. Such an operation may have been
+   * applied, and may still be applied long after this call. Offering it again in a new session can
+   * apply it twice. To find out these outcomes, use a named session ({@link
+   * ClientContext#sessionName}).
+   *
+   * @param reason a human-readable explanation.
    */
   @Override
   void onSessionLost(String reason);

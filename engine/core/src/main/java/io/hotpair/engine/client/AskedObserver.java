@@ -6,8 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * The observer that answers this client's questions in place of the nodes, as long as it does so in
- * time. While it does not, the nodes are asked, and it beside them now and then. One thread.
+ * Routes a client's queries to an observer instead of the nodes, as long as the observer answers in
+ * time. Otherwise the queries go to the nodes, and an occasional copy probes the observer. Not
+ * thread-safe.
  */
 final class AskedObserver {
   private static final long TRIAL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -19,14 +20,19 @@ final class AskedObserver {
   private boolean isTried;
   private long triedNs;
 
-  /** The patience is that after which a question is asked again. */
+  /** The timeout is the delay after which the client resends a query. */
   AskedObserver(int observerId, IngressPublisher way, long patienceNs) {
     this.observerId = observerId;
     this.way = way;
     this.patienceNs = patienceNs;
   }
 
-  /** Asks it, if it is to be asked; false if the nodes are. Again: nobody has answered in time. */
+  /**
+   * Sends a query to the observer, if the observer is responsive or a probe is due.
+   *
+   * @param isAgain whether the query is being resent after a timeout.
+   * @return false if the caller must send the query to the nodes.
+   */
   boolean ask(
       long sessionId,
       long number,
@@ -49,7 +55,7 @@ final class AskedObserver {
     return isAnswering;
   }
 
-  /** A node, or the observer, has answered a question, maybe not as the first. */
+  /** Handles an answer to a query from a node or the observer. The answer may be a duplicate. */
   void onAnswer(int nodeId, long nowNs) {
     isAnswering |= nodeId == observerId && nowNs - triedNs < patienceNs;
   }

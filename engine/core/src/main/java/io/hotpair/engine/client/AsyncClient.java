@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A thread-safe client that returns futures. It runs a {@link HotpairClient} on a thread of its
- * own, and opens a new session whenever the old one is lost.
+ * A thread-safe client that returns futures. It runs a {@link HotpairClient} on its own thread, and
+ * opens a new session whenever the old session is lost.
  *
  * <pre>{@code
  * try (AsyncClient client = AsyncClient.connect(settings)) {
@@ -15,37 +15,42 @@ import org.jspecify.annotations.NullMarked;
  * }
  * }</pre>
  *
- * <p>Every request's future completes, with a {@link Response} or with one of three exceptions:
+ * <p>Every request's future completes, either with a {@link Response} or with one of three
+ * exceptions:
  *
  * <ul>
- *   <li>{@link NotAppliedException}: the request had no effect and never will. It may be repeated.
- *   <li>{@link OutcomeUnknownException}: the operation was sent, and may have been applied or may
- *       still be. Repeating it can apply it twice.
- *   <li>{@link ResponseUnavailableException}: the operation was applied, but its response is gone.
+ *   <li>{@link NotAppliedException}: the request had no effect and never will. It is safe to retry.
+ *   <li>{@link OutcomeUnknownException}: the operation was sent. It may have been applied, or may
+ *       be applied later. A retry can apply it twice.
+ *   <li>{@link ResponseUnavailableException}: the operation was applied, but its response is no
+ *       longer available.
  * </ul>
  *
- * <p>No method but {@link #close} blocks. Futures complete on the client's callback threads, in no
- * guaranteed order. A continuation may block, also on another future of this client: the session
- * continues, and another thread completes the remaining futures. Cancelling a future withdraws a
- * request that is still queued, but does not tell whether it was.
+ * <p>Only {@link #close} blocks. Futures complete on the client's callback threads, in no
+ * guaranteed order. A continuation may block, and may even wait for another future of this client.
+ * The session continues meanwhile, and another thread completes the remaining futures.
+ *
+ * <p>Cancelling a future withdraws the request if it is still queued. The caller cannot tell
+ * whether the request was withdrawn in time.
  */
 @NullMarked
 public interface AsyncClient extends AutoCloseable {
   /**
-   * Starts a client with an anonymous session.
+   * Starts a client with an anonymous session and default options. See {@link
+   * #connect(AsyncClientContext)}.
    *
    * @param settings the cluster's settings.
-   * @return the client, as from {@link #connect(AsyncClientContext)}.
    */
   static AsyncClient connect(Settings settings) {
     return connect(new AsyncClientContext().settings(settings));
   }
 
   /**
-   * Starts a client. It does not wait for the cluster: requests queue until the session is open.
+   * Starts a client, without waiting for the cluster. Requests are queued until the session is
+   * open.
    *
-   * @param context the options. Later changes to it have no effect.
-   * @return the client, for the caller to close.
+   * @param context the options. Later changes to the context have no effect.
+   * @return the client, which the caller must close.
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
    */
@@ -57,9 +62,9 @@ public interface AsyncClient extends AutoCloseable {
    * Submits an operation. Operations are applied at most once, in the order of the calls.
    *
    * @param operation the bytes, which are copied.
-   * @param timeout how long to wait. An operation that is still queued by then is never sent. One
-   *     that was sent may still be applied.
-   * @return the service's response.
+   * @param timeout how long to wait for the response. An operation that times out in the client's
+   *     queue is never sent. An operation that times out after it was sent may still be applied.
+   * @return a future for the service's response.
    * @throws IllegalArgumentException if the timeout is not positive.
    */
   CompletableFuture<Response> submit(byte[] operation, Duration timeout);
@@ -69,67 +74,70 @@ public interface AsyncClient extends AutoCloseable {
    * crash, the next process passes the stored numbers to {@link #outcome}.
    *
    * @param operation the bytes, which are copied.
-   * @param timeout as for {@link #submit(byte[], Duration)}. It includes the recorder's time.
-   * @param recorder stores the client sequence. Use one for every operation of this session name.
-   * @return the service's response.
+   * @param timeout as for {@link #submit(byte[], Duration)}. It includes the time that the recorder
+   *     takes.
+   * @param recorder stores the client sequence. If you use a recorder, use it for every operation
+   *     under this session name.
+   * @return a future for the service's response.
    * @throws IllegalStateException if the client has no session name.
    */
   CompletableFuture<Response> submit(byte[] operation, Duration timeout, SequenceRecorder recorder);
 
   /**
-   * Looks up an operation by the numbers that its {@link SequenceRecorder} stored, in this process
-   * or in an earlier one with the same session name. If the operation is in flight, the future
-   * waits for it.
+   * Looks up the outcome of an operation by the numbers that its {@link SequenceRecorder} stored.
+   * The operation may be from this process, or from an earlier process with the same session name.
+   * If the operation is in flight, the future waits for it.
    *
-   * @param generation as given to the recorder.
-   * @param clientSequence as given to the recorder.
+   * @param generation the generation that was passed to the recorder.
+   * @param clientSequence the client sequence that was passed to the recorder.
    * @param timeout how long to wait.
-   * @return the response, or one of the three exceptions, which then describes that operation.
+   * @return a future for the operation's response. If the future fails with a {@link
+   *     RequestException}, the exception describes the operation and not the lookup.
    * @throws IllegalStateException if the client has no session name.
    * @throws IllegalArgumentException if an argument is not positive.
    */
   CompletableFuture<Response> outcome(long generation, long clientSequence, Duration timeout);
 
   /**
-   * Sends a read-only query to one node. The state that answers it includes every operation whose
+   * Sends a read-only query, which one node answers. The response reflects every operation whose
    * response this client has received.
    *
    * @param query the bytes, which are copied.
    * @param timeout how long to wait.
-   * @return the response. A query that fails does so with a {@link NotAppliedException}.
+   * @return a future for the response. If the query fails, the exception is a {@link
+   *     NotAppliedException}.
    */
   CompletableFuture<Response> query(byte[] query, Duration timeout);
 
   /**
-   * Sends a query whose response reflects every operation that was acknowledged to any client. It
-   * is sequenced like an operation, and costs as much.
+   * Sends a query whose response reflects every operation that was acknowledged to any client. The
+   * query is sequenced like an operation, and costs as much as an operation.
    *
    * @param query the bytes, which are copied.
    * @param timeout how long to wait.
-   * @return the response. A query that fails does so with a {@link NotAppliedException}.
+   * @return a future for the response. If the query fails, the exception is a {@link
+   *     NotAppliedException}.
    */
   CompletableFuture<Response> queryLinearizable(byte[] query, Duration timeout);
 
   /**
-   * Completes when the first session is open, with what earlier processes of this session name left
-   * behind. It has no timeout, and fails with a {@link NotAppliedException} if the client stops
-   * first.
+   * Returns a future that completes when the first session is open. Its value describes the
+   * operations of earlier processes with the same session name. The future has no timeout. It fails
+   * with a {@link NotAppliedException} if the client stops before a session is open.
    *
    * @return a new future on each call.
    */
   CompletableFuture<SessionInfo> opened();
 
-  /**
-   * The client's state, for health checks and metrics.
-   *
-   * @return an immutable snapshot.
-   */
+  /** Returns an immutable snapshot of the client's state, for health checks and metrics. */
   ClientStatus status();
 
   /**
-   * Refuses new requests, gives pending ones up to one second, fails the rest, and ends the
-   * session. Any thread may call it, more than once. It waits for 10 seconds at most, and not for
-   * continuations.
+   * Closes the client and ends its session. New requests are refused. Pending requests get up to
+   * one second to complete, and then fail.
+   *
+   * <p>Any thread may call this method, more than once. It waits at most 10 seconds, and does not
+   * wait for continuations.
    */
   @Override
   void close();

@@ -26,11 +26,9 @@ public final class AsyncClientContext {
   }
 
   /**
-   * Sets the cluster's settings. Unless they give {@code hotpair.idle}, the client's thread blocks
-   * in the kernel while it has nothing to do.
-   *
-   * @param value for example from {@link Settings#load}.
-   * @return this.
+   * Sets the cluster's settings, for example from {@link Settings#load}. Unless {@code
+   * hotpair.idle} selects another strategy, the client's thread blocks in the kernel while it is
+   * idle.
    */
   public AsyncClientContext settings(Settings value) {
     settings = Objects.requireNonNull(value, "settings");
@@ -38,11 +36,11 @@ public final class AsyncClientContext {
   }
 
   /**
-   * Gives the session a durable name. The client takes the name over and fences the process that
-   * had it. A lost session then no longer leaves outcomes unknown, and neither does a restart.
+   * Gives the session a durable name. The client takes over the name, and fences the process that
+   * had it. With a name, the client can find out the outcome of its operations after a lost session
+   * or a restart.
    *
    * @param value 1 to 64 letters, digits or characters of {@code ._:/-}.
-   * @return this.
    */
   public AsyncClientContext sessionName(String value) {
     sessionName = Objects.requireNonNull(value, "sessionName");
@@ -50,11 +48,10 @@ public final class AsyncClientContext {
   }
 
   /**
-   * Limits the requests whose futures are not complete. Further requests fail at once with {@link
-   * NotAppliedException.Reason#QUEUE_FULL}.
+   * Limits the number of pending requests, whose futures are not complete. Further requests fail at
+   * once with {@link NotAppliedException.Reason#QUEUE_FULL}.
    *
    * @param value 1 or more. The default is 8,192.
-   * @return this.
    * @throws IllegalArgumentException if the value is not positive.
    */
   public AsyncClientContext maxPending(int value) {
@@ -68,8 +65,7 @@ public final class AsyncClientContext {
   /**
    * Shares a media driver with other clients of this process.
    *
-   * @param value the driver, or null (the default) for a driver of the client's own.
-   * @return this.
+   * @param value the driver. With null, the default, the client starts its own driver.
    */
   public AsyncClientContext driver(@Nullable ClientDriver value) {
     driver = value;
@@ -77,10 +73,8 @@ public final class AsyncClientContext {
   }
 
   /**
-   * Sets the handler for network errors and for each new {@link ClientStatus#problem}.
-   *
-   * @param value runs on a callback thread. The default prints to standard error.
-   * @return this.
+   * Sets the handler for network errors and for each new {@link ClientStatus#problem}. The handler
+   * runs on a callback thread. The default handler prints to standard error.
    */
   public AsyncClientContext errorHandler(ErrorHandler value) {
     errorHandler = Objects.requireNonNull(value, "errorHandler");

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
- * The state machine behind an {@link AsyncClient}: it passes requests to one connection after
- * another, and turns what each reports into outcomes. It runs no application code, and has no
- * thread, clock or socket of its own.
+ * The state machine behind an {@link AsyncClient}. It sends requests over the current connection,
+ * replaces a lost connection, and turns each connection's events into request outcomes. It runs no
+ * application code, and has no thread, clock or socket of its own.
  */
 final class AsyncSession {
   static final String CLOSED = "The client was closed.";
@@ -23,7 +23,9 @@ final class AsyncSession {
     Connection connect(SessionName name, AnswerListener listener);
   }
 
-  /** How a connection ended. The next state is CONNECTING if another one is to be opened. */
+  /**
+   * Describes how a connection ended. The next state is CONNECTING if the client will reconnect.
+   */
   private record Ending(State next, long lastApplied, String problem) {}
 
   private final Completer completer;
@@ -44,7 +46,7 @@ final class AsyncSession {
   /** Null between two connections. */
   private Connection connection;
 
-  /** Set during a poll, and acted on after it, because that poll may still bring responses. */
+  /** Set during a poll, but handled only after the poll, which may still deliver responses. */
   private Ending ending;
 
   /** Why the last connection ended. Null while the session is open. */
@@ -86,7 +88,10 @@ final class AsyncSession {
     return () -> connector.connect(next, listener);
   }
 
-  /** Takes a request. After {@link #stop}, the next call of that method fails it. */
+  /**
+   * Queues a request. A request that is added after {@link #stop} fails in the next call of that
+   * method.
+   */
   void add(Request request) {
     deadlines.add(request);
     switch (request.kind) {
@@ -166,7 +171,7 @@ final class AsyncSession {
     connection = null;
   }
 
-  /** Fails the requests whose time is up. */
+  /** Fails the requests that have timed out. */
   void expire(long nowNs) {
     if (deadlines.beginScan(nowNs)) {
       operations.expire(deadlines);
@@ -175,7 +180,7 @@ final class AsyncSession {
     }
   }
 
-  /** Enters a final state, unless it is in one, and settles every request. */
+  /** Enters a final state, unless the session has already stopped, and settles every request. */
   void stop(State finalState, String problem) {
     if (isStopped()) {
       stop(state, OperationQueue.UNKNOWN, lastProblem);
@@ -221,12 +226,12 @@ final class AsyncSession {
     return state;
   }
 
-  /** Null between two connections. */
+  /** Returns the current connection, or null between two connections. */
   Connection connection() {
     return connection;
   }
 
-  /** Any thread. */
+  /** Any thread may call this method. */
   CompletableFuture<SessionInfo> opened() {
     return opened.copy();
   }
@@ -235,13 +240,13 @@ final class AsyncSession {
     return nowNs - primaryHeardNs;
   }
 
-  /** What keeps requests from completing, or null. */
+  /** Returns the problem that keeps requests from completing, or null. */
   String problem(long nowNs) {
     String reported = connection == null || isStopped() ? null : connection.problem();
     if (reported != null) {
       return reported;
     }
-    // The connection's own measure leaves out the start of its media driver, which can be slow.
+    // The connection's silence excludes the start of its media driver, which can be slow.
     boolean isSilent = connection != null && connection.silenceNs() >= Silence.LONG_NS;
     return isSilent && lastProblem == null ? Silence.NO_PRIMARY : lastProblem;
   }

@@ -10,7 +10,7 @@ import io.hotpair.transport.ClientTransport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
-/** What a {@link HotpairClient} is connected with. Filled by one thread. */
+/** The settings and listeners for connecting a {@link HotpairClient}. Not thread-safe. */
 public final class ClientContext {
   static final long NO_OWNER = -1;
   private static final int NO_OBSERVER = -1;
@@ -28,7 +28,7 @@ public final class ClientContext {
   ErrorHandler errorHandler = error -> System.err.println("hotpair client: " + error.getMessage());
 
   /**
-   * Creates one with the default settings, overridden by system properties.
+   * Creates a context with the default settings, overridden by system properties.
    *
    * @throws IllegalStateException if the JVM lacks options that a client needs.
    */
@@ -37,45 +37,31 @@ public final class ClientContext {
   }
 
   /**
-   * Sets all settings: those of channel, nodes, threads and driver matter here.
-   *
-   * @param value for instance what {@link Settings#load} gave.
-   * @return this.
+   * Replaces all settings, for example with the result of {@link Settings#load}. The main settings
+   * for a client are the channel, the nodes, the threads and the media driver.
    */
   public ClientContext settings(Settings value) {
     settings = value;
     return this;
   }
 
-  /**
-   * Sets one setting.
-   *
-   * @param setting to be set.
-   * @param value its value.
-   * @return this.
-   */
+  /** Sets one setting, and keeps the others. */
   public ClientContext set(Setting setting, Object value) {
     settings = settings.with(setting, value);
     return this;
   }
 
   /**
-   * Uses a media driver that it shares with others of this program.
+   * Shares a media driver with other clients of this process.
    *
-   * @param value null, the default, for one of its own.
-   * @return this.
+   * @param value the driver. With null, the default, the client starts its own driver.
    */
   public ClientContext driver(ClientDriver value) {
     driver = value;
     return this;
   }
 
-  /**
-   * Sets the listener; there is no default.
-   *
-   * @param value takes the answers.
-   * @return this.
-   */
+  /** Sets the listener that receives the answers. Required. */
   public ClientContext listener(AnswerListener value) {
     listener = value;
     return this;
@@ -83,11 +69,10 @@ public final class ClientContext {
 
   /**
    * Gives the session a durable name, so that a later session can learn which operations were
-   * applied. The client is open once the name is, and its client sequences continue those of the
-   * name's earlier sessions.
+   * applied. The client counts as open only once the name is open. Its client sequences continue
+   * from the earlier sessions with this name.
    *
-   * @param value the name; null, the default, for an anonymous session.
-   * @return this.
+   * @param value the name. With null, the default, the session is anonymous.
    */
   public ClientContext sessionName(SessionName value) {
     sessionName = value;
@@ -95,13 +80,13 @@ public final class ClientContext {
   }
 
   /**
-   * States which owner this client is, as the service names it: an account, a FIX session. Outputs
-   * to that owner come beside the answers, and wait while no client states it. One client at a time
-   * can: another one that does takes it over.
+   * Subscribes this client to the outputs for one owner, such as an account or a FIX session. The
+   * client receives these outputs in addition to its answers. While an owner has no subscriber, its
+   * outputs are kept. An owner has at most one subscriber, so a new subscriber replaces the
+   * previous one.
    *
-   * @param value 0 or more.
-   * @param outputs takes what the owner is told.
-   * @return this.
+   * @param value the id that the service uses for the owner, 0 or more.
+   * @param outputs receives the owner's outputs.
    */
   public ClientContext owner(long value, OutputListener outputs) {
     owner = value;
@@ -110,12 +95,13 @@ public final class ClientContext {
   }
 
   /**
-   * Goes on behind the last output that this owner has taken, in another process too.
+   * Resumes the owner's outputs after the last output that was processed, possibly by an earlier
+   * process.
    *
-   * @param number {@link Output#number()} of that one; 0, the default: all there are.
-   * @param epoch {@link Output#epoch()} of that one; 0 if it is not known, then nothing is said if
-   *     the pair has another history since.
-   * @return this.
+   * @param number the {@link Output#number()} of the last processed output. With 0, the default,
+   *     the client receives all available outputs.
+   * @param epoch the {@link Output#epoch()} of that output, or 0 if it is unknown. With 0, the
+   *     client cannot detect that the cluster's history has changed.
    */
   public ClientContext outputsAfter(long number, long epoch) {
     lastNumber = number;
@@ -124,12 +110,11 @@ public final class ClientContext {
   }
 
   /**
-   * Has an observer answer questions ({@link HotpairClient#query}), so that the nodes need not. It
-   * answers once it has all that this client has seen. What it leaves unanswered, because it is
-   * away or far behind, a node answers.
+   * Sends queries ({@link HotpairClient#query}) to an observer, to take load off the nodes. The
+   * observer answers once it has applied every record that this client has seen. If the observer is
+   * down or far behind, a node answers instead.
    *
-   * @param nodeId one of {@code hotpair.observers}.
-   * @return this.
+   * @param nodeId an id in {@code hotpair.observers}.
    */
   public ClientContext askObserver(int nodeId) {
     observerId = nodeId;
@@ -137,11 +122,11 @@ public final class ClientContext {
   }
 
   /**
-   * Sets after how long without a first answer to any operation all that have none are sent again.
-   * Failover does not need it: the nodes remember what they heard.
+   * Sets the resend timeout. If no operation is answered for this long, the client resends all
+   * unanswered operations. A failover does not depend on this timeout, because the nodes keep the
+   * operations that they have received.
    *
-   * @param value nanoseconds, positive.
-   * @return this.
+   * @param value a positive number of nanoseconds. The default is 200 ms.
    */
   public ClientContext sendAgainAfterNs(long value) {
     sendAgainAfterNs = value;
@@ -149,10 +134,8 @@ public final class ClientContext {
   }
 
   /**
-   * Sets what is told of the network's troubles.
-   *
-   * @param value by default messages go to standard error, as does an exception that it throws.
-   * @return this.
+   * Sets the handler for network errors. The default handler prints to standard error. If a handler
+   * throws an exception, that exception is printed to standard error.
    */
   public ClientContext errorHandler(ErrorHandler value) {
     errorHandler = value;
@@ -160,11 +143,11 @@ public final class ClientContext {
   }
 
   /**
-   * Checks it.
+   * Validates this context.
    *
-   * @return this.
    * @throws IllegalStateException if there is no listener.
-   * @throws IllegalArgumentException if an interval is not positive.
+   * @throws IllegalArgumentException if the resend timeout is not positive, or the owner or the
+   *     output position is negative.
    */
   public ClientContext conclude() {
     if (listener == null) {
@@ -186,12 +169,12 @@ public final class ClientContext {
     return this;
   }
 
-  /** The pair that a client or follower looks for; empty: whichever there is. */
+  /** Returns the name of the cluster to connect to, or an empty string to accept any cluster. */
   static String clusterName(Settings settings) {
     return settings.isGiven(Setting.CLUSTER) ? settings.get(Setting.CLUSTER) : "";
   }
 
-  /** Who answers questions in place of the nodes, over this client's network; null for nobody. */
+  /** Returns the observer that receives this client's queries, or null if none is configured. */
   AskedObserver observer(ClientTransport transport, int longestQuestion) {
     return observerId == NO_OBSERVER
         ? null
@@ -199,7 +182,7 @@ public final class ClientContext {
             observerId, transport.toObserver(observerId, longestQuestion), sendAgainAfterNs);
   }
 
-  /** What this client's owner is told, over its network; null if it states none. */
+  /** Returns the subscription to the owner's outputs, or null if no owner is configured. */
   Following following(long sessionId, ClientTransport transport, Deliveries deliveries) {
     if (outputListener == null) {
       return null;

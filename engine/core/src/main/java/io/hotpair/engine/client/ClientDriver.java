@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * One media driver for many clients and followers of a program, which else have one each. It has
- * threads of its own, so they may be polled by different threads, and none waits for another. Any
- * thread.
+ * An Aeron media driver that several clients and subscribers in one process can share. By default,
+ * each client or subscriber starts its own driver.
+ *
+ * <p>The shared driver runs on its own threads. Different threads can therefore poll the clients
+ * without waiting for each other. Thread-safe.
  *
  * <pre>{@code
  * try (ClientDriver driver = ClientDriver.launch(settings, Throwable::printStackTrace)) {
@@ -26,8 +28,8 @@ import org.agrona.ErrorHandler;
  */
 public final class ClientDriver implements AutoCloseable {
   /**
-   * A client has nothing to fsync, so a callback that blocks must not block a shutdown hook for
-   * longer than this.
+   * The maximum wait in {@code close}. A client has nothing to fsync, so there is no reason to let
+   * a blocked callback delay a shutdown hook for longer.
    */
   static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -35,7 +37,10 @@ public final class ClientDriver implements AutoCloseable {
   private final CloseOnce closer = new CloseOnce(() -> remove(this));
   private volatile boolean isClosed;
 
-  /** It ends with the last of them: who polls must never find its buffers unmapped. */
+  /**
+   * The driver stops only when its last user is gone, because a polling thread must never find its
+   * buffers unmapped.
+   */
   private final Set<Object> users = new HashSet<>();
 
   private ClientDriver(MediaDriverLauncher launcher, Object firstUser) {
@@ -44,20 +49,21 @@ public final class ClientDriver implements AutoCloseable {
   }
 
   /**
-   * Starts one, for as many clients and followers as a pair may have.
+   * Starts a driver that can serve as many clients and subscribers as a cluster allows.
    *
-   * @param settings those of driver, key and threads matter here, and hold for all who use it.
-   * @param errorHandler told of the network's troubles, on the driver's threads. An exception that
-   *     it throws goes to standard error.
-   * @return it, running.
-   * @throws TransportException if it cannot be started.
+   * @param settings the driver, key and thread settings, which apply to all users of the driver.
+   * @param errorHandler receives network errors, on the driver's threads. An exception from the
+   *     handler is printed to standard error.
+   * @throws TransportException if the driver cannot be started.
    */
   public static ClientDriver launch(Settings settings, ErrorHandler errorHandler) {
     JvmOptions.requireBuffers();
     return new ClientDriver(Host.of(settings).driver().forManyClients(guarded(errorHandler)), null);
   }
 
-  /** The driver that a client or follower was given, or else one of its own. */
+  /**
+   * Adds a client or subscriber to the given driver, or starts a private driver if none is given.
+   */
   static ClientDriver of(Object user, ClientDriver given, Host host, ErrorHandler errorHandler) {
     if (given == null) {
       return new ClientDriver(host.driver().forClient(guarded(errorHandler)), user);
@@ -66,7 +72,9 @@ public final class ClientDriver implements AutoCloseable {
     return given;
   }
 
-  /** An exception from the handler would end the media driver's thread that called it. */
+  /**
+   * Wraps a handler, because an exception from it would end the media driver thread that called it.
+   */
   static ErrorHandler guarded(ErrorHandler handler) {
     return error -> {
       try {

@@ -5,11 +5,16 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.IdleMode;
 
-/** How the threads that this package starts inside an application idle. */
+/**
+ * Chooses the idle strategy for the client and subscriber threads that run inside an application.
+ */
 final class ClientIdle {
   private ClientIdle() {}
 
-  /** On a large machine "auto" would yield, which costs an idle application a whole core. */
+  /**
+   * Treats "auto" as "wait". On a large machine "auto" would yield, and an idle application would
+   * then use a whole core.
+   */
   static IdleMode mode(Settings settings) {
     boolean isAuto = settings.getEnum(Setting.IDLE, IdlePolicy.class) == IdlePolicy.AUTO;
     return isAuto ? IdleMode.WAIT : IdleMode.of(settings, Setting.IDLE);

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientSession {
   /**
-   * Answers of one turn, of both nodes: enough for what comes while others have the core. A client
-   * with many operations unanswered has one turn in each {@link PollPace} at most.
+   * The maximum number of answers per poll, from both nodes. It must cover the answers that arrive
+   * while this thread is descheduled. A client with many unanswered operations polls at most once
+   * per {@link PollPace} interval.
    */
   private static final int POLL_LIMIT = 1024;
 
@@ -144,7 +145,7 @@ final class ClientSession {
         }
       }
       case OVER -> {
-        // nothing is due any more
+        // no timers run after the end
       }
     }
   }
@@ -164,8 +165,8 @@ final class ClientSession {
       return;
     }
     if (nowNs - openUntilNs >= 0) {
-      // It may have been opened and have timed out without this client, which may have stood still,
-      // having heard of it: a session that is over is never opened again.
+      // The cluster may have opened this session and timed it out unnoticed, for example while this
+      // client was paused. An ended session is never reopened, so use a new id.
       openUntilNs = nowNs + timeoutNs;
       sessionId = driver.newClientId();
     }
@@ -194,7 +195,10 @@ final class ClientSession {
     lose("no answer for " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
   }
 
-  /** What is sent from now on carries the pair's id. Until then all pairs hear it. */
+  /**
+   * Completes discovery. Later messages carry the cluster's id. Earlier messages reach every
+   * cluster on the network.
+   */
   private void conclude() {
     if (finder.isAmbiguous()) {
       leaveAll();
@@ -203,7 +207,7 @@ final class ClientSession {
       transport.carryOperations(terms.maxOperationLength());
       requests.start(sessionId, terms);
       outputs = context.following(sessionId, transport, deliveries);
-      standstill = null; // what was said while nobody served
+      standstill = null; // forget a stall that was reported before the session opened
       if (context.sessionName == null) {
         state = State.OPEN;
       } else {
@@ -237,7 +241,7 @@ final class ClientSession {
       terms = PairTerms.read(told, offset, length);
       openUntilNs = lastAnswerNs + timeoutNs;
     } else if (state != State.OVER && finder.isAmbiguous()) {
-      leaveAll(); // the second one was late
+      leaveAll(); // a second cluster responded late
     } else if (state == State.NAMING) {
       naming.onTerms(PairTerms.read(told, offset, length));
     }

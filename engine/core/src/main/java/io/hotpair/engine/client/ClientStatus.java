@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of an {@link AsyncClient}'s state.
  *
- * @param state whether the client has a session.
+ * @param state the stage of the client's lifecycle.
  * @param pending the number of requests whose futures are not complete.
  * @param silence the time since the last sign of a working primary. An idle client probes the
  *     cluster every second, so up to two seconds are normal.
- * @param problem what keeps requests from completing and what to do about it, or null.
+ * @param problem the problem that keeps requests from completing, with its remedy, or null.
  */
 @NullMarked
 public record ClientStatus(State state, int pending, Duration silence, @Nullable String problem) {
@@ -29,11 +29,7 @@ public record ClientStatus(State state, int pending, Duration silence, @Nullable
     CLOSED
   }
 
-  /**
-   * Whether the client can serve requests.
-   *
-   * @return true if the session is open and there is no problem.
-   */
+  /** Returns whether the session is open and there is no problem. */
   public boolean isHealthy() {
     return state == State.OPEN && problem == null;
   }

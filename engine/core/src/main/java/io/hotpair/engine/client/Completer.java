@@ -11,12 +11,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Completes futures, and so runs the application's continuations, away from the session's thread.
+ * Completes futures on callback threads, so that the application's continuations never run on the
+ * session's thread.
  *
- * <p>Normally one thread does this. A thread is added whenever completions wait while all threads
- * are inside continuations. There is no fixed pool size, because a continuation may wait for a
- * future that is queued behind it. Instead, new requests are refused while too many threads are
- * busy, which bounds the threads and cannot deadlock.
+ * <p>Normally there is one callback thread. Another thread is added whenever completions are
+ * waiting and all threads are inside continuations. The pool has no fixed size, because a
+ * continuation may wait for a future that is queued after it. Instead, new requests are refused
+ * while too many threads are busy. This bounds the number of threads without a risk of deadlock.
  */
 final class Completer {
   static final int MAX_BUSY_THREADS = 256;
@@ -54,7 +55,10 @@ final class Completer {
     this.maxPending = maxPending;
   }
 
-  /** Counts a new request as pending and returns null, or returns why there is no room. */
+  /**
+   * Counts a new request as pending and returns null. If the request must be refused, returns the
+   * reason instead.
+   */
   String admit() {
     if (isSaturated) {
       return saturation();
@@ -97,7 +101,7 @@ final class Completer {
     queue.add(new Completion<>(future, value, failure, false));
   }
 
-  /** Wakes a thread for what was queued. One call for a whole batch saves context switches. */
+  /** Wakes a thread to run the queued completions. One call per batch saves context switches. */
   synchronized void flush() {
     if (!queue.isEmpty()) {
       if (workers.isEmpty()) {
@@ -107,7 +111,7 @@ final class Completer {
     }
   }
 
-  /** Finds another thread if a completion has been waiting since the previous call. */
+  /** Wakes or adds a thread if a completion has been waiting since the previous call. */
   synchronized void relieve() {
     int busy = busyWorkers();
     isSaturated = busy >= MAX_BUSY_THREADS;
@@ -135,7 +139,7 @@ final class Completer {
       DaemonThreads.start("hotpair-client-callback", worker);
       workers.add(worker);
     } catch (OutOfMemoryError e) {
-      isSaturated = true; // the system has no thread to give; relieve() tries again
+      isSaturated = true; // no thread could be created; relieve() tries again
     }
   }
 

@@ -2,7 +2,10 @@ package io.hotpair.engine.client;
 
 import org.agrona.DirectBuffer;
 
-/** One session as an {@link AsyncSession} uses it. Tests replace the network behind it. */
+/**
+ * The interface through which an {@link AsyncSession} uses one session. Tests substitute a fake for
+ * the network.
+ */
 interface Connection extends AutoCloseable {
   /** See {@link HotpairClient#poll}. */
   int poll();
@@ -15,7 +18,7 @@ interface Connection extends AutoCloseable {
   /** See {@link HotpairClient#query}. */
   long query(DirectBuffer query, boolean isLinearizable);
 
-  /** The cluster's limits, once the session is open. */
+  /** Returns the cluster's limits, which are known once the session is open. */
   PairTerms terms();
 
   /** See {@link HotpairClient#silenceNs}. */
@@ -27,7 +30,10 @@ interface Connection extends AutoCloseable {
   /** Waits for a datagram or for {@link #wake}, for about a millisecond at most. */
   void idle(int workCount);
 
-  /** Ends the given thread's wait in {@link #idle}. Any thread, also after {@link #close}. */
+  /**
+   * Ends the given thread's wait in {@link #idle}. Any thread may call this method, even after
+   * {@link #close}.
+   */
   void wake(Thread idler);
 
   @Override

@@ -22,7 +22,10 @@ final class Deadlines {
     }
   }
 
-  /** If this returns true, every request must be passed to {@link #isDue}. */
+  /**
+   * Starts a scan if a deadline has passed. If this returns true, the caller must pass every
+   * request to {@link #isDue}.
+   */
   boolean beginScan(long nowNs) {
     if (nowNs - earliestNs < 0) {
       return false;
@@ -32,7 +35,10 @@ final class Deadlines {
     return true;
   }
 
-  /** Whether the request has expired. If it has not, it counts for the next scan. */
+  /**
+   * Returns whether the request has expired. If it has not, its deadline is tracked for the next
+   * scan.
+   */
   boolean isDue(Request request) {
     if (request.isExpired(scanNs)) {
       return true;

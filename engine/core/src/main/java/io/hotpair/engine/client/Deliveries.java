@@ -10,12 +10,14 @@ import org.agrona.LangUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Keeps the listener call that threw, and all calls after it, until a later poll repeats them.
+ * Queues a listener call that threw an exception, and all later calls, until the next poll repeats
+ * them.
  *
- * <p>Aeron catches what a fragment handler throws and continues with the next fragment, so the
- * exception is kept here and thrown when the poll ends. The network is not polled while calls wait,
- * which limits them to what one poll received. Allocates only after a listener has thrown. One
- * thread.
+ * <p>Aeron catches a fragment handler's exception and continues with the next fragment. This class
+ * therefore keeps the exception, and throws it when the poll ends. The network is not polled while
+ * calls are queued, so the queue holds at most what one poll received.
+ *
+ * <p>Allocates only after a listener has thrown. Not thread-safe.
  */
 final class Deliveries {
   private final Deque<Call> waiting = new ArrayDeque<>();
@@ -46,7 +48,7 @@ final class Deliveries {
     return new UnsafeBuffer(bytes);
   }
 
-  /** Whether a listener may be called now, without overtaking an earlier call. */
+  /** Returns whether a listener may be called now, without overtaking an earlier call. */
   boolean isClear() {
     return failure == null && waiting.isEmpty() && !isClosed.getAsBoolean();
   }
@@ -56,7 +58,7 @@ final class Deliveries {
     failure = thrown;
   }
 
-  /** Makes an infrequent call now if possible, and otherwise keeps it. */
+  /** Makes an infrequent call now if possible, and otherwise queues it. */
   void deliver(Kind kind, Runnable invocation) {
     if (isClear()) {
       try {
@@ -79,7 +81,7 @@ final class Deliveries {
     counts.merge(Kind.OUTPUT, 1, Integer::sum);
   }
 
-  /** Repeats the kept calls in order, until one throws. Returns how many succeeded. */
+  /** Repeats the queued calls in order, until a call throws. Returns how many calls succeeded. */
   int redeliver(int limit) {
     int count = 0;
     while (count < limit && failure == null && !waiting.isEmpty() && !isClosed.getAsBoolean()) {
@@ -97,7 +99,7 @@ final class Deliveries {
     return count;
   }
 
-  /** Throws what a listener threw since the last call of this method, unchanged. */
+  /** Rethrows the exception, if any, that a listener threw since the last call of this method. */
   void throwFailure() {
     Throwable thrown = failure;
     if (thrown != null) {
@@ -106,12 +108,12 @@ final class Deliveries {
     }
   }
 
-  /** How many calls of a kind are kept. */
+  /** Returns the number of queued calls of a kind. */
   int count(Kind kind) {
     return counts.getOrDefault(kind, 0);
   }
 
-  /** The oldest output that the listener has not accepted, or null. */
+  /** Returns the oldest output that the listener has not accepted, or null. */
   KeptOutput firstOutput() {
     if (count(Kind.OUTPUT) > 0) {
       for (Call call : waiting) {
@@ -123,7 +125,7 @@ final class Deliveries {
     return null;
   }
 
-  /** Discards all kept calls. */
+  /** Discards all queued calls. */
   void clear() {
     waiting.clear();
     counts.clear();

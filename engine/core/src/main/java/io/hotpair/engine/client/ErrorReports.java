@@ -4,9 +4,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.ErrorHandler;
 
-/** Calls the application's error handler on a callback thread, where it may block. Any thread. */
+/** Calls the application's error handler on a callback thread, where it may block. Thread-safe. */
 final class ErrorReports implements ErrorHandler {
-  /** Beyond this, the handler is stuck, and errors go to standard error instead. */
+  /**
+   * With more pending reports than this, the handler is considered stuck, and errors go to standard
+   * error instead.
+   */
   private static final int MAX_OUTSTANDING = 64;
 
   private final ErrorHandler handler;

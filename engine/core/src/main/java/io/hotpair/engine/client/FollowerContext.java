@@ -7,7 +7,10 @@ import io.hotpair.engine.internal.output.OutputMerge;
 import java.nio.file.Path;
 import org.agrona.ErrorHandler;
 
-/** What a {@link StreamFollower} follows, and from where on. Filled by one thread. */
+/**
+ * The options of a {@link StreamFollower}, including the stream to subscribe to and the starting
+ * position. Not thread-safe.
+ */
 public final class FollowerContext {
   Settings settings = Settings.defaults();
   ClientDriver driver;
@@ -22,42 +25,33 @@ public final class FollowerContext {
       error -> System.err.println("hotpair subscriber: " + error.getMessage());
 
   /**
-   * Creates one with the default settings, overridden by system properties.
+   * Creates a context with the default settings, overridden by system properties.
    *
-   * @throws IllegalStateException if the JVM lacks options that a client needs.
+   * @throws IllegalStateException if the JVM lacks options that a subscriber needs.
    */
   public FollowerContext() {
     JvmOptions.requireBuffers();
   }
 
   /**
-   * Sets all settings: those of channel, nodes, threads and driver matter here.
-   *
-   * @param value for instance what {@link Settings#load} gave.
-   * @return this.
+   * Replaces all settings, for example with the result of {@link Settings#load}. The main settings
+   * for a subscriber are the channel, the nodes, the threads and the media driver.
    */
   public FollowerContext settings(Settings value) {
     settings = value;
     return this;
   }
 
-  /**
-   * Sets one setting.
-   *
-   * @param setting to be set.
-   * @param value its value.
-   * @return this.
-   */
+  /** Sets one setting, and keeps the others. */
   public FollowerContext set(Setting setting, Object value) {
     settings = settings.with(setting, value);
     return this;
   }
 
   /**
-   * Follows a public stream.
+   * Subscribes to a public stream. Set either this or {@link #owner}.
    *
-   * @param name that the service gave it.
-   * @return this.
+   * @param name the stream's name, as the service declared it.
    */
   public FollowerContext streamName(String name) {
     stream = name;
@@ -65,10 +59,10 @@ public final class FollowerContext {
   }
 
   /**
-   * Follows what an owner is told, in place of a client that states it.
+   * Subscribes to the outputs for one owner. This subscriber replaces any other client or
+   * subscriber of that owner.
    *
-   * @param value 0 or more.
-   * @return this.
+   * @param value the owner's id, 0 or more.
    */
   public FollowerContext owner(long value) {
     owner = value;
@@ -76,47 +70,41 @@ public final class FollowerContext {
   }
 
   /**
-   * Uses a media driver that it shares with others of this program.
+   * Shares a media driver with other clients of this process.
    *
-   * @param value null, the default, for one of its own.
-   * @return this.
+   * @param value the driver. With null, the default, the subscriber starts its own driver.
    */
   public FollowerContext driver(ClientDriver value) {
     driver = value;
     return this;
   }
 
-  /**
-   * Sets the listener; there is no default.
-   *
-   * @param value takes the outputs.
-   * @return this.
-   */
+  /** Sets the listener that receives the outputs. Required. */
   public FollowerContext listener(OutputListener value) {
     listener = value;
     return this;
   }
 
   /**
-   * Goes on behind an output that was taken.
+   * Resumes the stream after the last processed output.
    *
-   * @param number {@link Output#number()} of that one; 0, the default: all there are.
-   * @param epoch {@link Output#epoch()} of that one; 0 if it is not known, then nothing is said if
-   *     the pair has another history since.
-   * @return this.
+   * @param number the {@link Output#number()} of the last processed output. With 0, the default,
+   *     the subscriber receives all available outputs.
+   * @param epoch the {@link Output#epoch()} of that output, or 0 if it is unknown. With 0, the
+   *     subscriber cannot detect that the cluster's history has changed.
    */
   public FollowerContext after(long number, long epoch) {
     return after(number, epoch, 0);
   }
 
   /**
-   * Like {@link #after(long, long)}, and also stops the subscriber if the cluster was created anew
-   * in the meantime. Epochs do not show that, because a new cluster counts them from 1 again.
+   * Resumes the stream like {@link #after(long, long)}, but stops the subscriber if the cluster has
+   * been recreated in the meantime. The epoch alone cannot reveal this, because a new cluster
+   * counts its epochs from 1 again.
    *
-   * @param number {@link Output#number()} of the last processed output.
-   * @param epoch its {@link Output#epoch()}.
-   * @param clusterId {@link StreamFollower#clusterId()} at that time; 0 skips the check.
-   * @return this.
+   * @param number the {@link Output#number()} of the last processed output.
+   * @param epoch the {@link Output#epoch()} of that output.
+   * @param clusterId the {@link StreamFollower#clusterId()} at that time, or 0 to skip the check.
    */
   public FollowerContext after(long number, long epoch, long clusterId) {
     lastNumber = number;
@@ -125,23 +113,20 @@ public final class FollowerContext {
     return this;
   }
 
-  /**
-   * Leaves out all that was said so far, as {@link #after} would with the last number that there
-   * is.
-   *
-   * @return this.
-   */
+  /** Skips all existing outputs, so that the subscriber receives only new outputs. */
   public FollowerContext fromNow() {
     return after(OutputMerge.NOW, 0);
   }
 
   /**
-   * Keeps the position in a file, after each poll that brought something, and goes on from what is
-   * there. After a crash the last outputs come again, with {@link Output#possibleRepeat()}; who
-   * stores the position together with the effect, and gives it with {@link #after}, has none twice.
+   * Stores the position in a file after each poll that delivered outputs, and resumes from that
+   * file at startup.
    *
-   * @param value made when it is missing.
-   * @return this.
+   * <p>After a crash, the last outputs may be delivered again, marked with {@link
+   * Output#possibleRepeat()}. To avoid duplicates, store the position atomically with the outputs'
+   * effects, and pass it to {@link #after} instead.
+   *
+   * @param value the file, which is created if it is missing.
    */
   public FollowerContext positionFile(Path value) {
     positionFile = value;
@@ -149,10 +134,8 @@ public final class FollowerContext {
   }
 
   /**
-   * Sets what is told of the network's troubles.
-   *
-   * @param value by default messages go to standard error, as does an exception that it throws.
-   * @return this.
+   * Sets the handler for network errors. The default handler prints to standard error. If a handler
+   * throws an exception, that exception is printed to standard error.
    */
   public FollowerContext errorHandler(ErrorHandler value) {
     errorHandler = value;
@@ -160,10 +143,10 @@ public final class FollowerContext {
   }
 
   /**
-   * Checks it.
+   * Validates this context.
    *
-   * @return this.
-   * @throws IllegalStateException if there is no listener, or nothing to follow.
+   * @throws IllegalStateException if there is no listener, or if both or neither of a stream and an
+   *     owner are set.
    * @throws IllegalArgumentException if a number is out of range.
    */
   public FollowerContext conclude() {

@@ -13,23 +13,26 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of a pair: one session. Operations get numbers 1, 2, 3, ...; each is applied once, in
- * this order, through any failover, and answered once. The client sends to all nodes, takes the
- * first answer, and sends again what is unanswered once no answer has come for a while.
+ * A polling client with one session. The client numbers its operations 1, 2, 3 and so on. Each
+ * operation is applied once, in this order, and answered once, even across a failover.
  *
- * <p>One thread calls everything, and calls {@link #poll} all the time: the client has no thread of
- * its own. Only {@link #close} may be called from any thread.
+ * <p>The client sends every operation to all nodes, and uses the first answer. If no answer arrives
+ * for a while, it resends the unanswered operations.
+ *
+ * <p>The client has no thread of its own. Call all methods from one thread, and call {@link #poll}
+ * continuously. Only {@link #close} may be called from any thread.
  */
 public final class HotpairClient implements AutoCloseable {
   /**
-   * {@link #offer}: no room now, or as many operations unanswered as the window allows; poll first.
+   * Returned by {@link #offer} when the send buffer or the session window is full. Poll, and then
+   * try again.
    */
   public static final long BACK_PRESSURED = -1;
 
-  /** {@link #offer}: the session is not open yet; poll first. */
+  /** Returned by {@link #offer} when the session is not open yet. Poll, and then try again. */
   public static final long NOT_OPEN = -2;
 
-  /** {@link #offer}: the session is over. */
+  /** Returned by {@link #offer} when the session has ended. */
   public static final long CLOSED = -3;
 
   private static final String WHAT_TO_CHECK =
@@ -60,10 +63,9 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Begins to open a session. It is open once {@link #isOpen} says so.
+   * Validates the context and starts opening a session, without waiting for the cluster. Call
+   * {@link #awaitOpen}, or poll until {@link #isOpen} returns true.
    *
-   * @param context settings and listener; concluded here.
-   * @return the client.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
    */
   public static HotpairClient connect(ClientContext context) {
@@ -74,8 +76,9 @@ public final class HotpairClient implements AutoCloseable {
   /**
    * Polls until the session is open.
    *
-   * @param timeoutMs for how long, in ms.
-   * @throws IllegalStateException if it is not open by then, with what to check.
+   * @param timeoutMs the maximum wait in milliseconds.
+   * @throws IllegalStateException if the session does not open in time, or ends before it opens.
+   *     The message gives the cause or says what to check.
    */
   public void awaitOpen(long timeoutMs) {
     long deadlineNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
@@ -96,14 +99,14 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Offers an operation.
+   * Tries to send an operation, without blocking.
    *
-   * @param buffer that holds it; the bytes are copied.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return its client sequence, or {@link #BACK_PRESSURED}, {@link #NOT_OPEN} or {@link #CLOSED};
-   *     then nothing has happened.
-   * @throws IllegalArgumentException if it is longer than the pair's {@code
+   * @param buffer the buffer that contains the operation. The bytes are copied.
+   * @param offset the index at which the operation starts.
+   * @param length the length of the operation in bytes.
+   * @return the operation's client sequence, which is positive. If the operation was not sent, the
+   *     result is {@link #BACK_PRESSURED}, {@link #NOT_OPEN} or {@link #CLOSED}.
+   * @throws IllegalArgumentException if the length exceeds the cluster's {@code
    *     hotpair.operation.max.length}.
    */
   public long offer(DirectBuffer buffer, int offset, int length) {
@@ -118,32 +121,32 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Asks the service something that changes nothing ({@link
-   * io.hotpair.engine.service.ReplicatedService#onQuery}). It is answered by one node, from a state
-   * that has at least every operation whose answer this client has seen, and is no older than that
-   * of its last question. Other clients may have seen more: see {@link #queryLinearizable}.
+   * Tries to send a read-only query, which one node answers with {@link
+   * io.hotpair.engine.service.ReplicatedService#onQuery}.
    *
-   * @param buffer that holds it; the bytes are copied.
-   * @param offset where it begins.
-   * @param length in bytes, nine less than an operation may have.
-   * @return its number, with which the answer comes; or {@link #BACK_PRESSURED}, {@link #NOT_OPEN}
-   *     or {@link #CLOSED}.
-   * @throws IllegalArgumentException if it is too long.
+   * <p>The answer reflects every operation whose answer this client has received. It is never based
+   * on an older state than the answer to this client's previous query. It may miss operations that
+   * were already acknowledged to other clients. To include those, use {@link #queryLinearizable}.
+   *
+   * @param buffer the buffer that contains the query. The bytes are copied.
+   * @param offset the index at which the query starts.
+   * @param length the length of the query in bytes, at most {@code hotpair.operation.max.length}
+   *     minus 9.
+   * @return a positive number that identifies the query in {@link AnswerListener#onQueryAnswer}. If
+   *     the query was not accepted, the result is {@link #BACK_PRESSURED}, {@link #NOT_OPEN} or
+   *     {@link #CLOSED}.
+   * @throws IllegalArgumentException if the query is too long.
    */
   public long query(DirectBuffer buffer, int offset, int length) {
     return query(buffer, offset, length, false);
   }
 
   /**
-   * Asks the same, and gets an answer from a state that has every operation that any client has
-   * seen answered by now. For that the question is sequenced and journaled like an operation, and
-   * costs as much.
+   * Tries to send a query whose answer reflects every operation that has been acknowledged to any
+   * client. The query is sequenced and journaled like an operation, and costs as much as an
+   * operation. The parameters and the result are the same as for {@link #query}.
    *
-   * @param buffer that holds it; the bytes are copied.
-   * @param offset where it begins.
-   * @param length in bytes, nine less than an operation may have.
-   * @return as {@link #query}.
-   * @throws IllegalArgumentException if it is too long.
+   * @throws IllegalArgumentException if the query is too long.
    */
   public long queryLinearizable(DirectBuffer buffer, int offset, int length) {
     return query(buffer, offset, length, true);
@@ -160,24 +163,22 @@ public final class HotpairClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Questions that have no answer yet.
-   *
-   * @return count.
-   */
+  /** Returns the number of unanswered queries. */
   public int openQueries() {
     return session.requests().queriesInFlight() + deliveries.count(Deliveries.Kind.QUERY_ANSWER);
   }
 
   /**
-   * Does what is due: takes answers and hands them to the listener, sends again, keeps the session
-   * alive. While 256 operations and more are unanswered it does so every 100 microseconds at most,
-   * so that they share datagrams.
+   * Delivers received answers to the listener, resends overdue requests, and keeps the session
+   * alive. While 256 or more operations are unanswered, this work is done at most every 100
+   * microseconds, so that operations share datagrams.
    *
-   * <p>If a listener throws, this method throws the same exception. The client stays usable, and
-   * the next poll repeats that call. The session stays open as long as polling continues.
+   * <p>If a listener throws an exception, this method throws the same exception. The client stays
+   * usable, and the next poll repeats the listener call. The session stays open as long as polling
+   * continues.
    *
-   * @return how much was done; 0 if the caller may idle, and after {@link #close}.
+   * @return the amount of work done. The result is 0 if the caller may idle, and after {@link
+   *     #close}.
    */
   public int poll() {
     if (!pace.isDue(session.requests().operationsInFlight(), clock.nanoTime()) || !guard.enter()) {
@@ -193,32 +194,34 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Whether operations can be offered.
-   *
-   * @return true from 50 ms after the first node has said so, if all that answered are of one pair,
-   *     until the session is over.
+   * Returns whether the session is open, so that operations can be offered. The session opens 50 ms
+   * after the first node confirms it, provided that all responding nodes belong to the same
+   * cluster.
    */
   public boolean isOpen() {
     return session.isOpen() && !guard.isShut();
   }
 
   /**
-   * Why the pair takes nothing from clients now: a disk is nearly full, it waits for a node, or it
-   * has another name or key than this client. Operations wait meanwhile, and the session stays; one
-   * that is not open yet opens as soon as it can.
+   * Returns the reason why the cluster is not accepting this client's operations. For example, a
+   * disk is nearly full, the cluster is waiting for a node, or the client has the wrong cluster
+   * name or key.
    *
-   * @return one sentence with the way out; null if nothing is known that hinders it.
+   * <p>During such a stall, operations wait and the session stays open. A session that is not open
+   * yet opens as soon as possible.
+   *
+   * @return the cause and the remedy, or null if no stall is known.
    */
   public String standstill() {
     return session.standstill();
   }
 
   /**
-   * The time since the last sign of a working primary. A client without operations in flight probes
-   * the cluster every second, so up to two seconds are normal. After five seconds, {@link
-   * #standstill} reports {@code NO_PRIMARY}.
+   * Returns the time since the last sign of a working primary. A client without operations in
+   * flight probes the cluster every second, so up to two seconds are normal. After five seconds,
+   * {@link #standstill} reports {@code NO_PRIMARY}.
    *
-   * @return nanoseconds. A pause between two polls counts for one second at most.
+   * @return the time in nanoseconds. A pause between two polls counts as at most one second.
    */
   public long silenceNs() {
     return session.silenceNs();
@@ -233,44 +236,36 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Operations that have no answer yet.
-   *
-   * @return count; some within it may be answered, if answers came out of order.
+   * Returns the number of operations whose answers the listener has not received yet. This includes
+   * answers that arrived out of order and are waiting for an earlier answer.
    */
   public long unanswered() {
     return session.requests().operationsInFlight() + deliveries.count(Deliveries.Kind.ANSWER);
   }
 
   /**
-   * Answers that came after another node's to the same operation. There are few: a node answers
-   * after another one only what this client has not confirmed in time.
-   *
-   * @return count.
+   * Returns the number of duplicate answers that this client has received and discarded. The number
+   * is normally small, because a second node answers only if the client has not acknowledged the
+   * first answer in time.
    */
   public long secondAnswers() {
     return session.requests().secondAnswers();
   }
 
-  /**
-   * Operations that were sent again.
-   *
-   * @return count.
-   */
+  /** Returns how many times this client has resent an operation. */
   public long sentAgain() {
     return session.requests().sentAgain();
   }
 
   /**
-   * Id of the session.
-   *
-   * @return a positive number; it does not change once the session is open.
+   * Returns the session's id, which is positive. The id does not change once the session is open.
    */
   public long sessionId() {
     return session.id();
   }
 
   /**
-   * Returns the session's name and what was applied under it before this session.
+   * Returns the session's name, and which operations earlier sessions applied under that name.
    *
    * @return null for an anonymous session, and until the name is open.
    */
@@ -280,10 +275,11 @@ public final class HotpairClient implements AutoCloseable {
 
   /**
    * Asks the cluster to forget the session's name and its cached answers, which ends the session.
-   * Keep polling until {@link AnswerListener#onNameReleased} is called. {@link #close} alone keeps
-   * the name.
+   * Keep polling until {@link AnswerListener#onNameReleased} is called. If you only call {@link
+   * #close}, the cluster keeps the name.
    *
-   * @return false if nothing was done, because the session is not open or awaits an answer.
+   * @return false if no request was made, because the session is not open or has unanswered
+   *     requests.
    * @throws IllegalStateException if the session is anonymous.
    */
   public boolean releaseName() {
@@ -298,9 +294,11 @@ public final class HotpairClient implements AutoCloseable {
   }
 
   /**
-   * Ends the session, if the nodes can be reached, and closes the network. Any thread may call it,
-   * more than once. It waits up to 10 seconds for a poll on another thread. Called from a listener,
-   * it returns at once, and the client closes when that poll returns.
+   * Ends the session, if the nodes can be reached, and releases the network resources.
+   *
+   * <p>Any thread may call this method, more than once. It waits up to 10 seconds for a poll on
+   * another thread. If a listener calls it, it returns at once, and the client closes when the
+   * current poll returns.
    */
   @Override
   public void close() {

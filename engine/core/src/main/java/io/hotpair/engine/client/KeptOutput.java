@@ -13,7 +13,10 @@ record KeptOutput(
     DirectBuffer buffer)
     implements Output {
 
-  /** An output that the listener has already seen is marked as a possible repeat. */
+  /**
+   * Copies an output. If the listener has already seen the output, the copy is marked as a possible
+   * repeat.
+   */
   static KeptOutput of(Output output, long previousEpoch, boolean wasSeen) {
     return new KeptOutput(
         output.number(),

@@ -5,12 +5,15 @@ import io.hotpair.engine.internal.output.OutputRecord;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
-/** Hands what a stream says to a listener, which sees an {@link Output}. One thread. */
+/**
+ * Passes a stream's records to an {@link OutputListener}, and serves as the {@link Output}
+ * flyweight. Not thread-safe.
+ */
 final class ListenerTaker implements OutputMerge.Taker, Output {
   private final OutputListener listener;
   private final Deliveries deliveries;
 
-  /** The last output that there was when this began to follow. */
+  /** Supplies the number of the last output that existed when the subscription started. */
   private LongSupplier existing = () -> 0;
 
   private OutputRecord record;
@@ -39,7 +42,9 @@ final class ListenerTaker implements OutputMerge.Taker, Output {
     deliveries.keep(KeptOutput.of(this, output.previousEpoch(), isOffered), listener);
   }
 
-  /** The merge needs the listener's decision at once, so this call cannot be kept for later. */
+  /**
+   * The merge needs the listener's decision at once, so this call cannot be queued for redelivery.
+   */
   @Override
   public OutputMerge.Gone decideOnGone(long from, long to) {
     if (deliveries.isClear()) {

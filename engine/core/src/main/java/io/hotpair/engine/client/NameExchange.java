@@ -10,9 +10,15 @@ import io.hotpair.transport.IngressPublisher;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/** Sends a remote session's requests about its name, and repeats them. The polling thread only. */
+/**
+ * Sends and resends a remote session's requests to open or release its name. Use it only on the
+ * polling thread.
+ */
 final class NameExchange {
-  /** Each repetition becomes a record, so this is longer than a failover usually takes. */
+  /**
+   * The resend interval. Every resent request becomes a journal record, so the interval is longer
+   * than a typical failover.
+   */
   private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final NameClaim claim;
@@ -20,14 +26,17 @@ final class NameExchange {
   private final IngressPublisher ingress;
   private final Runnable askForTerms;
 
-  /** A request also keeps the session alive. */
+  /** The actual resend interval, which is short enough for the requests to act as keep-alives. */
   private final long intervalNs;
 
   private boolean areNamesSupported;
   private boolean isDue = true;
   private long sentNs;
 
-  /** {@code askForTerms} makes the nodes send the terms again, for {@link #onTerms}. */
+  /**
+   * {@code askForTerms} makes the nodes resend the cluster configuration, which arrives in {@link
+   * #onTerms}.
+   */
   NameExchange(
       SessionName name,
       long sessionId,
@@ -72,7 +81,7 @@ final class NameExchange {
     isDue = claim.release();
   }
 
-  /** Why the name cannot be opened yet, or null. */
+  /** Returns the reason why the name cannot be opened yet, or null. */
   String obstacle() {
     return areNamesSupported
         ? null

@@ -3,7 +3,10 @@ package io.hotpair.engine.client;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The request had no effect on any node and never will have. It is safe to repeat it. */
+/**
+ * Signals that a request had no effect on any node, and never will. It is safe to retry the
+ * request.
+ */
 @NullMarked
 public final class NotAppliedException extends RequestException {
   private static final long serialVersionUID = 1;
@@ -16,7 +19,7 @@ public final class NotAppliedException extends RequestException {
     QUEUE_FULL,
     /** The request exceeds the cluster's {@code hotpair.operation.max.length}. */
     TOO_LONG,
-    /** The {@link SequenceRecorder} threw the exception that is this one's cause. */
+    /** The {@link SequenceRecorder} threw an exception, which is available as the cause. */
     NOT_RECORDED,
     /** {@link AsyncClient#outcome} found that the operation never reached the cluster. */
     NOT_SENT,
@@ -39,11 +42,7 @@ public final class NotAppliedException extends RequestException {
     this.reason = reason;
   }
 
-  /**
-   * Why the request was not applied.
-   *
-   * @return the reason.
-   */
+  /** Returns the reason why the request was not applied. */
   public Reason reason() {
     return reason;
   }

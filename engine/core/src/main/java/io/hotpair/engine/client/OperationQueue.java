@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An {@link AsyncClient}'s operations, from submission to their outcome. The queue that an
- * operation is in decides what its caller may be told (C1): only those in {@link #sent} can have
- * been applied. Session thread.
+ * Tracks an {@link AsyncClient}'s operations from submission to outcome. Only operations in {@link
+ * #sent} can have been applied, so an operation's queue determines which outcome may be reported to
+ * the caller (C1). Use this class only on the session's thread.
  */
 final class OperationQueue {
-  /** In place of the last applied client sequence, if that is not known. */
+  /** Stands for a last applied client sequence that is not known. */
   static final long UNKNOWN = -1;
 
   /**
@@ -45,7 +45,7 @@ final class OperationQueue {
   /** Null unless a recorder is running, or its result has not been taken yet. */
   private Recording recording;
 
-  /** The result is what the recorder threw, or null. */
+  /** A call of a recorder. The result is the exception that the recorder threw, or null. */
   private record Recording(
       Request operation, long clientSequence, CompletableFuture<Throwable> result) {}
 
@@ -67,7 +67,7 @@ final class OperationQueue {
     return !sent.isEmpty();
   }
 
-  /** Whether an operation has this client sequence, or is about to be sent with it. */
+  /** Returns whether an operation has this client sequence, or is about to be sent with it. */
   boolean isAssigned(long clientSequence) {
     Request first = waiting.peekFirst();
     boolean isNextTaken = recording != null || (first != null && first.clientSequence == next);
@@ -159,7 +159,10 @@ final class OperationQueue {
     recording = null;
   }
 
-  /** Responses arrive in order. Those of an earlier process have no operation here. */
+  /**
+   * Handles a response. Responses arrive in order. A response to an earlier process's operation
+   * matches nothing and is ignored.
+   */
   void onResponse(Response response) {
     if (isOldest(response.clientSequence())) {
       sent.removeFirst().succeed(completer, response);
@@ -176,15 +179,18 @@ final class OperationQueue {
     return !sent.isEmpty() && sent.getFirst().clientSequence == clientSequence;
   }
 
-  /** Nothing will ever tell what became of an anonymous session's operations. */
+  /**
+   * Fails all operations in flight as unknown, because an anonymous session cannot recover their
+   * outcomes.
+   */
   void onAnonymousSessionLost(String detail) {
     settleSent(UNKNOWN, Reason.CLOSED, detail);
     next = 1;
   }
 
   /**
-   * A named session is open. Operations after {@code lastApplied} were not applied. Those before
-   * {@code firstResponse} were, but their responses will not arrive.
+   * Handles the opening of a named session. Operations after {@code lastApplied} were not applied.
+   * Operations before {@code firstResponse} were applied, but their responses will not arrive.
    */
   void onNameOpened(long newGeneration, long lastApplied, long firstResponse) {
     generation = newGeneration;
@@ -194,7 +200,8 @@ final class OperationQueue {
     while (!sent.isEmpty() && sent.getFirst().clientSequence < firstResponse) {
       onResponseGone(sent.getFirst().clientSequence, "the nodes no longer cache it");
     }
-    // An operation whose number nobody has stored can wait again, and is not sent if it is late.
+    // An operation without a recorded number goes back to the waiting queue, where it can still
+    // time out unsent.
     while (!toResend.isEmpty() && toResend.getLast().recorder == null) {
       waiting.addFirst(toResend.removeLast());
     }
@@ -214,7 +221,10 @@ final class OperationQueue {
     toResend.stream().filter(deadlines::isDue).forEach(late -> late.timeOutInFlight(completer));
   }
 
-  /** Settles everything, because the client stops. The client sequence may be {@link #UNKNOWN}. */
+  /**
+   * Settles all operations, because the client is stopping. {@code lastApplied} may be {@link
+   * #UNKNOWN}.
+   */
   void failAll(long lastApplied, Reason reason, String detail) {
     settleSent(lastApplied, reason, detail);
     toResend.addAll(waiting);

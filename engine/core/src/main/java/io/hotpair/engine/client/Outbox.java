@@ -5,11 +5,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * What a client has sent and has no answer to. Sends operations in their order, and in their order
- * again when {@link SendAgainPolicy} says so; hands the first answer to each over, in their order.
- * Bounded by the session's window: the nodes keep as many answers, so the oldest operation here
- * always finds its answer there. It knows no network and no clock. One thread; allocates only while
- * its entries grow.
+ * Holds a client's unanswered operations. The outbox sends operations in order, and resends them in
+ * order when the {@link SendAgainPolicy} requires it. It delivers the first answer to each
+ * operation, also in order.
+ *
+ * <p>The session window bounds the outbox. The nodes cache the same number of answers, so they
+ * always have the answer to the oldest operation here.
+ *
+ * <p>This class uses neither the network nor a clock, and allocates only while its entries grow.
+ * Not thread-safe.
  */
 final class Outbox {
   private static final int SEND_AGAIN_LIMIT = 256;
@@ -21,12 +25,15 @@ final class Outbox {
   private final AnswerListener listener;
   private long sentAgain;
 
-  /** Client sequence of the oldest operation without an answer; the next one if there is none. */
+  /**
+   * The client sequence of the oldest unanswered operation. It equals {@link #next} if all are
+   * answered.
+   */
   private long oldest = 1;
 
   private long next = 1;
 
-  /** An operation, and its answer where that came before an older one's. Used again and again. */
+  /** A reusable slot for an operation. It also holds the answer, if that arrives out of order. */
   private static final class Entry {
     private final ExpandableArrayBuffer operation = new ExpandableArrayBuffer(0);
     private int length;
@@ -39,7 +46,7 @@ final class Outbox {
     private boolean isRefused;
   }
 
-  /** What is sent may be ahead of the oldest operation without an answer by {@code reach} bytes. */
+  /** {@code reach} limits how many bytes may be sent after the oldest unanswered operation. */
   Outbox(int window, long reach, long sendAgainAfterNs, Sender sender, AnswerListener listener) {
     entries = new Entry[window];
     policy = new SendAgainPolicy(sendAgainAfterNs);
@@ -49,7 +56,8 @@ final class Outbox {
   }
 
   /**
-   * Made when first needed: all at once are 0.7 MB, also for each of a crowd that offers little.
+   * Returns a slot, creating it on first use. A full window takes 0.7 MB, which is wasteful for
+   * many clients that send little.
    */
   private Entry entry(long clientSequence) {
     int index = (int) clientSequence & (entries.length - 1);
@@ -60,9 +68,9 @@ final class Outbox {
   }
 
   /**
-   * Continues the numbers of a name's earlier sessions; this outbox must be new. The operations
-   * from {@code first} to {@code lastApplied} count as unanswered and are offered again without
-   * their bytes, to which the nodes respond with the cached answers.
+   * Continues the numbering of a name's earlier sessions. This outbox must be new. The operations
+   * from {@code first} to {@code lastApplied} count as unanswered, and are resent without a
+   * payload. The nodes respond with the cached answers.
    */
   void continueAfter(long first, long lastApplied, long nowNs) {
     oldest = first;
@@ -73,7 +81,10 @@ final class Outbox {
     policy.begin(oldest, next, nowNs);
   }
 
-  /** Sends the next operation: its client sequence, or {@link HotpairClient#BACK_PRESSURED}. */
+  /**
+   * Sends the next operation, and returns its client sequence or {@link
+   * HotpairClient#BACK_PRESSURED}.
+   */
   long offer(DirectBuffer buffer, int offset, int length, long nowNs) {
     long position = sender.position();
     long ahead = isEmpty() ? 0 : position - entry(oldest).position;
@@ -92,7 +103,7 @@ final class Outbox {
     return next++;
   }
 
-  /** Sends again what is due, as much as there is room for. */
+  /** Resends overdue operations, as far as the send buffer has space. */
   void onTime(long nowNs) {
     policy.onTime(oldest, next, nowNs);
     long from = policy.from(oldest);
@@ -110,8 +121,11 @@ final class Outbox {
   }
 
   /**
-   * Takes an answer, or the reason, in UTF-8, why there is none. One that is early is kept until
-   * those before it are there. Returns false if the operation was answered before.
+   * Handles an answer. If {@code isRefused} is true, the payload is the UTF-8 reason why the answer
+   * is unavailable. An answer that arrives out of order is kept until the earlier answers have
+   * arrived.
+   *
+   * @return false if the operation was already answered.
    */
   boolean onAnswer(
       int nodeId,
@@ -144,7 +158,10 @@ final class Outbox {
     return true;
   }
 
-  /** The oldest operation leaves before the listener hears of it, which may offer the next one. */
+  /**
+   * Removes the oldest operation before calling the listener, because the listener may offer
+   * another operation.
+   */
   private void handOver(
       long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {
     long clientSequence = oldest++;
@@ -160,27 +177,28 @@ final class Outbox {
     return oldest == next;
   }
 
-  /** Operations from the oldest without an answer on. */
+  /** Returns the number of operations from the oldest unanswered operation to the newest. */
   long size() {
     return next - oldest;
   }
 
-  /** Client sequence up to which everything is answered. */
+  /** Returns the client sequence up to which all operations are answered. */
   long answered() {
     return oldest - 1;
   }
 
-  /** How many were sent again. */
   long sentAgain() {
     return sentAgain;
   }
 
-  /** Puts an operation on the wire. */
+  /** Sends operations to the network. */
   interface Sender {
-    /** False if there is no room now; then nothing has happened. */
+    /**
+     * Sends an operation. Returns false, without any effect, if there is no space at the moment.
+     */
     boolean send(long clientSequence, DirectBuffer buffer, int offset, int length);
 
-    /** Bytes that are on the wire. */
+    /** Returns the total number of bytes sent so far. */
     long position();
   }
 }

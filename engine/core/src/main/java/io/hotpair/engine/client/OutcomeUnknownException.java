@@ -6,8 +6,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation may have been applied, or may still be. Submitting it again can apply it twice:
- * wait for its {@link #outcome} instead.
+ * Signals that an operation may have been applied, or may be applied later. Submitting the
+ * operation again can apply it twice. Wait for its {@link #outcome} instead.
  */
 @NullMarked
 public final class OutcomeUnknownException extends RequestException {
@@ -27,19 +27,16 @@ public final class OutcomeUnknownException extends RequestException {
     this.outcome = outcome;
   }
 
-  /**
-   * The number with which the operation was sent.
-   *
-   * @return its client sequence.
-   */
+  /** Returns the client sequence with which the operation was sent. */
   public long clientSequence() {
     return clientSequence;
   }
 
   /**
-   * Waits for the operation's outcome, without a timeout. The future completes as the original one
-   * would have. It fails with an {@code OutcomeUnknownException} only if this client can no longer
-   * find out: its anonymous session was lost, or the client has stopped.
+   * Returns a future for the operation's eventual outcome. The future has no timeout, and otherwise
+   * completes like the future from {@code submit}. It fails with an {@code OutcomeUnknownException}
+   * only if this client can no longer find out the outcome. That happens when an anonymous session
+   * is lost, or the client stops.
    *
    * @return a new future on each call.
    */

@@ -2,63 +2,45 @@ package io.hotpair.engine.client;
 
 import org.agrona.DirectBuffer;
 
-/** An output of a service, as a follower gets it. A flyweight: valid only during the call. */
+/**
+ * An output of a service, as a subscriber receives it. The object is a flyweight, and is valid only
+ * during the callback.
+ */
 public interface Output {
-  /**
-   * Its number on its stream.
-   *
-   * @return 1, 2, 3, ... without gaps.
-   */
+  /** Returns the output's number in its stream. Outputs are numbered from 1, without gaps. */
   long number();
 
   /**
-   * Together with {@link #number()} the position from which a follower goes on later: it tells
-   * whether the pair still has the history that was followed.
-   *
-   * @return epoch of the record that made it.
+   * Returns the epoch of the record that produced this output. Store it together with {@link
+   * #number()} as the subscriber's position. When the subscriber resumes, the epoch shows whether
+   * the cluster still has the same history.
    */
   long epoch();
 
-  /**
-   * Sequence of the record whose application made it.
-   *
-   * @return sequence.
-   */
+  /** Returns the sequence number of the record that produced this output. */
   long sequence();
 
   /**
-   * The replicated time of that record.
-   *
-   * @return nanoseconds since 1970-01-01T00:00Z.
+   * Returns the replicated time of the record that produced this output, in nanoseconds since
+   * 1970-01-01T00:00Z.
    */
   long timestampNs();
 
   /**
-   * Whether whoever followed before, up to the position that was given, may have had it already, as
-   * FIX's PossDup says. Who stores the position together with the effect needs not ask.
+   * Returns whether this output may have been delivered before, like FIX's PossDup flag. The result
+   * is true for every output that already existed when this subscriber started. It is also true for
+   * an output that is redelivered because the listener threw an exception.
    *
-   * @return true for what the pair had said by the time that this follower began.
+   * <p>You can ignore this flag if you store the position atomically with the outputs' effects.
    */
   boolean possibleRepeat();
 
-  /**
-   * Buffer that holds what was said.
-   *
-   * @return the buffer.
-   */
+  /** Returns the buffer that contains the output. */
   DirectBuffer buffer();
 
-  /**
-   * Where it begins.
-   *
-   * @return index in {@link #buffer()}.
-   */
+  /** Returns the index in {@link #buffer()} at which the output starts. */
   int offset();
 
-  /**
-   * How long it is.
-   *
-   * @return length in bytes.
-   */
+  /** Returns the length of the output in bytes. */
   int length();
 }

@@ -4,12 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Outputs for one transaction.
+ * The outputs for one transaction.
  *
- * @param after the position that the sink has committed. Updating the stored position only if it
- *     still equals this one keeps a second subscriber from writing the same outputs.
- * @param outputs one or more, in stream order. They are copies, which the sink may keep.
- * @param clusterId of the cluster that sent them; see {@link OutputSink#clusterId}.
+ * @param after the position that the sink last committed. Commit the batch only if the stored
+ *     position still equals this value. That check prevents a second subscriber from writing the
+ *     same outputs.
+ * @param outputs one or more outputs, in stream order. They are copies, which the sink may keep.
+ * @param clusterId the id of the cluster that sent the outputs. See {@link OutputSink#clusterId}.
  */
 @NullMarked
 public record OutputBatch(StreamPosition after, List<Output> outputs, long clusterId) {
@@ -26,9 +27,8 @@ public record OutputBatch(StreamPosition after, List<Output> outputs, long clust
   }
 
   /**
-   * The position to store in the same transaction as the outputs' effects.
-   *
-   * @return the position of the last output.
+   * Returns the position of the last output. Store it in the same transaction as the outputs'
+   * effects.
    */
   public StreamPosition end() {
     Output last = outputs.get(outputs.size() - 1);

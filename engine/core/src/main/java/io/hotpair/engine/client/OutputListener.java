@@ -1,40 +1,38 @@
 package io.hotpair.engine.client;
 
 /**
- * Takes a service's outputs: each once, in the order of its stream. Called from within {@code
- * poll}, on its thread.
+ * Receives a service's outputs, each once and in stream order. The methods are called from within
+ * {@code poll}.
  *
- * <p>If a method throws, {@code poll} throws the same exception, and the next {@code poll} repeats
- * the call before it delivers anything newer. The position, in a position file too, stays before an
- * output until {@link #onOutput} has returned normally. {@link #onGone} is repeated when the nodes
- * report the gap again, which can take a few seconds.
+ * <p>If a method throws an exception, {@code poll} throws the same exception. The next {@code poll}
+ * repeats the call before it delivers anything newer. The subscriber's position, including a
+ * position file, advances only after {@link #onOutput} has returned normally. A failed call of
+ * {@link #onGone} is repeated when the nodes report the gap again, which can take a few seconds.
  */
 @FunctionalInterface
 public interface OutputListener {
-  /**
-   * The next output.
-   *
-   * @param output valid only during the call.
-   */
+  /** Called with the next output, which is valid only during the call. */
   void onOutput(Output output);
 
   /**
-   * No node has these outputs any more: this follower was away for longer than output logs last.
-   * The next one is {@code to + 1}. By default the follower stops here, and says so.
+   * Called when outputs are no longer available on any node, because the subscriber was
+   * disconnected for longer than the nodes retain outputs. By default, the subscriber stops and
+   * reports the reason.
    *
-   * @param from the first number that is gone.
-   * @param to the last one.
-   * @return whether to go on behind them.
+   * @param from the number of the first missing output.
+   * @param to the number of the last missing output.
+   * @return true to accept the loss and continue with output {@code to + 1}, or false to stop.
    */
   default boolean onGone(long from, long to) {
     return false;
   }
 
   /**
-   * Nothing more comes: the stream does not exist, another client has stated the same owner, or the
-   * pair's history is another than the one that was followed.
+   * Called when the subscription has ended and no more outputs will arrive. For example, the stream
+   * does not exist, another client has taken over the owner, or the cluster's history differs from
+   * the outputs already received. The default implementation prints the reason to standard error.
    *
-   * @param reason one sentence with the way out.
+   * @param reason the cause and the remedy.
    */
   default void onStopped(String reason) {
     System.err.println("hotpair outputs: " + reason);

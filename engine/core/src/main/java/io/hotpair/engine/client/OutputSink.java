@@ -3,11 +3,13 @@ package io.hotpair.engine.client;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The application's side of a {@link TransactionalSubscriber}: a store that commits outputs and the
- * position atomically. The subscriber's thread makes all calls, which may block.
+ * The application's side of a {@link TransactionalSubscriber}. A sink is a store that commits
+ * outputs and the subscriber's position atomically. All methods run on the subscriber's thread, and
+ * may block.
  *
- * <p>After any exception the subscriber backs off, calls {@link #position}, and continues from
- * there. So a commit that failed is delivered again, and one that succeeded but threw is not.
+ * <p>After any exception, the subscriber backs off, calls {@link #position}, and continues from
+ * that position. If a commit failed, its outputs are therefore delivered again. If a commit
+ * succeeded despite the exception, its outputs are not delivered again.
  */
 @NullMarked
 public interface OutputSink {
@@ -20,10 +22,11 @@ public interface OutputSink {
   StreamPosition position() throws Exception;
 
   /**
-   * Reads the cluster id that was committed with the position. With it, the subscriber also stops
-   * if the cluster was created anew, which the position alone does not show.
+   * Reads the cluster id that was committed with the position. The id lets the subscriber stop if
+   * the cluster has been recreated, which the position alone cannot reveal.
    *
-   * @return the last committed {@link OutputBatch#clusterId}; 0, the default, skips that check.
+   * @return the last committed {@link OutputBatch#clusterId}, or 0 to skip this check. The default
+   *     implementation returns 0.
    * @throws Exception if the store is unavailable.
    */
   default long clusterId() throws Exception {
@@ -33,17 +36,16 @@ public interface OutputSink {
   /**
    * Writes the outputs' effects and {@link OutputBatch#end} in one transaction, and commits it.
    *
-   * @param batch the next outputs.
-   * @throws Exception if the transaction failed, or may have.
+   * @throws Exception if the transaction failed, or its outcome is unknown.
    */
   void commit(OutputBatch batch) throws Exception;
 
   /**
-   * No node retains these outputs any more. By default the subscriber stops.
+   * Called when outputs are no longer available on any node. By default, the subscriber stops.
    *
-   * @param from the first missing output.
-   * @param to the last missing output.
-   * @return true to accept the loss and continue after them.
+   * @param from the number of the first missing output.
+   * @param to the number of the last missing output.
+   * @return true to accept the loss and continue after the gap.
    */
   default boolean onGone(long from, long to) {
     return false;

@@ -4,26 +4,27 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * What the pair's nodes tell a client of their settings, which hold whatever its own say.
+ * The cluster configuration that the nodes send to a client. It overrides the client's own
+ * settings.
  *
- * @param window operations that it may have unanswered.
- * @param maxOperationLength longest operation in bytes.
- * @param keepAliveIntervalNs how often it says that it is there, so that it keeps its session.
- * @param secondAnswerNs after which a node gives an answer that another one gave, unless this
- *     client says that it has it; 0 if all answer at once.
- * @param rules the version of Hotpair's rules in force; 0 if the node does not report it.
+ * @param window the maximum number of unanswered operations.
+ * @param maxOperationLength the maximum length of an operation in bytes.
+ * @param keepAliveIntervalNs the interval at which the client sends keep-alives.
+ * @param secondAnswerNs the delay after which a second node also answers, unless the client has
+ *     acknowledged the first answer. With 0, all nodes answer at once.
+ * @param rules the active version of Hotpair's rules, or 0 if the node does not report it.
  */
 record PairTerms(
     int window, int maxOperationLength, long keepAliveIntervalNs, long secondAnswerNs, int rules) {
-  /** How many of its signs of life may be lost before its session is. */
+  /** The number of keep-alives that a client sends per session timeout. */
   private static final int KEEP_ALIVES = 4;
 
   private static final long LONGEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Until a node has told them. */
+  /** The values that apply until a node has sent the configuration. */
   static final PairTerms UNKNOWN = new PairTerms(1, 0, LONGEST_INTERVAL_NS, 0, 0);
 
-  /** Reads them; nodes of the first releases do not send the last three. */
+  /** Decodes the configuration. Nodes of early releases omit the last three fields. */
   static PairTerms read(DirectBuffer buffer, int offset, int length) {
     long timeoutMs =
         length < 3 * Integer.BYTES ? Integer.MAX_VALUE : buffer.getInt(offset + 2 * Integer.BYTES);

@@ -3,14 +3,19 @@ package io.hotpair.engine.client;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When a client looks at the network again. At once, as a rule; but while many operations wait for
- * their answers, at short intervals. Then what is offered meanwhile shares datagrams, and so do the
- * nodes' records and answers, and each of them costs less the longer the queue is: a queue that a
- * stall has left goes away, also where each operation in a datagram of its own would take as much
- * as there is. The interval is nothing beside the wait in such a queue.
+ * Limits how often a client polls the network. Normally every poll runs at once. While many
+ * operations are unanswered, polls are spaced by a short interval.
+ *
+ * <p>Operations that are offered between two polls then share datagrams, and so do the nodes'
+ * records and answers. The cost per operation falls as the backlog grows. The backlog after a stall
+ * can therefore drain, even at a load where one datagram per operation would use all the capacity.
+ * The interval is negligible compared with the wait in such a backlog.
  */
 final class PollPace {
-  /** A client at 100,000/s has fewer unanswered while answers take less than 2.5 ms. */
+  /**
+   * The backlog at which pacing starts. A client at 100,000 operations per second stays below it
+   * while answers take less than 2.5 ms.
+   */
   static final long MANY = 256;
 
   static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -21,7 +26,7 @@ final class PollPace {
     lastNs = nowNs - INTERVAL_NS;
   }
 
-  /** Whether to look now; if so it counts as done. */
+  /** Returns whether to poll now. If so, the poll is recorded as done. */
   boolean isDue(long unanswered, long nowNs) {
     if (unanswered >= MANY && nowNs - lastNs < INTERVAL_NS) {
       return false;

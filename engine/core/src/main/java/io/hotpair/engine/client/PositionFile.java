@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A subscriber's position, as text of a fixed length, so that one write replaces it. Files of
+ * Stores a subscriber's position as text of a fixed length, so that one write replaces it. Files of
  * earlier releases lack the second line, which has the cluster id. The file survives a crash of the
- * process, but not a power failure. One thread.
+ * process, but not a power failure. Not thread-safe.
  */
 final class PositionFile implements AutoCloseable {
   private static final Pattern LINE =
@@ -30,9 +30,10 @@ final class PositionFile implements AutoCloseable {
   private long clusterId;
 
   /**
-   * Opens or makes it.
+   * Opens or creates the file.
    *
-   * @throws IllegalArgumentException if it is no such file, or of something else that was followed.
+   * @throws IllegalArgumentException if the file is not a position file, or belongs to another
+   *     stream or owner.
    */
   PositionFile(Path path, String what) {
     this.path = path;
@@ -105,7 +106,7 @@ final class PositionFile implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("position file " + path + " cannot be written: " + e, e);
     }
-    // Only now, so that the next poll repeats a write that failed.
+    // Update the fields last, so that the next poll repeats a failed write.
     number = newNumber;
     epoch = newEpoch;
   }

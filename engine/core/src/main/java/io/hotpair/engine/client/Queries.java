@@ -4,11 +4,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Questions that have no answer yet. They are kept and asked again, of all nodes, until one has
- * answered. Allocates only while its buffers grow. One thread.
+ * Holds a client's unanswered queries, and resends each query to all nodes until a node answers it.
+ * Allocates only while its buffers grow. Not thread-safe.
  */
 final class Queries {
-  /** Questions at a time; a power of two. */
+  /** The maximum number of unanswered queries. Must be a power of two. */
   static final int WINDOW = 256;
 
   private final Question[] questions = new Question[WINDOW];
@@ -17,10 +17,13 @@ final class Queries {
   private long last;
   private int open;
 
-  /** Sends questions. */
+  /** Sends queries to the network. */
   @FunctionalInterface
   interface Asker {
-    /** Asks; whether a node answered before is not known if it is asked again. */
+    /**
+     * Sends a query. If {@code isAgain} is true, the query is a resend, which a node may already
+     * have answered.
+     */
     void ask(long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length);
   }
 
@@ -40,7 +43,7 @@ final class Queries {
     }
   }
 
-  /** Asks; returns the question's number, or 0 if too many have no answer. */
+  /** Sends a query, and returns its number, or 0 if too many queries are unanswered. */
   long ask(DirectBuffer buffer, int offset, int length, boolean isSequenced, long nowNs) {
     Question question = questions[(int) (last + 1) & (WINDOW - 1)];
     if (question.number != 0) {
@@ -61,7 +64,7 @@ final class Queries {
     asker.ask(question.number, question.isSequenced, isAgain, question.buffer, question.length);
   }
 
-  /** An answer came; whether it is the first one. */
+  /** Handles an answer, and returns whether it is the first answer to the query. */
   boolean onAnswer(long number) {
     Question question = questions[(int) number & (WINDOW - 1)];
     if (number == 0 || question.number != number) {
@@ -72,7 +75,7 @@ final class Queries {
     return true;
   }
 
-  /** Asks again what has waited for long. */
+  /** Resends overdue queries. */
   void onTime(long nowNs) {
     if (open == 0) {
       return;

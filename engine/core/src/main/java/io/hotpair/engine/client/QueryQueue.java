@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An {@link AsyncClient}'s queries. They change nothing, so a new session simply repeats them. */
+/**
+ * Tracks an {@link AsyncClient}'s queries. Queries change nothing, so a new session simply resends
+ * them.
+ */
 final class QueryQueue {
   private final Completer completer;
   private final Deque<Request> waiting = new ArrayDeque<>();

@@ -53,7 +53,7 @@ final class Reconnector {
     return done.join();
   }
 
-  /** Waits for the other thread, and closes what it has opened. */
+  /** Waits for the background thread, and closes any connection that it has opened. */
   void close() {
     closing.exceptionally(failure -> null).join();
     if (opening != null) {

@@ -4,7 +4,10 @@ import io.hotpair.engine.client.Deliveries.Kind;
 import io.hotpair.engine.session.NamedSession;
 import org.agrona.DirectBuffer;
 
-/** Passes answers to the application's listener, and keeps those that it has not accepted. */
+/**
+ * Passes answers to the application's listener. If the listener throws, queues the answers for
+ * redelivery.
+ */
 final class RedeliveredAnswers implements AnswerListener {
   private final AnswerListener listener;
   private final Deliveries deliveries;

@@ -19,13 +19,18 @@ final class Request {
   /** Null unless the caller stores the client sequence. */
   SequenceRecorder recorder;
 
-  /** The number that the operation was recorded or sent with, or that is looked up. Else 0. */
+  /**
+   * The client sequence that was recorded or sent, or that is being looked up. It is 0 before that.
+   */
   long clientSequence;
 
   /** For a lookup, the generation that gave out the client sequence. */
   long generation;
 
-  /** Null until the operation has timed out in flight. It then takes the place of the future. */
+  /**
+   * Null until the operation times out in flight. It then receives the outcome instead of {@link
+   * #future}.
+   */
   private CompletableFuture<Response> lateOutcome;
 
   Request(Kind kind, byte[] payload, long deadlineNs) {
@@ -38,7 +43,10 @@ final class Request {
     return nowNs - deadlineNs >= 0;
   }
 
-  /** Whether the caller no longer waits: it has cancelled the future, or the time is up. */
+  /**
+   * Returns whether the caller has stopped waiting, because it cancelled the future or the request
+   * timed out.
+   */
   boolean isAbandoned(long nowNs) {
     return isExpired(nowNs) || future.isDone();
   }

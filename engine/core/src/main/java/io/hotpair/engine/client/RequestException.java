@@ -4,9 +4,10 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to an {@link AsyncClient} has no response. The subclass tells whether it was applied.
+ * Signals that a request to an {@link AsyncClient} ended without a response. The subclass shows
+ * whether the request was applied.
  *
- * <p>These exceptions have no stack trace, which would only show the client's own thread.
+ * <p>These exceptions have no stack trace, because it would only show the client's own thread.
  */
 @NullMarked
 public abstract sealed class RequestException extends RuntimeException

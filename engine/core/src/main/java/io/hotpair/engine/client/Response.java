@@ -18,37 +18,27 @@ public final class Response {
     buffer.getBytes(offset, bytes);
   }
 
-  /**
-   * The operation's number in its session.
-   *
-   * @return 1 or more, or 0 for a query.
-   */
+  /** Returns the operation's number in its session, which is 1 or more. Returns 0 for a query. */
   public long clientSequence() {
     return clientSequence;
   }
 
   /**
-   * The response's position in the journal.
-   *
-   * @return the operation's record, or the last record in the state that answered the query.
+   * Returns the sequence number of the operation's journal record. For a query, returns the
+   * sequence number of the last record that the node had applied when it answered.
    */
   public long sequence() {
     return sequence;
   }
 
-  /**
-   * The response's bytes.
-   *
-   * @return a copy.
-   */
+  /** Returns a copy of the response's bytes. */
   public byte[] bytes() {
     return bytes.clone();
   }
 
   /**
-   * The response's bytes, without a copy.
-   *
-   * @return a buffer that holds exactly the response, from index 0.
+   * Returns a buffer that wraps the response's bytes without copying them. The response starts at
+   * index 0 and fills the buffer.
    */
   public DirectBuffer buffer() {
     return new UnsafeBuffer(bytes);

@@ -3,8 +3,9 @@ package io.hotpair.engine.client;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The operation was applied, but its response is not available: it was too long, it is no longer
- * cached, or the client was fenced before it arrived. Do not submit the operation again.
+ * Signals that an operation was applied, but its response is unavailable. The response was too long
+ * or is no longer cached, or the client was fenced before the response arrived. Do not submit the
+ * operation again.
  */
 @NullMarked
 public final class ResponseUnavailableException extends RequestException {
@@ -19,11 +20,7 @@ public final class ResponseUnavailableException extends RequestException {
     this.clientSequence = clientSequence;
   }
 
-  /**
-   * The operation's number in its session.
-   *
-   * @return its client sequence.
-   */
+  /** Returns the operation's number in its session. */
   public long clientSequence() {
     return clientSequence;
   }

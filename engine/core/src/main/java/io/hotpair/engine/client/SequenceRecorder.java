@@ -3,16 +3,16 @@ package io.hotpair.engine.client;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Stores an operation's client sequence before the operation is sent, so that the next process can
- * look up its {@linkplain AsyncClient#outcome outcome} after a crash.
+ * Stores an operation's client sequence before the operation is sent. After a crash, the next
+ * process can then look up the operation's {@linkplain AsyncClient#outcome outcome}.
  *
- * <p>A client runs its recorders one at a time, on a thread that does nothing else. A recorder may
- * block, which delays the operations behind it but not the session.
+ * <p>A client runs its recorders one at a time, on a dedicated thread. A recorder may block. This
+ * delays later operations, but does not affect the session.
  *
- * <p>The number of an operation that was never applied is handed out again: after a crash, a
- * timeout, or an exception from the recorder. So <b>first delete every stored entry with this
- * client sequence or a higher one</b>, then store the new entry. All entries with lower numbers are
- * final: each belongs to an operation that is applied or in flight.
+ * <p>If an operation is never applied, its number is reused. This can happen after a crash, a
+ * timeout, or an exception from the recorder. A recorder must therefore <b>first delete every
+ * stored entry with this client sequence or a higher one</b>, and then store the new entry. Entries
+ * with lower numbers are final, because their operations are applied or in flight.
  */
 @NullMarked
 @FunctionalInterface
@@ -20,11 +20,12 @@ public interface SequenceRecorder {
   /**
    * Stores the client sequence durably.
    *
-   * @param generation a fencing token. A process that was replaced may not know it yet, so throw if
-   *     the store has an entry of a higher generation. Check that atomically with the writes.
+   * @param generation a fencing token. This process may have been replaced without knowing it, so
+   *     throw an exception if the store has an entry with a higher generation. Make this check in
+   *     the same transaction as the writes.
    * @param clientSequence the number that the operation will have.
-   * @throws Exception to withdraw the operation. Its future fails with {@link
-   *     NotAppliedException.Reason#NOT_RECORDED}, and has the exception as its cause.
+   * @throws Exception to withdraw the operation. The operation's future then fails with {@link
+   *     NotAppliedException.Reason#NOT_RECORDED}, with this exception as the cause.
    */
   void record(long generation, long clientSequence) throws Exception;
 }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * What a named session has applied, with its latest responses, and the {@link AsyncClient#outcome}
- * calls that wait for that. Session thread.
+ * Tracks which operations a named session has applied, caches the latest responses, and resolves
+ * {@link AsyncClient#outcome} calls. Use this class only on the session's thread.
  */
 final class SessionHistory {
   private static final long MAX_CACHED_BYTES = 16 << 20;
@@ -32,13 +32,16 @@ final class SessionHistory {
   /** Null until the cached responses of earlier processes have arrived. */
   private SessionInfo inherited;
 
-  /** The function repeats a lookup without a timeout. Any thread calls it. */
+  /** {@code lookUpAgain} repeats a lookup without a timeout. Any thread may call that function. */
   SessionHistory(Completer completer, Function<Request, CompletableFuture<Response>> lookUpAgain) {
     this.completer = completer;
     this.lookUpAgain = lookUpAgain;
   }
 
-  /** Operations up to this one were applied, and no further response to them is expected. */
+  /**
+   * Returns the client sequence up to which all operations were applied and no more responses are
+   * expected.
+   */
   long settled() {
     return settled;
   }
@@ -123,7 +126,10 @@ final class SessionHistory {
         });
   }
 
-  /** The client stops, so an operation that is not settled by now stays unknown. */
+  /**
+   * Settles all lookups, because the client is stopping. An operation that is still unsettled is
+   * reported as unknown.
+   */
   void failAll(String detail) {
     resolve(number -> true);
     for (Request lookup : lookups) {

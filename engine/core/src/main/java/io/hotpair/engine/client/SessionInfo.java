@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What an {@link AsyncClient} found when it took over its session name. An anonymous session has
- * zeros and an empty list.
+ * The state of a session name at the time an {@link AsyncClient} took it over. For an anonymous
+ * session, both numbers are 0 and the list is empty.
  *
- * @param generation rises each time the name is opened.
- * @param lastClientSequence earlier processes' operations up to this number were applied. Their
- *     later operations never will be.
- * @param cachedResponses the latest responses to those operations, oldest first. The nodes keep at
- *     most {@code hotpair.session.window} of them.
+ * @param generation increases each time the name is opened.
+ * @param lastClientSequence the number of the last applied operation of earlier processes. Their
+ *     later operations will never be applied.
+ * @param cachedResponses the latest responses to the applied operations, oldest first. The nodes
+ *     keep at most {@code hotpair.session.window} responses.
  */
 @NullMarked
 public record SessionInfo(

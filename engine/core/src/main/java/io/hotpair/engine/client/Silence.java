@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * polled counts, because a client that does not poll cannot receive anything.
  */
 final class Silence {
-  /** Far longer than a failover. */
+  /** The threshold for reporting silence. It is far longer than a failover. */
   static final long LONG_NS = TimeUnit.SECONDS.toNanos(5);
 
   private static final String ACTION =
@@ -49,7 +49,7 @@ final class Silence {
     return silentNs;
   }
 
-  /** Whether a client without operations in flight should ask for a sign. */
+  /** Returns whether a client without operations in flight should probe the cluster. */
   boolean isProbeDue() {
     return silentNs >= PROBE_AFTER_NS;
   }

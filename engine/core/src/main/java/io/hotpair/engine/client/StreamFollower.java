@@ -19,9 +19,15 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Follows a stream of a service's outputs: trades, market data, a drop copy. It merges what both
- * replicas send, so each output comes once, in order, whichever of them dies; and asks for what it
- * missed. It has no session, offers nothing, and holds nobody up. A polled library, for one thread.
+ * A polling subscriber to a stream of a service's outputs, such as trades, market data or a drop
+ * copy.
+ *
+ * <p>The subscriber merges the outputs from both replicas, and requests any outputs that it has
+ * missed. It delivers each output once and in order, even if a replica fails. A subscriber has no
+ * session, sends no operations, and never slows down the cluster.
+ *
+ * <p>Call all methods from one thread, and call {@link #poll()} continuously. Only {@link #close}
+ * may be called from any thread.
  *
  * <pre>{@code
  * FollowerContext context = new FollowerContext().streamName("trades").settings(settings)
@@ -100,10 +106,8 @@ public final class StreamFollower implements AutoCloseable {
   }
 
   /**
-   * Begins to follow.
+   * Validates the context and starts a subscriber, without waiting for the cluster.
    *
-   * @param context settings, stream and listener; concluded here.
-   * @return the follower.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
    */
   public static StreamFollower follow(FollowerContext context) {
@@ -112,22 +116,24 @@ public final class StreamFollower implements AutoCloseable {
   }
 
   /**
-   * Hands over what has come, and says where this follower is.
+   * Delivers received outputs to the listener, and reports this subscriber's position to the nodes.
    *
-   * <p>If the listener throws, this method throws the same exception. The position stays before
-   * that output, and the next poll delivers the output again.
+   * <p>If the listener throws an exception, this method throws the same exception. The position
+   * does not advance, and the next poll delivers the output again.
    *
-   * @return how much was done; 0 if the caller may idle, and after {@link #close}.
+   * @return the amount of work done. The result is 0 if the caller may idle, and after {@link
+   *     #close}.
    */
   public int poll() {
     return poll(POLL_LIMIT);
   }
 
   /**
-   * The same, for who takes so many and no more: the position counts only those.
+   * Polls like {@link #poll()}, but delivers at most {@code limit} outputs. The position advances
+   * only past the delivered outputs.
    *
-   * @param limit most outputs to hand over, 1 or more.
-   * @return how much was done; 0 if the caller may idle.
+   * @param limit the maximum number of outputs, 1 or more.
+   * @return the amount of work done, or 0 if the caller may idle.
    */
   public int poll(int limit) {
     if (!guard.enter()) {
@@ -186,19 +192,20 @@ public final class StreamFollower implements AutoCloseable {
 
   /**
    * Returns the id of the cluster that sends the outputs. Store it with the position, and pass it
-   * to {@link FollowerContext#after(long, long, long)}.
-   *
-   * @return the id from the stored position, or 0, until a node has responded.
+   * to {@link FollowerContext#after(long, long, long)}. Until a node has responded, the result is
+   * the id from the stored position, or 0 if there is none.
    */
   public long clusterId() {
     return clusterId;
   }
 
   /**
-   * Goes on behind another output than the last one: back, to be given some again, or forward.
+   * Seeks to another position in the stream. Seek backward to receive outputs again, or forward to
+   * skip outputs.
    *
-   * @param number of that one, 0 or more; 0 for all there are.
-   * @param epoch of that one; 0 if it is not known.
+   * @param number the number of the output after which delivery continues, or 0 to receive all
+   *     available outputs.
+   * @param epoch the epoch of that output, or 0 if it is unknown.
    */
   public void goOnBehind(long number, long epoch) {
     if (!isAmbiguous) {
@@ -232,41 +239,30 @@ public final class StreamFollower implements AutoCloseable {
     }
   }
 
-  /**
-   * The last output that was handed over.
-   *
-   * @return its number; 0 for none.
-   */
+  /** Returns the number of the last delivered output, or 0 if there is none. */
   public long number() {
     KeptOutput next = deliveries.firstOutput();
     return next == null ? merge.number() : next.number() - 1;
   }
 
-  /**
-   * Epoch of that one.
-   *
-   * @return 0 if it is not known.
-   */
+  /** Returns the epoch of the last delivered output, or 0 if it is unknown. */
   public long epoch() {
     KeptOutput next = deliveries.firstOutput();
     return next == null ? merge.epoch() : next.previousEpoch();
   }
 
-  /**
-   * Whether a node of the pair was heard.
-   *
-   * @return false until then.
-   */
+  /** Returns whether a node of the cluster has responded to this subscriber. */
   public boolean isConnected() {
     return merge.ask() > 0;
   }
 
   /**
-   * Why no node sends outputs yet: the pair waits for a node, for instance, or has another name or
-   * key than this follower. It goes on by itself. After a first contact, it also reports five
-   * seconds in which no node has responded.
+   * Returns the reason why no node is sending outputs. For example, the cluster is waiting for a
+   * node, or the subscriber has the wrong cluster name or key. After the first contact, five
+   * seconds without a response also count as a stall. The subscriber resumes by itself when the
+   * stall ends.
    *
-   * @return one sentence with the way out; null if no node has said so.
+   * @return the cause and the remedy, or null if no stall is known.
    */
   public String standstill() {
     if (standstill != null) {
@@ -283,9 +279,8 @@ public final class StreamFollower implements AutoCloseable {
   }
 
   /**
-   * Whether nothing more comes.
-   *
-   * @return true once the listener was told why, and after {@link #close}.
+   * Returns whether the subscription has ended. This is the case once the listener has received the
+   * reason, and after {@link #close}.
    */
   public boolean isStopped() {
     boolean hasEnded = (isAmbiguous || merge.isStopped()) && deliveries.firstOutput() == null;
@@ -293,9 +288,11 @@ public final class StreamFollower implements AutoCloseable {
   }
 
   /**
-   * Closes the network and the position file. Any thread may call it, more than once. It waits up
-   * to 10 seconds for a poll on another thread. Called from the listener, it returns at once, and
-   * the follower closes when that poll returns.
+   * Releases the network resources and closes the position file.
+   *
+   * <p>Any thread may call this method, more than once. It waits up to 10 seconds for a poll on
+   * another thread. If the listener calls it, it returns at once, and the subscriber closes when
+   * the current poll returns.
    */
   @Override
   public void close() {

@@ -3,11 +3,12 @@ package io.hotpair.engine.client;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A subscriber's position: the last output that it has processed. Store both numbers.
+ * A subscriber's position, which identifies the last output that the subscriber has processed.
+ * Store both numbers.
  *
- * @param number that output's {@link Output#number}, or 0 before the first output.
- * @param epoch that output's {@link Output#epoch}, which reveals a changed history. 0 skips that
- *     check.
+ * @param number the output's {@link Output#number}, or 0 before the first output.
+ * @param epoch the output's {@link Output#epoch}, which is used to detect a changed history. A
+ *     value of 0 skips that check.
  */
 @NullMarked
 public record StreamPosition(long number, long epoch) {
@@ -15,9 +16,9 @@ public record StreamPosition(long number, long epoch) {
   public static final StreamPosition START = new StreamPosition(0, 0);
 
   /**
-   * Checks the numbers.
+   * Validates the arguments.
    *
-   * @throws IllegalArgumentException if one is negative.
+   * @throws IllegalArgumentException if the number or the epoch is negative.
    */
   public StreamPosition {
     if (number < 0 || epoch < 0) {

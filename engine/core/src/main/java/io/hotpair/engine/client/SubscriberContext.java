@@ -29,12 +29,7 @@ public final class SubscriberContext {
     JvmOptions.requireBuffers();
   }
 
-  /**
-   * Sets the cluster's settings.
-   *
-   * @param value for example from {@link Settings#load}.
-   * @return this.
-   */
+  /** Sets the cluster's settings, for example from {@link Settings#load}. */
   public SubscriberContext settings(Settings value) {
     settings = Objects.requireNonNull(value, "settings");
     return this;
@@ -43,8 +38,7 @@ public final class SubscriberContext {
   /**
    * Subscribes to a public stream. Set either this or {@link #owner}.
    *
-   * @param name as the service declared it.
-   * @return this.
+   * @param name the stream's name, as the service declared it.
    */
   public SubscriberContext streamName(String name) {
     stream = Objects.requireNonNull(name, "streamName");
@@ -54,31 +48,24 @@ public final class SubscriberContext {
   /**
    * Subscribes to an owner's outputs, and takes them over from any other subscriber.
    *
-   * @param value 0 or more.
-   * @return this.
+   * @param value the owner's id, 0 or more.
    */
   public SubscriberContext owner(long value) {
     owner = value;
     return this;
   }
 
-  /**
-   * Sets the sink, which is required.
-   *
-   * @param value stores the outputs and the position.
-   * @return this.
-   */
+  /** Sets the sink that stores the outputs and the position. Required. */
   public SubscriberContext sink(OutputSink value) {
     sink = value;
     return this;
   }
 
   /**
-   * Limits the outputs in one transaction. A batch has the outputs that have arrived so far: the
-   * subscriber never waits to fill one.
+   * Limits the number of outputs in one transaction. A batch contains the outputs that have arrived
+   * so far. The subscriber never waits to fill a batch.
    *
    * @param value 1 or more. The default is 1,024.
-   * @return this.
    * @throws IllegalArgumentException if the value is not positive.
    */
   public SubscriberContext maxBatchSize(int value) {
@@ -90,10 +77,9 @@ public final class SubscriberContext {
   }
 
   /**
-   * Limits the delay after an exception, which starts at 50 ms and doubles.
+   * Limits the delay before a retry. The delay starts at 50 ms, and doubles after each exception.
    *
    * @param value from 1 ms to 1 hour. The default is 5 seconds.
-   * @return this.
    * @throws IllegalArgumentException if the value is out of range.
    */
   public SubscriberContext maxBackoff(Duration value) {
@@ -107,8 +93,7 @@ public final class SubscriberContext {
   /**
    * Shares a media driver with other clients of this process.
    *
-   * @param value the driver, or null (the default) for a driver of the subscriber's own.
-   * @return this.
+   * @param value the driver. With null, the default, the subscriber starts its own driver.
    */
   public SubscriberContext driver(@Nullable ClientDriver value) {
     driver = value;
@@ -116,10 +101,8 @@ public final class SubscriberContext {
   }
 
   /**
-   * Sets the handler for the sink's exceptions, network errors, and the reason for a stop.
-   *
-   * @param value runs on the subscriber's thread. The default prints to standard error.
-   * @return this.
+   * Sets the handler for the sink's exceptions, network errors, and the reason for a stop. The
+   * handler runs on the subscriber's thread. The default handler prints to standard error.
    */
   public SubscriberContext errorHandler(ErrorHandler value) {
     errorHandler = Objects.requireNonNull(value, "errorHandler");

@@ -16,7 +16,7 @@ public record SubscriberStatus(
     State state, @Nullable StreamPosition position, long failures, @Nullable String problem) {
   /** The subscriber's lifecycle. The last two states are final. */
   public enum State {
-    /** The subscriber is reading its position, or waits for a node to respond. */
+    /** The subscriber is reading its position, or waiting for a node to respond. */
     CONNECTING,
     /** The subscriber commits outputs as they arrive. */
     RUNNING,
@@ -28,11 +28,7 @@ public record SubscriberStatus(
     CLOSED
   }
 
-  /**
-   * Whether outputs are being committed.
-   *
-   * @return true if the subscriber is running and has no problem.
-   */
+  /** Returns whether the subscriber is running and has no problem. */
   public boolean isHealthy() {
     return state == State.RUNNING && problem == null;
   }

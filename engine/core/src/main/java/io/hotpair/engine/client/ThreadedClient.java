@@ -24,7 +24,7 @@ import org.agrona.ErrorHandler;
 final class ThreadedClient implements AsyncClient {
   private static final long CLOSE_GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Longer timeouts are cut to this, so that differences of deadlines cannot overflow. */
+  /** The cap on timeouts, which keeps the difference between two deadlines from overflowing. */
   private static final Duration FOREVER = Duration.ofDays(36_500);
 
   /** Requests taken in one duty cycle, so that busy callers cannot starve the network. */
@@ -182,7 +182,10 @@ final class ThreadedClient implements AsyncClient {
     return refuse(request, AsyncSession.stopReason(now.state), detail);
   }
 
-  /** A lookup that is refused says nothing about the operation that it was to look up. */
+  /**
+   * Fails a request. A refused lookup reports "unknown", because the refusal reveals nothing about
+   * the operation.
+   */
   private CompletableFuture<Response> refuse(Request request, Reason reason, String detail) {
     long generation = request.generation;
     long number = request.clientSequence;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a stream's outputs to a transactional store exactly once, through failovers, restarts and
- * outages of the store. It runs a {@link StreamFollower} on a thread of its own, which keeps the
- * JVM alive until the subscriber is closed or stops.
+ * Writes a stream's outputs to a transactional store exactly once, even across failovers, restarts
+ * and outages of the store. The subscriber runs a {@link StreamFollower} on its own thread. That
+ * thread keeps the JVM alive until the subscriber is closed or stops.
  *
  * <pre>{@code
  * TransactionalSubscriber subscriber =
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *         new SubscriberContext().settings(settings).streamName("fills").sink(database));
  * }</pre>
  *
- * <p>The position lives only in the {@link OutputSink}. Any thread may call these methods.
+ * <p>The position is stored only in the {@link OutputSink}. Thread-safe.
  */
 @NullMarked
 public final class TransactionalSubscriber implements AutoCloseable {
@@ -36,7 +36,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
 
   private static final int POLL_LIMIT = 64;
 
-  /** After a retry that found nothing to commit for this long, the failure is over. */
+  /** A retry counts as successful if it runs for this long with nothing to commit. */
   private static final long RECOVERED_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long SINK_BLOCKED_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
@@ -82,11 +82,12 @@ public final class TransactionalSubscriber implements AutoCloseable {
   }
 
   /**
-   * Starts a subscriber. It waits neither for the sink nor for the cluster.
+   * Starts a subscriber, without waiting for the sink or the cluster.
    *
-   * @param context the options. Later changes to it have no effect.
-   * @return the subscriber, for the caller to close.
-   * @throws IllegalStateException unless the context has a sink, and either a stream or an owner.
+   * @param context the options. Later changes to the context have no effect.
+   * @return the subscriber, which the caller must close.
+   * @throws IllegalStateException if the context has no sink, or has both or neither of a stream
+   *     and an owner.
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    */
   public static TransactionalSubscriber start(SubscriberContext context) {
@@ -96,11 +97,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
     return subscriber;
   }
 
-  /**
-   * The subscriber's state, for health checks and metrics.
-   *
-   * @return an immutable snapshot.
-   */
+  /** Returns an immutable snapshot of the subscriber's state, for health checks and metrics. */
   public SubscriberStatus status() {
     SubscriberStatus now = status;
     if (isInSink && System.nanoTime() - sinkEnteredNs > SINK_BLOCKED_AFTER_NS) {
@@ -129,7 +126,10 @@ public final class TransactionalSubscriber implements AutoCloseable {
     return !isClosed && stopReason == null;
   }
 
-  /** Each attempt starts from the sink's position with a new follower, so nothing stale is left. */
+  /**
+   * Runs one attempt. It starts a new subscription at the sink's position, so that no stale state
+   * remains.
+   */
   private void subscribe() throws Exception {
     StreamPosition position =
         Objects.requireNonNull(inSink(sink::position), "position() returned null");
@@ -191,7 +191,8 @@ public final class TransactionalSubscriber implements AutoCloseable {
   }
 
   private void onFailure(Throwable failure) {
-    stopReason = null; // outputs before the stop were not committed; the retry meets it again
+    // Outputs before the stop were not committed, so retry. The retry reaches the same stop.
+    stopReason = null;
     String problem =
         NoticeCode.SUBSCRIBER_RETRYING.message(
             "No outputs are being committed. The subscriber retries from the sink's position."
@@ -215,8 +216,8 @@ public final class TransactionalSubscriber implements AutoCloseable {
 
   /**
    * Stops the subscriber after the current transaction, which is not interrupted. Any thread may
-   * call it, more than once. It waits for 10 seconds at most. Called from the sink, it returns at
-   * once.
+   * call this method, more than once. It waits at most 10 seconds. If the sink calls it, it returns
+   * at once.
    */
   @Override
   public void close() {

@@ -1,11 +1,13 @@
 /**
- * Clients and subscribers. They send to all nodes and take the first response, so each operation is
- * applied once through any failover, and no class here needs to know which node is the primary.
+ * Clients and subscribers. A client sends each request to all nodes and uses the first response, so
+ * it does not need to know which node is the primary. Each operation is applied once, even across a
+ * failover.
  *
  * <p>Start with {@link io.hotpair.engine.client.AsyncClient} and {@link
- * io.hotpair.engine.client.TransactionalSubscriber}, which have threads of their own. They are
- * built on {@link io.hotpair.engine.client.HotpairClient} and {@link
- * io.hotpair.engine.client.StreamFollower}, which the caller polls and which allocate nothing:
+ * io.hotpair.engine.client.TransactionalSubscriber}, which run on their own threads. They are built
+ * on {@link io.hotpair.engine.client.HotpairClient} and {@link
+ * io.hotpair.engine.client.StreamFollower}. The caller polls those two classes, and they do not
+ * allocate in the steady state:
  *
  * <pre>{@code
  * ClientContext context = new ClientContext().settings(settings).listener(listener);

@@ -2,8 +2,8 @@ package io.hotpair.engine.config;
 
 /** Where the Aeron media driver runs ({@code hotpair.driver}). */
 public enum DriverMode {
-  /** In this process. */
+  /** The driver runs in this process. */
   EMBEDDED,
-  /** In another process, whose directory is {@code hotpair.aeron.dir}. */
+  /** The driver runs in another process, and its directory is {@code hotpair.aeron.dir}. */
   EXTERNAL
 }

@@ -1,14 +1,17 @@
 package io.hotpair.engine.config;
 
-/** When a node fsyncs its journal before it acknowledges a record ({@code hotpair.durability}). */
+/**
+ * Determines when a node fsyncs its journal before acknowledging a record ({@code
+ * hotpair.durability}).
+ */
 public enum DurabilityMode {
   /**
-   * Never. An acknowledged operation survives the loss of one host, but not a power failure of
-   * both.
+   * Never waits for an fsync. An acknowledged operation survives the loss of one host, but may be
+   * lost if both hosts lose power.
    */
   MAPPED,
-  /** While the primary has no hot standby. */
+  /** Waits for an fsync only while the primary has no hot standby. */
   FORCED_WHEN_ALONE,
-  /** Always. */
+  /** Always waits for an fsync. */
   FORCED
 }

@@ -5,7 +5,9 @@ package io.hotpair.engine.config;
  * hotpair.watchdog.idle}).
  */
 public enum IdlePolicy {
-  /** {@link #WAIT} with fewer than eight processors, otherwise {@link #YIELD}. */
+  /**
+   * Uses {@link #WAIT} on a host with fewer than eight processors, and {@link #YIELD} otherwise.
+   */
   AUTO,
   /** Blocks in the kernel until a datagram arrives, for at most a millisecond. */
   WAIT,

@@ -14,14 +14,15 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 
-/** Reads what people save as a {@code .properties} file. */
+/** Reads a {@code .properties} file that a person has edited. */
 final class PropertiesText {
   private PropertiesText() {}
 
   /**
-   * The file's texts by key, without blanks around the key; errors call the file {@code what}.
+   * Returns the file's raw values by key. Whitespace around each key is removed.
    *
-   * @throws SettingsException if it cannot be read.
+   * @param what describes the file in error messages.
+   * @throws SettingsException if the file cannot be read.
    */
   static Map<String, String> read(String what, Path file) {
     Properties properties = new Properties();

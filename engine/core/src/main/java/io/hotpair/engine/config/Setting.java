@@ -21,9 +21,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Every setting of Hotpair: the key in a {@code .properties} file, its default and what it means.
- * Those that a user has a reason to change stand in the manual under the task that they belong to;
- * the others are for experts, or accepted without effect because a rule took their place.
+ * All Hotpair settings, each with its key, default value and description. The manual groups the
+ * common settings by topic. The other settings are either advanced or retired. A retired setting is
+ * accepted, but has no effect.
  */
 public enum Setting {
   CLUSTER(
@@ -505,7 +505,7 @@ public enum Setting {
       Arrays.stream(values())
           .collect(Collectors.toUnmodifiableMap(Setting::key, Function.identity()));
 
-  /** What a user is at who looks for a setting, as the manual's headings say it. */
+  /** The heading under which the manual lists a setting. */
   private enum Task {
     WHO("Cluster membership"),
     NETWORK("Network"),
@@ -549,30 +549,19 @@ public enum Setting {
     this.reason = reason;
   }
 
-  /**
-   * Looks a setting up by its key.
-   *
-   * @param key as in a {@code .properties} file.
-   * @return null if there is no such setting.
-   */
+  /** Returns the setting with the given key, or null if there is none. */
   public static Setting of(String key) {
     return BY_KEY.get(key);
   }
 
   /**
-   * Key in a {@code .properties} file, and name of the system property.
-   *
-   * @return key.
+   * Returns the key in a {@code .properties} file, which is also the name of the system property.
    */
   public String key() {
     return key;
   }
 
-  /**
-   * What holds where nothing is said.
-   *
-   * @return default value.
-   */
+  /** Returns the value that applies if the setting is not given. */
   public String defaultValue() {
     return defaultValue;
   }
@@ -591,36 +580,34 @@ public enum Setting {
   }
 
   /**
-   * What it means, for people; of one without effect, the rule that took its place.
-   *
-   * @return one line.
+   * Returns a one-line description of the setting. For a retired setting, the text describes the
+   * behaviour that replaced it.
    */
   public String meaning() {
     return meaning;
   }
 
   /**
-   * When a user changes it.
+   * Returns the situation in which a user would change this setting.
    *
-   * @return completes "change it when"; empty where only an expert would.
+   * @return text that completes the phrase "change it when", or an empty string for an advanced
+   *     setting.
    */
   public String reason() {
     return reason;
   }
 
   /**
-   * What it is listed under.
-   *
-   * @return a heading, the same for settings that stand beside each other.
+   * Returns the heading under which the manual lists this setting. Related settings share a
+   * heading.
    */
   public String heading() {
     return task.heading;
   }
 
   /**
-   * Whether it does anything. One that does not is accepted, so that old files and programs go on.
-   *
-   * @return false if a rule took its place.
+   * Returns false if this setting is retired. A retired setting is accepted and ignored, so that
+   * old files and programs keep working.
    */
   public boolean hasEffect() {
     return task != Task.GONE;

@@ -12,10 +12,10 @@ sealed interface SettingType {
   SettingType PATH = new Text("a path");
   SettingType FLAG = new Choice(List.of("true", "false"));
 
-  /** Describes the allowed values. The text completes "must be". */
+  /** Describes the allowed values, in words that complete the phrase "must be". */
   String description();
 
-  /** Returns whether the value, as a settings file would give it, is allowed. */
+  /** Returns whether a value, written as in a settings file, is allowed. */
   boolean allows(String value);
 
   static Whole whole(long min, long max) {
@@ -60,7 +60,7 @@ sealed interface SettingType {
 
   /** A whole number in a range that includes both ends. */
   record Whole(long min, long max, Constraint constraint) implements SettingType {
-    /** A maximum that only prevents overflow, and is not worth showing. */
+    /** A maximum that exists only to prevent overflow. */
     static final long UNLIMITED = Long.MAX_VALUE >> 1;
 
     enum Constraint {
@@ -110,7 +110,8 @@ sealed interface SettingType {
   /** A duration, written as a whole number of the unit that ends the setting's key. */
   record Time(TimeUnit unit, Whole count) implements SettingType {
     /**
-     * Returns the duration in this unit, or in a form that is not allowed if it has a remainder.
+     * Formats a duration as a count of this unit. If the duration is not a whole count within the
+     * maximum, returns text that {@link #allows} rejects.
      */
     String text(Duration duration) {
       long units = unit.convert(duration);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * The settings in force: defaults, under a file's, under system properties, under explicit ones.
- * Immutable.
+ * An immutable set of values for the {@link Setting}s. In order of precedence, a value comes from
+ * explicit code, a system property, a settings file, or the setting's default.
  */
 public final class Settings {
   private static final String PREFIX = "hotpair.";
@@ -26,25 +26,23 @@ public final class Settings {
   }
 
   /**
-   * The defaults, overridden by this process's system properties.
+   * Returns the default settings, overridden by this process's system properties.
    *
-   * @return settings.
-   * @throws SettingsException if a system property {@code hotpair.*} is none of the settings; the
-   *     properties {@code hotpair.home} and {@code hotpair.java} belong to the scripts and are left
-   *     alone.
+   * @throws SettingsException if a system property {@code hotpair.*} is not a known setting. The
+   *     properties {@code hotpair.home} and {@code hotpair.java} belong to the launch scripts and
+   *     are ignored.
    */
   public static Settings defaults() {
     return new Settings(Map.of(), "the defaults").withSystemProperties();
   }
 
   /**
-   * The settings of a file, overridden by this process's system properties.
+   * Loads a settings file. This process's system properties override the file's values.
    *
-   * @param file in the format of {@link Properties}, in UTF-8 or UTF-16. A value may be in quotes;
-   *     a comment has a line of its own.
-   * @return settings.
-   * @throws SettingsException if it cannot be read, or has a key that does not exist or a value
-   *     that cannot be meant.
+   * @param file a file in {@link Properties} format, encoded in UTF-8 or UTF-16. Values may be
+   *     quoted. A comment must be on its own line.
+   * @throws SettingsException if the file cannot be read, or contains an unknown key or a malformed
+   *     value.
    */
   public static Settings load(Path file) {
     Map<Setting, String> values = new EnumMap<>(Setting.class);
@@ -60,9 +58,9 @@ public final class Settings {
   /**
    * Returns settings with the given values, which override system properties and defaults.
    *
-   * @param values by key, such as {@code hotpair.node.id}. A value is a string, taken literally, or
-   *     a {@link Duration}, {@link Path}, number, boolean or enum constant that fits the setting.
-   * @return the settings.
+   * @param values the values by key, such as {@code hotpair.node.id}. A string value is taken
+   *     literally. A value can also be a {@link Duration}, {@link Path}, number, boolean or enum
+   *     constant, if that type fits the setting.
    * @throws SettingsException if a key is unknown, or a value is null or not allowed.
    */
   public static Settings of(Map<String, ?> values) {
@@ -71,25 +69,17 @@ public final class Settings {
     return builder.build();
   }
 
-  /**
-   * Returns a builder that starts from {@link #defaults}.
-   *
-   * @return a new builder.
-   */
+  /** Returns a new builder that starts from {@link #defaults}. */
   public static SettingsBuilder builder() {
     return new SettingsBuilder(new Settings(Map.of(), "set in code").withSystemProperties());
   }
 
-  /**
-   * Returns a builder that starts from these settings.
-   *
-   * @return a new builder.
-   */
+  /** Returns a new builder that starts from these settings. */
   public SettingsBuilder toBuilder() {
     return new SettingsBuilder(this);
   }
 
-  /** Settings that were read already, overridden by this process's system properties. */
+  /** Returns settings with values that are already parsed, overridden by the system properties. */
   static Settings of(Map<Setting, String> values, String origin) {
     return new Settings(values, origin).withSystemProperties();
   }
@@ -111,7 +101,10 @@ public final class Settings {
         || key.startsWith("hotpair.test.");
   }
 
-  /** The setting of a key; the error where there is none begins with {@code where}. */
+  /**
+   * Returns the setting for a key. If the key is unknown, the error message starts with {@code
+   * where}.
+   */
   static Setting named(String key, String where) {
     Setting setting = Setting.of(key);
     if (setting == null) {
@@ -133,13 +126,7 @@ public final class Settings {
     return "; 'hotpair settings --all' lists all settings";
   }
 
-  /**
-   * These settings with one replaced.
-   *
-   * @param setting to replace.
-   * @param value its new value.
-   * @return new settings.
-   */
+  /** Returns a copy of these settings with one value replaced. */
   public Settings with(Setting setting, Object value) {
     Map<Setting, String> merged = copy();
     merged.put(setting, textOf(setting, value));
@@ -157,24 +144,22 @@ public final class Settings {
   }
 
   /**
-   * These settings with one replaced, named by its key.
+   * Returns a copy of these settings with one value replaced.
    *
-   * @param key of the setting to replace.
-   * @param value its new value, taken letter by letter.
-   * @return new settings.
-   * @throws SettingsException if there is no such setting.
+   * @param key the setting's key.
+   * @param value the new value. It is taken literally, except that surrounding whitespace is
+   *     removed.
+   * @throws SettingsException if the key is unknown.
    */
   public Settings with(String key, String value) {
     return with(named(key, ""), value.strip());
   }
 
   /**
-   * These settings with one replaced, as a person writes it: as in a file.
+   * Returns a copy of these settings with one value replaced. The text is parsed like a value in a
+   * settings file, so it may be quoted.
    *
-   * @param key of the setting to replace.
-   * @param text its new value, which may be in quotes.
-   * @return new settings.
-   * @throws SettingsException if there is no such setting, or the text is none for it.
+   * @throws SettingsException if the key is unknown, or the text is malformed.
    */
   public Settings withWritten(String key, String text) {
     Setting setting = named(key, "");
@@ -182,10 +167,9 @@ public final class Settings {
   }
 
   /**
-   * Writes a file from which {@link #load} reads these settings again.
+   * Writes these settings to a file that {@link #load} can read.
    *
-   * @param file to write.
-   * @throws IOException if it cannot be written.
+   * @throws IOException if the file cannot be written.
    */
   public void store(Path file) throws IOException {
     Properties properties = new Properties();
@@ -199,21 +183,14 @@ public final class Settings {
     }
   }
 
-  /**
-   * Whether a setting was given, in a file, as a system property or explicitly.
-   *
-   * @param setting to look up.
-   * @return false if its default holds because nothing was said.
-   */
+  /** Returns whether a setting was given in a file, as a system property, or in code. */
   public boolean isGiven(Setting setting) {
     return values.containsKey(setting);
   }
 
   /**
-   * What to tell the user of settings that were given and do nothing: the rule that took their
-   * place.
-   *
-   * @return a line for each of them.
+   * Returns one warning for each retired setting that was given. A warning describes the behaviour
+   * that replaced the setting.
    */
   public List<String> warnings() {
     return values.keySet().stream()
@@ -223,9 +200,7 @@ public final class Settings {
   }
 
   /**
-   * The same without what {@link #warnings} tells of.
-   *
-   * @return new settings.
+   * Returns a copy of these settings without the retired settings that {@link #warnings} reports.
    */
   public Settings inEffect() {
     Map<Setting, String> left = copy();
@@ -239,12 +214,7 @@ public final class Settings {
     return copy;
   }
 
-  /**
-   * Value of a setting.
-   *
-   * @param setting to look up.
-   * @return its value or default.
-   */
+  /** Returns the value of a setting, or its default if the setting was not given. */
   public String get(Setting setting) {
     return values.getOrDefault(setting, setting.defaultValue());
   }
@@ -261,8 +231,6 @@ public final class Settings {
   /**
    * Returns the value of a whole-number setting.
    *
-   * @param setting the setting to read.
-   * @return its value or default.
    * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
    */
   public long getLong(Setting setting) {
@@ -272,8 +240,6 @@ public final class Settings {
   /**
    * Returns the value of a whole-number setting whose range fits an {@code int}.
    *
-   * @param setting the setting to read.
-   * @return its value or default.
    * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
    */
   public int getInt(Setting setting) {
@@ -283,8 +249,6 @@ public final class Settings {
   /**
    * Returns the value of a decimal setting.
    *
-   * @param setting the setting to read.
-   * @return its value or default.
    * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
    */
   public double getDouble(Setting setting) {
@@ -294,8 +258,6 @@ public final class Settings {
   /**
    * Returns the value of a setting whose key ends in a time unit.
    *
-   * @param setting the setting to read.
-   * @return its value or default.
    * @throws SettingsException if the value is outside {@link Setting#allowedValues}.
    * @throws IllegalArgumentException if the setting is not a duration.
    */
@@ -307,13 +269,10 @@ public final class Settings {
   }
 
   /**
-   * Value of a setting that is a whole number.
+   * Returns the value of a whole-number setting, after checking it against the given range.
    *
-   * @param setting to look up.
-   * @param least smallest value allowed.
-   * @param most greatest value allowed.
-   * @return its value.
-   * @throws SettingsException if it is not a number in that range.
+   * @throws SettingsException if the value is not a whole number from {@code least} to {@code
+   *     most}, inclusive.
    */
   public long getLong(Setting setting, long least, long most) {
     String text = get(setting);
@@ -323,32 +282,26 @@ public final class Settings {
         return value;
       }
     } catch (NumberFormatException e) {
-      // said below, with the range
+      // reported below, together with the allowed range
     }
     throw refuse(setting, "must be a whole number from " + least + " to " + most);
   }
 
   /**
-   * Value of a setting that is a whole number.
+   * Returns the value of a whole-number setting, after checking it against the given range.
    *
-   * @param setting to look up.
-   * @param least smallest value allowed.
-   * @param most greatest value allowed.
-   * @return its value.
-   * @throws SettingsException if it is not a number in that range.
+   * @throws SettingsException if the value is not a whole number from {@code least} to {@code
+   *     most}, inclusive.
    */
   public int getInt(Setting setting, int least, int most) {
     return (int) getLong(setting, least, most);
   }
 
   /**
-   * Value of a setting that is a number with decimals.
+   * Returns the value of a decimal setting, after checking it against the given range.
    *
-   * @param setting to look up.
-   * @param least smallest value allowed.
-   * @param most greatest value allowed.
-   * @return its value.
-   * @throws SettingsException if it is not a number in that range.
+   * @throws SettingsException if the value is not a number from {@code least} to {@code most},
+   *     inclusive.
    */
   public double getDouble(Setting setting, double least, double most) {
     try {
@@ -357,17 +310,15 @@ public final class Settings {
         return value;
       }
     } catch (NumberFormatException e) {
-      // said below, with the range
+      // reported below, together with the allowed range
     }
     throw refuse(setting, "must be a number from " + least + " to " + most);
   }
 
   /**
-   * Value of a setting that is true or false.
+   * Returns the value of a boolean setting.
    *
-   * @param setting to look up.
-   * @return its value.
-   * @throws SettingsException if it is neither.
+   * @throws SettingsException if the value is neither {@code true} nor {@code false}.
    */
   public boolean getBoolean(Setting setting) {
     return switch (get(setting)) {
@@ -378,13 +329,10 @@ public final class Settings {
   }
 
   /**
-   * Value of a setting that is one of the names of an enum, in lower case with '-' for '_'.
+   * Returns the value of a setting as an enum constant. A setting spells a constant in lower case,
+   * with {@code -} instead of {@code _}.
    *
-   * @param setting to look up.
-   * @param type the enum.
-   * @param <E> the enum.
-   * @return its value.
-   * @throws SettingsException if it is none of them.
+   * @throws SettingsException if the value matches no constant.
    */
   public <E extends Enum<E>> E getEnum(Setting setting, Class<E> type) {
     StringBuilder names = new StringBuilder();
@@ -399,11 +347,10 @@ public final class Settings {
   }
 
   /**
-   * The error for a value that cannot be used.
+   * Creates the exception for an invalid value, for the caller to throw. The message names the
+   * setting, its value and its origin.
    *
-   * @param setting whose value it is.
-   * @param rule what it must be.
-   * @return the exception, to be thrown.
+   * @param rule the requirement that the value violates, such as "must be true or false".
    */
   public SettingsException refuse(Setting setting, String rule) {
     return new SettingsException(

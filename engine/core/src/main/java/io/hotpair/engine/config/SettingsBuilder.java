@@ -35,8 +35,9 @@ public final class SettingsBuilder {
   }
 
   /**
-   * Sets any setting to a string, or to a {@link Duration}, {@link Path}, number, boolean or enum
-   * constant that fits it. An empty string restores a default that is empty.
+   * Sets the value of any setting. The value is a string, or a {@link Duration}, {@link Path},
+   * number, boolean or enum constant that fits the setting. An empty string is allowed only if the
+   * setting's default is empty.
    */
   public SettingsBuilder set(Setting setting, Object value) {
     Settings changed = settings.with(setting, required(setting, value));

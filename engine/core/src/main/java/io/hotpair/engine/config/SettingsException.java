@@ -1,14 +1,13 @@
 package io.hotpair.engine.config;
 
-/** A setting that cannot be used. The message names it, where it came from, and what it may be. */
+/**
+ * Thrown when a setting is invalid. The message names the setting, the origin of its value, and the
+ * allowed values.
+ */
 public final class SettingsException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Creates it.
-   *
-   * @param message names the setting and what to do.
-   */
+  /** Creates an exception whose message names the setting and the remedy. */
   public SettingsException(String message) {
     super(message);
   }

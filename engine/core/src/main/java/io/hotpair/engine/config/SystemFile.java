@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the file of a {@link SystemSettings}, and refuses what cannot be meant. */
+/** Parses and validates the file behind {@link SystemSettings}. */
 final class SystemFile {
   private static final int MOST_HOSTS = 32;
   private static final int FEWEST_REPLICAS = 2;
@@ -24,7 +24,7 @@ final class SystemFile {
       Pattern.compile("([a-z0-9-]+)\\.([a-z][a-z0-9.-]*)\\s*->\\s*([a-z0-9-]+)");
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,4}");
 
-  /** What a process has once, for all its components. */
+  /** The settings that apply to a whole process, and so cannot differ between its components. */
   private static final Set<Setting> OF_A_PROCESS =
       EnumSet.of(
           Setting.THREADS,
@@ -42,25 +42,25 @@ final class SystemFile {
 
   private final String origin;
 
-  /** Settings of all components. */
+  /** The settings that all components share. */
   final Settings common;
 
   final String name;
 
-  /** After how long a primary goes back to its preferred host; 0: never. */
+  /** The delay before a primary returns to its preferred host, or 0 to disable the return. */
   final long returnAfterSeconds;
 
-  // Addresses and components by their names, in the order of the file.
+  // Host addresses and components by name, in file order.
   final Map<String, String> hosts;
   final Map<String, Component> components = new LinkedHashMap<>();
   final List<SystemSettings.Link> links = new ArrayList<>();
 
   /**
-   * One service with its replicas.
+   * One replicated service of the system.
    *
-   * @param hosts that it has a replica on.
-   * @param isPreferring whether the hosts are in the order in which they are to be primary.
-   * @param own settings that only this component has.
+   * @param hosts the hosts that run a replica of the service.
+   * @param isPreferring whether {@code hosts} is the order of preference for the primary.
+   * @param own the settings that apply only to this component.
    */
   record Component(
       String name, List<String> hosts, boolean isPreferring, Map<Setting, String> own) {}
@@ -219,7 +219,7 @@ final class SystemFile {
     return link;
   }
 
-  /** Refuses what cannot be meant, by the file's name and the key. */
+  /** Throws an exception that names the file and the key, unless {@code isRight} is true. */
   void require(boolean isRight, String key, String value, String rule) {
     if (!isRight) {
       String what = value.isBlank() ? key : key + ": '" + value.strip() + "'";

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings of a system of several components, each with its replicas, out of one file that all
- * of its processes are given. Immutable.
+ * The settings of a system, which consists of several replicated services called components. All
+ * processes of the system read the same file. Immutable.
  *
  * <pre>{@code
  * system.name = trading
@@ -19,31 +19,30 @@ import java.util.Map;
  * component.matching.hotpair.session.window = 16384
  * }</pre>
  *
- * <p>Each component has the settings of a pair of its own, which {@link #component} gives: a name,
- * ports and directories that no other one has.
+ * <p>Each component is a separate cluster, with its own name, ports and directories. {@link
+ * #component} returns the settings of that cluster.
  */
 public final class SystemSettings {
-  /** A pair takes so many ports. */
+  /** The number of ports that each cluster uses. */
   private static final int PORTS = 100;
 
-  /** In place of a host's name: whatever host the watchdog runs on. */
+  /** The name that stands for the watchdog's host wherever a host name is expected. */
   public static final String WATCHDOG = "watchdog";
 
   private final SystemFile file;
   private final Settings common;
 
   /**
-   * What a component says on a stream is an operation for another one.
+   * A link, which turns the outputs on one component's stream into operations of another component.
    *
-   * @param from component that says it.
-   * @param stream on which it does.
-   * @param to component that takes it.
+   * @param from the component that publishes the outputs.
+   * @param stream the name of the stream.
+   * @param to the component that receives the operations.
    */
   public record Link(String from, String stream, String to) {
     /**
-     * The stream, as the component that takes it knows it.
-     *
-     * @return component and stream, such as {@code matching.trades}.
+     * Returns the name by which the receiving component knows the stream, such as {@code
+     * matching.trades}.
      */
     public String source() {
       return from + "." + stream;
@@ -56,64 +55,45 @@ public final class SystemSettings {
   }
 
   /**
-   * Reads them.
+   * Loads a system file.
    *
-   * @param file in the format of {@link java.util.Properties}, in UTF-8 or UTF-16.
-   * @return settings.
-   * @throws SettingsException if it cannot be read, or says what cannot be meant.
+   * @param file a file in {@link java.util.Properties} format, encoded in UTF-8 or UTF-16.
+   * @throws SettingsException if the file cannot be read or is invalid.
    */
   public static SystemSettings load(Path file) {
     SystemFile read = new SystemFile(file.toString(), PropertiesText.read("system file", file));
     return new SystemSettings(read, read.common);
   }
 
-  /**
-   * The same with one setting replaced for all components.
-   *
-   * @param setting to replace.
-   * @param value its new value.
-   * @return new settings.
-   */
+  /** Returns a copy in which one of the settings that all components share is replaced. */
   public SystemSettings with(Setting setting, Object value) {
     return new SystemSettings(file, common.with(setting, value));
   }
 
   /**
-   * The same with one setting replaced, as a person writes it.
+   * Returns a copy in which one shared setting is replaced. The text is parsed like a value in a
+   * settings file, so it may be quoted.
    *
-   * @param key of the setting.
-   * @param text its new value, which may be in quotes.
-   * @return new settings.
-   * @throws SettingsException if there is no such setting, or the text is none for it.
+   * @throws SettingsException if the key is unknown, or the text is malformed.
    */
   public SystemSettings withWritten(String key, String text) {
     return new SystemSettings(file, common.withWritten(key, text));
   }
 
-  /**
-   * Names of the components.
-   *
-   * @return in the order of the file.
-   */
+  /** Returns the names of the components, in file order. */
   public List<String> components() {
     return List.copyOf(file.components.keySet());
   }
 
-  /**
-   * Names of the hosts.
-   *
-   * @return in the order of the file.
-   */
+  /** Returns the names of the hosts, in file order. */
   public List<String> hosts() {
     return List.copyOf(file.hosts.keySet());
   }
 
   /**
-   * The components that have a replica on a host.
+   * Returns the names of the components that have a replica on a host.
    *
-   * @param host one of {@link #hosts()}.
-   * @return names.
-   * @throws SettingsException if there is no such host.
+   * @throws SettingsException if the host is not in {@link #hosts()}.
    */
   public List<String> componentsOn(String host) {
     requireHost(host);
@@ -129,22 +109,19 @@ public final class SystemSettings {
   }
 
   /**
-   * The hosts that a component has a replica on.
+   * Returns the names of the hosts that run a replica of a component. If the file lists the hosts
+   * by name, the preferred host for the primary comes first.
    *
-   * @param component one of {@link #components()}.
-   * @return names, the one that is to be primary first, if the file names them.
-   * @throws SettingsException if there is no such component.
+   * @throws SettingsException if the component is not in {@link #components()}.
    */
   public List<String> replicasOf(String component) {
     return find(component).hosts();
   }
 
   /**
-   * Whether the file says in which order a component's hosts are to be primary.
+   * Returns whether the file gives an order of preference for the host of a component's primary.
    *
-   * @param component one of {@link #components()}.
-   * @return false if any will do.
-   * @throws SettingsException if there is no such component.
+   * @throws SettingsException if the component is not in {@link #components()}.
    */
   public boolean isPreferring(String component) {
     return find(component).isPreferring();
@@ -157,49 +134,38 @@ public final class SystemSettings {
   }
 
   /**
-   * For how long a component has all its replicas before its primary goes back to where it belongs.
+   * Returns how long a component must be fully redundant before its primary moves back to the
+   * preferred host.
    *
-   * @return seconds; 0: it never does by itself.
+   * @return the delay in seconds, or 0 if a primary never moves back automatically.
    */
   public long returnAfterSeconds() {
     return file.returnAfterSeconds;
   }
 
-  /**
-   * Where a component takes operations from, beside its clients.
-   *
-   * @param component one of {@link #components()}.
-   * @return links to it.
-   */
+  /** Returns the links from which a component receives operations. */
   public List<Link> linksTo(String component) {
     return file.links.stream().filter(link -> link.to().equals(component)).toList();
   }
 
-  /**
-   * Who takes operations from a component.
-   *
-   * @param component one of {@link #components()}.
-   * @return links from it.
-   */
+  /** Returns the links that consume a component's outputs. */
   public List<Link> linksFrom(String component) {
     return file.links.stream().filter(link -> link.from().equals(component)).toList();
   }
 
   /**
-   * What all components have in common.
-   *
-   * @return settings, for what a process has once.
+   * Returns the settings that all components share. They include the settings that apply to a whole
+   * process.
    */
   public Settings common() {
     return common;
   }
 
   /**
-   * Settings of a component for who is none of its replicas: a client, a follower.
+   * Returns the settings for a client or a subscriber of a component. The result can be used like
+   * the settings of a standalone cluster.
    *
-   * @param component one of {@link #components()}.
-   * @return settings, as of a pair that is there alone.
-   * @throws SettingsException if there is no such component.
+   * @throws SettingsException if the component is not in {@link #components()}.
    */
   public Settings component(String component) {
     SystemFile.Component found = find(component);
@@ -224,11 +190,9 @@ public final class SystemSettings {
   }
 
   /**
-   * The node that a host's replicas are, in each component.
+   * Returns the node id of a host. All replicas on the host use this id, each in its own component.
    *
-   * @param host one of {@link #hosts()}.
-   * @return its id.
-   * @throws SettingsException if there is no such host.
+   * @throws SettingsException if the host is not in {@link #hosts()}.
    */
   public int nodeId(String host) {
     requireHost(host);
@@ -236,12 +200,10 @@ public final class SystemSettings {
   }
 
   /**
-   * Settings of a component's replica.
+   * Returns the settings for a component's replica on a host. The result can be used like the
+   * settings of a node in a standalone cluster.
    *
-   * @param component one of {@link #components()}.
-   * @param host that it runs on.
-   * @return settings, as of a node of a pair that is there alone.
-   * @throws SettingsException if there is no such component, or it has no replica there.
+   * @throws SettingsException if the component does not exist, or has no replica on this host.
    */
   public Settings replica(String component, String host) {
     boolean isThere = componentsOn(host).contains(component);
@@ -250,11 +212,10 @@ public final class SystemSettings {
   }
 
   /**
-   * Settings with which the watchdog watches a component.
+   * Returns the settings for a component's watchdog. The result can be used like the settings of a
+   * standalone cluster's watchdog.
    *
-   * @param component one of {@link #components()}.
-   * @return settings, as of a watchdog of a pair that is there alone.
-   * @throws SettingsException if there is no such component.
+   * @throws SettingsException if the component is not in {@link #components()}.
    */
   public Settings watchdog(String component) {
     return inDirectory(component, WATCHDOG);

@@ -7,17 +7,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A setting's value as people write it: in a file, on the command line, as a system property. What
- * other formats mean by quotes, comments and variables would, taken letter by letter, name another
- * directory, in which a node starts without its journal. So it is understood or refused.
+ * Parses a setting's value as a person writes it in a file, on the command line or in a system
+ * property.
+ *
+ * <p>People often use the quotes, comments and variables of other file formats. Taken literally,
+ * such a value could name the wrong directory, and a node would start there without its journal.
+ * This class therefore either interprets such syntax or rejects it.
  */
 final class WrittenValue {
-  /** Blanks that {@link String#strip} leaves: non-breaking ones and those without a width. */
+  /**
+   * Matches whitespace, including the non-breaking and zero-width characters that {@link
+   * String#strip} keeps.
+   */
   private static final String BLANK = "[\\p{Z}\\s\\p{Cf}]";
 
   private static final Pattern BLANK_ENDS = Pattern.compile("^" + BLANK + "+|" + BLANK + "+$");
 
-  /** The quantifiers are possessive, because a greedy group takes stack for each character. */
+  /** The quantifiers are possessive, because a greedy group uses stack space for each character. */
   private static final Pattern QUOTED =
       Pattern.compile("\"((?:[^\"]|\"\")*+)\"|'((?:[^']|'')*+)'", Pattern.DOTALL);
 
@@ -39,17 +45,17 @@ final class WrittenValue {
     this.origin = origin;
   }
 
-  /** What a text means as the value of a setting. */
+  /** Parses the text, and returns the setting's value. */
   static String read(Setting setting, String text, String origin) {
     return new WrittenValue(setting, text, origin).read();
   }
 
-  /** The text without blanks at its ends, of whatever kind. */
+  /** Removes all kinds of whitespace from both ends of the text. */
   static String strip(String text) {
     return BLANK_ENDS.matcher(text).replaceAll("");
   }
 
-  /** The text that means just this value. */
+  /** Returns a text that parses to exactly this value. The text is quoted if necessary. */
   static String of(String value) {
     return PLAIN.matcher(value).matches() ? value : '"' + value.replace("\"", "\"\"") + '"';
   }
@@ -111,7 +117,8 @@ final class WrittenValue {
   private void checkDirectory(String value) {
     try {
       Path namesake = Path.of(text).toAbsolutePath();
-      // What has just the name that was written may hold a journal: nobody starts beside it.
+      // A directory with the literal, unparsed name may contain a journal. Do not start in a
+      // different directory.
       if (!value.equals(text) && Files.exists(namesake)) {
         throw refuse(
             "means "

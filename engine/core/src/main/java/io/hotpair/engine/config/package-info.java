@@ -1,11 +1,11 @@
 /**
- * Settings: their names, defaults and meaning in one place, read from a {@code .properties} file
- * and overridden by system properties.
+ * Defines the settings, with their names, defaults and descriptions. Values come from code or from
+ * a {@code .properties} file. System properties override the file.
  *
  * <pre>{@code
  * Settings settings = Settings.load(Path.of("node-a.properties")).with(Setting.NODE_ID, 0);
  * }</pre>
  *
- * <p>Nothing here may ever know what a setting is used for.
+ * <p>This package must never depend on the code that uses a setting.
  */
 package io.hotpair.engine.config;

@@ -22,13 +22,15 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * {"atNs":812,"time":"2026-01-01T00:00:00.000001Z","source":"watchdog","event":"suspected","node":0}
  * }</pre>
  *
- * <p>{@code atNs} is {@link System#nanoTime()}, which all processes of a Linux host share. Any
- * thread may write; none waits for the disk, because a daemon thread does that some 20 ms later. It
- * is not woken by an event: what has just happened may be a primary's death, and then others need
- * the core. If events come faster than they can be written, some are dropped and a line says how
- * many.
+ * <p>{@code atNs} is the value of {@link System#nanoTime()}, which all processes on a Linux host
+ * share.
  *
- * <p>What an operator should know of is also a notice: {@link #notices()}.
+ * <p>Any thread may log an event, and logging never waits for the disk. A daemon thread writes the
+ * event about 20 ms later. Logging does not wake that thread, because the event may be a primary's
+ * failure, and the failover then needs the CPU. If events arrive faster than they can be written,
+ * the log drops some and records how many it dropped.
+ *
+ * <p>Conditions that need an operator's attention are also available through {@link #notices()}.
  */
 public final class EventLog implements AutoCloseable {
   private static final int CAPACITY = 8_192;
@@ -52,7 +54,7 @@ public final class EventLog implements AutoCloseable {
 
   private volatile IOException failure;
 
-  /** Whether the file may end with half a line, as a process was killed or the disk was full. */
+  /** Whether the file may end with a partial line, after a killed process or a full disk. */
   private boolean isTorn = true;
 
   private record Event(long atNs, Instant time, String name, Object[] keyValues) {}
@@ -63,7 +65,8 @@ public final class EventLog implements AutoCloseable {
     this.channel = channel;
     writer = new Thread(this::drainUntilClosed, "event-log-" + source);
     writer.setDaemon(true);
-    // Not the one that writes: a notice may be about the very disk that it waits for.
+    // Notices have their own thread, because a notice may be about the disk on which the writer is
+    // blocked.
     teller =
         new Thread(() -> CallbackThreads.runMarked(this::tellUntilClosed), "notices-" + source);
     teller.setDaemon(true);
@@ -71,12 +74,11 @@ public final class EventLog implements AutoCloseable {
   }
 
   /**
-   * Opens a log. What is in the file already stays; its directory is made if it is missing.
+   * Opens a log for appending. Creates the file and its directory if they are missing.
    *
-   * @param file to append to.
-   * @param source name of the process in every line, such as watchdog or node-0.
-   * @return it, open.
-   * @throws IOException that names the file.
+   * @param source the process name to write in every line, such as {@code watchdog} or {@code
+   *     node-0}.
+   * @throws IOException if the file cannot be opened. The message names the file.
    */
   public static EventLog open(Path file, String source) throws IOException {
     Path absolute = file.toAbsolutePath();
@@ -97,7 +99,7 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  /** The next line must not join half a one. */
+  /** Terminates a partial last line, so that the next event starts on a new line. */
   private void endTornLine(long size) throws IOException {
     ByteBuffer last = ByteBuffer.allocate(1);
     if (size > 0 && channel.read(last, size - 1) == 1 && last.get(0) != '\n') {
@@ -107,12 +109,13 @@ public final class EventLog implements AutoCloseable {
   }
 
   /**
-   * Writes an event. Never waits.
+   * Logs an event, without blocking.
    *
-   * @param name of the event.
-   * @param keyValues names and values in turn; values are numbers, booleans, null, {@link Iterable}
-   *     or {@link java.util.Map} of such, or anything else as its text. They must not change later.
-   * @throws IllegalArgumentException if a value is missing.
+   * @param name the name of the event.
+   * @param keyValues alternating keys and values. Numbers, booleans, null, {@link Iterable}s and
+   *     {@link java.util.Map}s become the matching JSON types. Any other object is written as a
+   *     string. The values are formatted later, so do not modify them after this call.
+   * @throws IllegalArgumentException if the last key has no value.
    */
   public void event(String name, Object... keyValues) {
     if (keyValues.length % 2 != 0) {
@@ -124,18 +127,14 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  /**
-   * What is refused or degraded right now, for operators.
-   *
-   * @return where to say so.
-   */
+  /** Returns this process's notices, which report current problems to operators. */
   public Notices notices() {
     return notices;
   }
 
   private void logNotice(Notice notice, boolean isOver) {
     Object[] keyValues = {"key", notice.key(), "text", notice.text(), "code", notice.code().name()};
-    // Not through event(), which takes nothing more once the log is being closed.
+    // Bypasses event(), which drops events once the log is closing.
     queue.offer(
         new Event(System.nanoTime(), Instant.now(), isOver ? "noticeOver" : "notice", keyValues));
   }
@@ -195,7 +194,10 @@ public final class EventLog implements AutoCloseable {
     text.append("}\n");
   }
 
-  /** A value may be the application's object, and its {@code toString} must not end the log. */
+  /**
+   * Appends a value. The value may be an application's object, so a failure in its {@code toString}
+   * must not stop the log.
+   */
   private void appendValue(Object value) {
     int start = text.length();
     try {
@@ -209,7 +211,8 @@ public final class EventLog implements AutoCloseable {
   private void write() {
     ByteBuffer bytes = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8));
     try {
-      // A second process that is started by mistake with the same directory writes to it too.
+      // Seek to the end first. A second process, started by mistake in the same directory, may have
+      // appended to the file.
       long size = channel.size();
       channel.position(size);
       if (isTorn) {
@@ -220,7 +223,7 @@ public final class EventLog implements AutoCloseable {
       }
       notices.clear(NOTICE);
     } catch (IOException e) {
-      // A full disk must not stop the process whose events these are.
+      // A full disk must not stop the process that logs the events.
       failure = e;
       isTorn = true;
       notices.raise(
@@ -234,25 +237,17 @@ public final class EventLog implements AutoCloseable {
     }
   }
 
-  /**
-   * The last failure to write.
-   *
-   * @return it, null if there was none.
-   */
+  /** Returns the most recent write error, or null if there was none. */
   public IOException failure() {
     return failure;
   }
 
-  /**
-   * Where the events go.
-   *
-   * @return the file's absolute path.
-   */
+  /** Returns the absolute path of the log file. */
   public Path file() {
     return file;
   }
 
-  /** Writes what is left and closes the file; later events are dropped. */
+  /** Writes the remaining events and closes the file. Later events are dropped. */
   @Override
   public void close() {
     isClosing = true;

@@ -3,11 +3,12 @@ package io.hotpair.engine.events;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The stable code of a {@link Notice}, with its runbook. Match on the code: the wording of a notice
- * can change between releases, but a code is never renamed. Later releases may add codes.
+ * The stable code of a {@link Notice}, together with its runbook. In programs and alerts, match on
+ * the code and not on the text. The text can change between releases, but a code is never renamed.
+ * Later releases may add codes.
  *
- * <p>Some errors, and the problems that clients and subscribers report in their status, start with
- * a code in the same way.
+ * <p>Some error messages also start with a code, and so do the problems that clients and
+ * subscribers report in their status.
  *
  * <p>The runbooks are published as {@code docs/notices.md}, which is generated from this enum.
  */
@@ -456,29 +457,17 @@ public enum NoticeCode {
     return name() + ": " + text;
   }
 
-  /**
-   * Describes the condition.
-   *
-   * @return whole sentences, in Markdown.
-   */
+  /** Returns a description of the condition, as complete sentences in Markdown. */
   public String meaning() {
     return meaning;
   }
 
-  /**
-   * Describes the effect on data and clients.
-   *
-   * @return whole sentences, in Markdown.
-   */
+  /** Returns the effect on data and clients, as complete sentences in Markdown. */
   public String impact() {
     return impact;
   }
 
-  /**
-   * Describes what an operator should do.
-   *
-   * @return whole sentences, in Markdown.
-   */
+  /** Returns what an operator should do, as complete sentences in Markdown. */
   public String action() {
     return action;
   }

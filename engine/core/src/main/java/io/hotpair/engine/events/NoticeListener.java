@@ -1,14 +1,15 @@
 package io.hotpair.engine.events;
 
-/** Hears of conditions that an operator should know of ({@link Notices}). */
+/** Receives {@link Notices}, which report conditions that need an operator's attention. */
 @FunctionalInterface
 public interface NoticeListener {
   /**
-   * A condition has begun, or has ended. Called by the event log's own thread, in order; it may be
-   * slow. If it throws, Hotpair raises a notice and keeps running; the call is not repeated.
+   * Called when a notice is raised or cleared. The calls come in order, on a background thread of
+   * the event log, so this method may be slow. If it throws an exception, Hotpair raises a notice
+   * and keeps running. The call is not repeated.
    *
-   * @param notice that says what the condition is.
-   * @param isOver whether it has ended.
+   * @param notice describes the condition.
+   * @param isOver true if the condition has ended, false if it has begun.
    */
   void onNotice(Notice notice, boolean isOver);
 }

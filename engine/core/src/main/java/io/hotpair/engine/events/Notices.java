@@ -28,14 +28,14 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Notices {
   /**
-   * What ends by itself within this time need not be told: for conditions that every ordinary start
-   * or restart passes through.
+   * A grace period for conditions that occur during every normal start or restart. Pass it as
+   * {@code lastingNs}, so that a condition that clears within this time is not published.
    */
   public static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * How long a {@link #report(String, String) reported} incident stays listed after it last
-   * happened.
+   * How long a {@link #report(String, String) reported} incident stays listed after its last
+   * report.
    */
   private static final long INCIDENT_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -56,14 +56,10 @@ public final class Notices {
     }
   }
 
-  /** Creates one without notices. */
+  /** Creates an instance with no notices and no listeners. */
   public Notices() {}
 
-  /**
-   * Adds a listener for what is told from now on.
-   *
-   * @param listener that hears of it.
-   */
+  /** Adds a listener, which receives all notices that are published from now on. */
   public void listen(NoticeListener listener) {
     listeners.add(listener);
   }
@@ -92,21 +88,21 @@ public final class Notices {
   }
 
   /**
-   * A condition holds. Nothing happens if that was said, in these words, and not cleared.
+   * Raises a notice. Does nothing if a notice with the same key and text is already raised.
    *
-   * @param key of the condition.
-   * @param text one sentence: what was found, what was expected, the way out.
+   * @param key identifies the condition for {@link #clear}.
+   * @param text the state, its impact, and the action to take.
    */
   public void raise(String key, String text) {
     raise(key, text, 0);
   }
 
   /**
-   * A condition holds, which is worth telling only if it lasts.
+   * Raises a notice, and publishes it only if the condition lasts.
    *
-   * @param key of the condition.
-   * @param text one sentence: what was found, what was expected, the way out.
-   * @param lastingNs how long it has to last, such as {@link #SETTLING_NS}.
+   * @param key identifies the condition for {@link #clear}.
+   * @param text the state, its impact, and the action to take.
+   * @param lastingNs how long the condition must last, such as {@link #SETTLING_NS}.
    */
   public synchronized void raise(String key, String text, long lastingNs) {
     Notice notice = new Notice(key, text.replaceAll("\\s*[\\r\\n]+\\s*", " "));
@@ -118,10 +114,10 @@ public final class Notices {
 
   /**
    * Raises a notice about an incident that has no observable end, such as an exception. The notice
-   * clears itself one minute after the last report. Until then it keeps its first text, so an
-   * incident that repeats does not flood the listeners.
+   * clears itself one minute after the last report. Until then it keeps its first text, so that a
+   * repeating incident does not flood the listeners.
    *
-   * @param key of the incident.
+   * @param key identifies the incident.
    * @param text what happened, its impact, and the remedy.
    * @return true if the notice is new, false if it was only extended.
    */
@@ -148,11 +144,7 @@ public final class Notices {
     return report(key, code.message(text));
   }
 
-  /**
-   * A condition holds no longer; nothing happens if it did not.
-   *
-   * @param key of the condition.
-   */
+  /** Clears the notice with this key. Does nothing if there is no such notice. */
   public synchronized void clear(String key) {
     Condition condition = conditions.remove(key);
     if (condition != null && condition.isTold) {
@@ -160,11 +152,7 @@ public final class Notices {
     }
   }
 
-  /**
-   * What was told and still holds.
-   *
-   * @return the notices, the oldest condition first.
-   */
+  /** Returns the notices that have been published and not yet cleared, oldest first. */
   public synchronized List<Notice> current() {
     return conditions.values().stream()
         .filter(condition -> condition.isTold)
@@ -173,9 +161,10 @@ public final class Notices {
   }
 
   /**
-   * Tells the listeners what there is to tell. The event log does so all the time.
+   * Publishes newly raised and cleared notices to the listeners. The event log calls this method
+   * periodically.
    *
-   * @param nowNs of {@link System#nanoTime()}.
+   * @param nowNs the current value of {@link System#nanoTime()}.
    */
   public void tell(long nowNs) {
     List<Notice> over = List.of();

@@ -4,50 +4,58 @@ import io.hotpair.engine.session.NamedSessionListener;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes the answers to an in-process client's operations. Called by the apply thread; must not
- * block. Each committed operation gets exactly one of the three calls. Once the replica has
- * stopped, the remaining calls may come from another thread.
+ * Receives the results of an in-process client's operations. Each operation that was submitted with
+ * {@link InProcessIngress#commit} gets exactly one call of {@link #onAnswer}, {@link #onDropped} or
+ * {@link #onUnknown}.
  *
- * <p>If a method throws, Hotpair raises a notice and keeps serving; the call is not repeated. The
- * methods of {@link NamedSessionListener} are called only for a {@link NamedIngress}.
+ * <p>The methods run on the apply thread and must not block. Once the replica has stopped, the
+ * remaining calls may come from another thread.
+ *
+ * <p>If a method throws an exception, Hotpair raises a notice and keeps serving. The call is not
+ * repeated. The methods of {@link NamedSessionListener} are called only for a {@link NamedIngress}.
  */
 public interface InProcessAnswers extends NamedSessionListener {
   /**
-   * An operation was applied.
+   * Called when an operation has been applied.
    *
-   * @param clientSequence that {@link InProcessIngress} gave it.
-   * @param sequence of its record.
-   * @param buffer that holds the answer; valid only during the call.
-   * @param offset where it begins.
-   * @param length in bytes.
+   * @param clientSequence the number that {@link InProcessIngress#commit} returned.
+   * @param sequence the sequence number of the operation's journal record.
+   * @param buffer the buffer that contains the answer. It is valid only during the call.
+   * @param offset the index at which the answer starts.
+   * @param length the length of the answer in bytes.
    */
   void onAnswer(long clientSequence, long sequence, DirectBuffer buffer, int offset, int length);
 
   /**
-   * An operation was not sequenced, or was cut before it was committed: this node stopped or lost
-   * the primary role in between, or its named session was fenced. It has no effect anywhere, never
-   * will, and may be offered again, here or on the new primary.
+   * Called when an operation was not applied and never will be, on any node. It is safe to submit
+   * the operation again, here or on the new primary.
    *
-   * @param clientSequence that {@link InProcessIngress} gave it.
+   * <p>This happens if the node stops, the node loses the primary role, or the named session is
+   * fenced. The operation then either never reached the journal, or was truncated before the
+   * cluster committed it.
+   *
+   * @param clientSequence the number that {@link InProcessIngress#commit} returned.
    */
   void onDropped(long clientSequence);
 
   /**
-   * This node will never apply the operation, but another node or the next start may: the replica
-   * failed, was closed, or installed a snapshot after the operation was sequenced. Offering it
-   * again may apply it twice, so check the service's state first. By default nothing happens beyond
-   * the notice that the replica raises.
+   * Called when the outcome of an operation is unknown. The operation was sequenced, but then the
+   * replica failed, was closed or installed a snapshot. This replica will not apply the operation,
+   * but another node may, and so may this node after a restart.
    *
-   * @param clientSequence that {@link InProcessIngress} gave it.
+   * <p>Submitting the operation again may apply it twice, so check the service's state first. The
+   * replica also raises a notice. The default implementation does nothing.
+   *
+   * @param clientSequence the number that {@link InProcessIngress#commit} returned.
    */
   default void onUnknown(long clientSequence) {}
 
   /**
-   * Replaces {@link #onAnswer} for an operation of an earlier session of this name: it was applied,
-   * but its answer is no longer cached, or was too long for the cache. By default nothing happens.
+   * Called instead of {@link #onAnswer} when an answer from an earlier session with the same name
+   * cannot be redelivered. The operation was applied, but its answer is no longer cached or was too
+   * long for the cache. The default implementation does nothing.
    *
-   * @param clientSequence of the operation.
-   * @param reason for people.
+   * @param reason a human-readable explanation.
    */
   default void onNoAnswer(long clientSequence, String reason) {}
 }

@@ -3,53 +3,52 @@ package io.hotpair.engine.pipeline;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The way in for the engine that embeds a replica: claims a slot of the ring, has the operation
- * written into it, and commits it. Nothing waits and nothing is copied. One thread for each
- * instance; there may be several instances, each is a session of its own until it is closed.
+ * Submits operations to a replica in the same process, without blocking or copying. Claim a slot in
+ * the replica's ring buffer, write the operation into the slot, and commit the slot.
  *
- * <p>Only the primary takes operations; on another node {@link #tryClaim} says {@link
+ * <p>Only the primary accepts operations. On any other node, {@link #tryClaim} returns {@link
  * #NOT_PRIMARY}.
+ *
+ * <p>Not thread-safe. A replica can have several instances. Each instance is a separate session,
+ * which lasts until the instance is closed.
  */
 public interface InProcessIngress extends AutoCloseable {
-  /** {@link #tryClaim}: an operation can be written. */
+  /** Returned by {@link #tryClaim} when a slot was claimed. */
   int CLAIMED = 1;
 
-  /** {@link #tryClaim}: no room now; come again. */
+  /** Returned by {@link #tryClaim} when there is no space at the moment. Try again later. */
   int BACK_PRESSURED = -1;
 
-  /** {@link #tryClaim}: this node is not the primary, has failed, or is closed. */
+  /** Returned by {@link #tryClaim} when this node is not the primary, has failed, or is closed. */
   int NOT_PRIMARY = -2;
 
   /**
-   * Claims room for an operation. It must be followed by {@link #commit} or {@link #abort}.
+   * Tries to claim a slot for an operation. After a successful claim, call {@link #commit} or
+   * {@link #abort}.
    *
-   * @param length of the operation in bytes.
+   * @param length the length of the operation in bytes.
    * @return {@link #CLAIMED}, {@link #BACK_PRESSURED} or {@link #NOT_PRIMARY}.
-   * @throws IllegalArgumentException if the operation is longer than the setting allows.
+   * @throws IllegalArgumentException if the length exceeds {@code hotpair.operation.max.length}.
    */
   int tryClaim(int length);
 
   /**
-   * Buffer in which the claimed operation is to be written.
+   * Returns the buffer that contains the claimed slot. Write the operation at {@link #offset()}.
    *
-   * @return the buffer.
-   * @throws IllegalStateException if nothing is claimed.
+   * @throws IllegalStateException if no slot is claimed.
    */
   MutableDirectBuffer buffer();
 
-  /**
-   * Where the claimed operation is to be written.
-   *
-   * @return index in {@link #buffer()}.
-   */
+  /** Returns the index in {@link #buffer()} at which the claimed slot starts. */
   int offset();
 
   /**
-   * Returns the client sequence that the next {@link #commit} will return. The answer can arrive on
-   * the apply thread before {@code commit} returns, so register whatever awaits the answer under
-   * this number first. An {@link #abort} uses no number.
+   * Returns the client sequence that the next {@link #commit} will return. An {@link #abort} does
+   * not use up a number.
    *
-   * @return the client sequence of the claimed operation, or of the next one.
+   * <p>The answer can arrive on the apply thread before {@code commit} returns. If you match
+   * answers to requests, store the request under this number before you commit.
+   *
    * @throws IllegalStateException if this is a {@link NamedIngress} that is not open yet.
    */
   default long nextClientSequence() {
@@ -57,24 +56,25 @@ public interface InProcessIngress extends AutoCloseable {
   }
 
   /**
-   * Has the claimed operation sequenced. If the replica has stopped since the claim, this method
-   * calls {@link InProcessAnswers#onDropped} itself.
+   * Submits the operation in the claimed slot for sequencing. If the replica has stopped since the
+   * claim, this method calls {@link InProcessAnswers#onDropped} on the caller's thread.
    *
-   * @return the client sequence with which its answer comes.
-   * @throws IllegalStateException if nothing is claimed.
+   * @return the client sequence, which identifies the operation in {@link InProcessAnswers}.
+   * @throws IllegalStateException if no slot is claimed.
    */
   long commit();
 
   /**
-   * Gives the claimed room back.
+   * Releases the claimed slot without submitting an operation.
    *
-   * @throws IllegalStateException if nothing is claimed.
+   * @throws IllegalStateException if no slot is claimed.
    */
   void abort();
 
   /**
-   * Ends the session. What was committed before is still answered. A session whose ingress is not
-   * closed ends a while after the ingress was garbage-collected or its process died.
+   * Ends the session. Operations that were already submitted are still answered. If an ingress is
+   * never closed, its session ends some time after the ingress is garbage-collected or its process
+   * exits.
    */
   @Override
   void close();

@@ -5,26 +5,30 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-process ingress whose session has a durable name. A later process, in-process on any node
- * or remote, can open the same name and learn which operations were applied.
+ * An in-process ingress whose session has a durable name. A later client can open the same name and
+ * learn which operations were applied. That client may be remote, or in-process on any node.
  *
- * <p>A named session has no gaps. So it ends with {@link InProcessAnswers#onSessionLost} as soon as
- * one of its operations is dropped, and the operations after that one are dropped too. Each
- * committed operation still gets its own callback, possibly after the session has ended. At most
- * {@code hotpair.session.window} operations can be unanswered.
+ * <p>A named session never skips an operation. If one operation is dropped, all later operations
+ * are dropped too, and the session ends with {@link InProcessAnswers#onSessionLost}. Each submitted
+ * operation still gets its own callback, possibly after the session has ended.
+ *
+ * <p>At most {@code hotpair.session.window} operations can be unanswered.
  */
 @NullMarked
 public interface NamedIngress extends InProcessIngress {
-  /** {@link #tryOpen}: the name is open. */
+  /** Returned by {@link #tryOpen} when the name is open. */
   int OPEN = 2;
 
-  /** {@link #tryOpen} and {@link #tryClaim}: the session is over, and the listener is told why. */
+  /**
+   * Returned by {@link #tryOpen} and {@link #tryClaim} when the session has ended. The listener
+   * receives the reason.
+   */
   int ENDED = -3;
 
   /**
-   * Takes the next step in opening the name, without blocking. Call it until it returns {@link
-   * #OPEN}; {@link #tryClaim} does the same. While a node still runs a release without named
-   * sessions, the result stays {@link #BACK_PRESSURED}.
+   * Takes the next step in opening the name, without blocking. Call this method until it returns
+   * {@link #OPEN}. Calls of {@link #tryClaim} also advance the opening. The result stays {@link
+   * #BACK_PRESSURED} while any node runs a release that does not support named sessions.
    *
    * @return {@link #OPEN}, {@link #BACK_PRESSURED}, {@link #NOT_PRIMARY} or {@link #ENDED}.
    * @throws IllegalStateException if this ingress was closed.
@@ -32,19 +36,19 @@ public interface NamedIngress extends InProcessIngress {
   int tryOpen();
 
   /**
-   * Returns the session as it was opened.
-   *
-   * @return null until the name is open.
+   * Returns the state of the session at the time it was opened, or null if the name is not open
+   * yet.
    */
   @Nullable NamedSession namedSession();
 
   /**
-   * Asks the cluster to forget the name and its cached answers, which ends the session. Call it
-   * until {@link InProcessAnswers#onNameReleased} or another end of the session is reported: a
-   * failover can drop the request.
+   * Asks the cluster to forget the name and its cached answers, which ends the session. A failover
+   * can drop the request, so repeat the call until the listener receives {@link
+   * InProcessAnswers#onNameReleased} or the session ends in another way.
    *
-   * @return false if no request is under way: the name is not open, operations are claimed or
-   *     unanswered, the ring is full, or this node is not the primary.
+   * @return false if no request is in progress. This is the case if the name is not open, an
+   *     operation is claimed or unanswered, the ring buffer is full, or this node is not the
+   *     primary.
    * @throws IllegalStateException if this ingress was closed.
    */
   boolean releaseName();

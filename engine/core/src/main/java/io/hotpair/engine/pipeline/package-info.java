@@ -1,6 +1,6 @@
 /**
- * The way into a replica for the engine that embeds it: operations are written into the ring where
- * they lie, without a copy.
+ * Submits operations to a replica from within the same process. The application writes each
+ * operation directly into the replica's ring buffer, so nothing is copied.
  *
  * <pre>{@code
  * InProcessIngress ingress = replica.ingress(answers);

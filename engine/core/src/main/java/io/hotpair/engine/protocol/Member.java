@@ -1,9 +1,9 @@
 package io.hotpair.engine.protocol;
 
 /**
- * A member of a view: a node in one incarnation.
+ * A member of a view. A member is one run (incarnation) of a node's process.
  *
- * @param nodeId of the node, 0 or more.
- * @param incarnation of its process: a larger number at every start.
+ * @param nodeId the node's id, 0 or more.
+ * @param incarnation identifies the run of the process. The number increases at every restart.
  */
 public record Member(int nodeId, long incarnation) {}

@@ -4,14 +4,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Decides which host carries a component's primary, where several could. Plain code: it has no
- * clock, no chance and no memory, so the same question always gets the same answer.
+ * Chooses the host for a component's primary when several hosts are eligible.
+ *
+ * <p>A policy must be a pure function, so that the same arguments always give the same result. It
+ * must not use a clock, random numbers or mutable state.
  */
 @FunctionalInterface
 public interface PlacementPolicy {
   /**
-   * The host that is preferred for the component; else the one that carries the fewest other
-   * primaries, so that the death of a host stops as few components as possible.
+   * The default policy, which chooses the component's preferred host. Among equally preferred
+   * hosts, it chooses the host with the fewest other primaries, so that a host failure interrupts
+   * as few components as possible.
    */
   PlacementPolicy PREFERRED_THEN_IDLEST =
       (component, candidates) ->
@@ -22,21 +25,23 @@ public interface PlacementPolicy {
               .orElseThrow();
 
   /**
-   * A host that could carry the primary.
+   * A host that is eligible to run the primary.
    *
-   * @param host its name.
-   * @param rank place of the host in the component's order of preference, from 0 on; 0 for all if
-   *     it has none.
-   * @param otherPrimaries how many other components have their primary there.
+   * @param host the host's name.
+   * @param rank the host's position in the component's order of preference, where 0 is the most
+   *     preferred. If the component has no preference, all hosts have rank 0.
+   * @param otherPrimaries the number of other components whose primary is on this host.
    */
   record Candidate(String host, int rank, int otherPrimaries) {}
 
   /**
-   * Chooses.
+   * Chooses the host for a component's primary. If this method throws an exception or returns
+   * anything but a candidate, the default policy decides.
    *
-   * @param component whose primary it is.
-   * @param candidates one or more; the host that carries it now, if it may go on, is the first.
-   * @return one of them; if it is none, or this throws, the usual policy decides.
+   * @param component the component's name.
+   * @param candidates one or more eligible hosts. If the current primary's host is eligible, it
+   *     comes first.
+   * @return one of the candidates.
    */
   Candidate choose(String component, List<Candidate> candidates);
 }

@@ -5,34 +5,41 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Who carries on. Only the watchdog makes a view; nodes adopt it. Immutable.
+ * The cluster's current members and its primary. Only the watchdog creates views, and the nodes
+ * install them. Immutable.
  *
- * @param version +1 at every change of view; 0 before the first.
- * @param epoch rises whenever another node, or another incarnation, becomes primary; 0 before the
- *     first. A failover adds 1; a cold start or a forced promotion may skip many numbers.
- * @param primaryId node that sequences, a member; {@link #NO_PRIMARY} only in version 0.
- * @param members in ascending order of node id, each node once.
- * @param isForced whether an operator began this epoch, whatever was lost (P9).
+ * @param version increases by 1 with every new view. It is 0 before the first view.
+ * @param epoch the equivalent of Raft's term. It increases whenever a different node or a restarted
+ *     node becomes primary. It is 0 before the first view. A failover adds 1, but a cold start or a
+ *     forced promotion may skip many numbers.
+ * @param primaryId the node id of the primary, which is a member. It is {@link #NO_PRIMARY} only in
+ *     version 0.
+ * @param members the members in ascending order of node id, without duplicates.
+ * @param isForced whether this epoch began with an operator's forced promotion, which may have lost
+ *     committed operations (P9).
  */
 public record View(
     long version, long epoch, int primaryId, List<Member> members, boolean isForced) {
-  /** In place of a primary's node id where there is none. */
+  /** The value of {@link #primaryId} when there is no primary. */
   public static final int NO_PRIMARY = -1;
 
-  /** What a node has before it is told anything. */
+  /** The empty view that a node has until it receives its first view. */
   public static final View NONE = new View(0, 0, NO_PRIMARY, List.of());
 
-  /** A view of an epoch that nobody forced. */
+  /** Creates a view of an epoch that did not begin with a forced promotion. */
   public View(long version, long epoch, int primaryId, List<Member> members) {
     this(version, epoch, primaryId, members, false);
   }
 
-  /** The next view in the same epoch, with other members. */
+  /**
+   * Returns the next version of this view, with the same epoch and primary but with the given
+   * members.
+   */
   public View nextWith(List<Member> others) {
     return new View(version + 1, epoch, primaryId, others, isForced);
   }
 
-  /** Checks and orders the members. */
+  /** Validates the arguments, and sorts the members by node id. */
   public View {
     List<Member> ordered = new ArrayList<>(members);
     ordered.sort(Comparator.comparingInt(Member::nodeId));
@@ -52,23 +59,12 @@ public record View(
     }
   }
 
-  /**
-   * The incarnation in which a node is a member.
-   *
-   * @param nodeId of the node.
-   * @return its incarnation, 0 if the node is not a member.
-   */
+  /** Returns the incarnation of a member, or 0 if the node is not a member. */
   public long incarnationOf(int nodeId) {
     return incarnationOf(members, nodeId);
   }
 
-  /**
-   * Whether a node, in just this incarnation, is a member.
-   *
-   * @param nodeId of the node.
-   * @param incarnation of its process.
-   * @return true if the view names it.
-   */
+  /** Returns whether exactly this incarnation of a node is a member. */
   public boolean names(int nodeId, long incarnation) {
     return incarnation != 0 && incarnationOf(nodeId) == incarnation;
   }

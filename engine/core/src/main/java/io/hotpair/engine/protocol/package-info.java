@@ -1,5 +1,5 @@
 /**
- * Who carries on: the view that the watchdog decides, and the nodes that are its members.
+ * The view, which lists the cluster's members and its primary. The watchdog decides the view.
  *
  * <pre>{@code
  * int primary = watchdog.view().primaryId();

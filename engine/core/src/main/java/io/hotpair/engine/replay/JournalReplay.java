@@ -19,9 +19,11 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Replays a node's journal through a service: the same records in the same order give the same
- * state, answers and digest as on the live node. It takes no lock and writes nothing, so the node
- * may run meanwhile; the replay then ends with the last record that it finds. One thread.
+ * Replays a node's journal through a service. The replay produces the same state, answers and
+ * digest as the live node did.
+ *
+ * <p>A replay takes no lock and writes nothing, so the node may be running. In that case the replay
+ * ends at the last record that it finds. Not thread-safe.
  */
 public final class JournalReplay implements AutoCloseable {
   private final Context context;
@@ -56,14 +58,15 @@ public final class JournalReplay implements AutoCloseable {
   }
 
   /**
-   * Opens a journal for replay.
+   * Validates the context, and opens a journal for replay.
    *
-   * @param context settings; they are checked here.
-   * @return a replay before the first record, or before the first one behind the snapshot.
+   * @return a replay that is positioned before record 1, or before the first record after the
+   *     snapshot.
    * @throws JournalException if there is no journal, its first records were pruned, or it does not
-   *     continue the snapshot.
-   * @throws SnapshotException if the snapshot is of another service, or the service refuses it.
-   * @throws IllegalArgumentException if a setting is wrong.
+   *     continue from the snapshot.
+   * @throws SnapshotException if the snapshot belongs to another service, or the service rejects
+   *     it.
+   * @throws IllegalArgumentException if a setting is invalid.
    */
   public static JournalReplay open(Context context) {
     context.conclude();
@@ -77,13 +80,14 @@ public final class JournalReplay implements AutoCloseable {
   }
 
   /**
-   * Applies the next record; for going through an incident step by step.
+   * Applies the next record. Use this method to go through an incident step by step.
    *
-   * @return false if the end that was asked for, or that of the journal, is reached.
-   * @throws JournalException if the record is damaged, naming segment and sequence.
+   * @return false if the replay has reached the configured end or the end of the journal.
+   * @throws JournalException if the record is corrupt. The message names the segment and the
+   *     sequence number.
    */
   public boolean step() {
-    // A record that is too late stays where it is, so that no later call skips it.
+    // A record after untilNs stays pending, so that a later call does not skip it.
     if (!isPending && (sequence >= context.toSequence || !scan.next())) {
       return false;
     }
@@ -114,29 +118,28 @@ public final class JournalReplay implements AutoCloseable {
     }
   }
 
-  /** Who is told of the record that is being applied. */
+  /** Returns the listener for the current record. Records before fromSequence are not reported. */
   private ReplayListener listener() {
     return record.sequence() >= context.fromSequence ? context.listener : ReplayListener.NONE;
   }
 
   /**
-   * Applies all records up to the end that was asked for, or that of the journal.
+   * Applies all records up to the configured end or the end of the journal.
    *
-   * @return sequence of the last record that was applied; 0 if there is none.
-   * @throws JournalException if a record is damaged, naming segment and sequence.
+   * @return the sequence number of the last applied record, or 0 if there is none.
+   * @throws JournalException if a record is corrupt. The message names the segment and the sequence
+   *     number.
    */
   public long run() {
     while (step()) {
-      // until the end
+      // step() does the work
     }
     return sequence;
   }
 
   /**
-   * Whether the replay has stopped at a record that is later than {@link Context#untilNs}. If not,
-   * the journal may end before that time.
-   *
-   * @return false as long as no such record was read.
+   * Returns whether the replay has stopped at a record that is later than {@link Context#untilNs}.
+   * If the result is false after {@link #run}, the journal may end before that time.
    */
   public boolean hasLaterRecord() {
     return isPending;
@@ -161,63 +164,48 @@ public final class JournalReplay implements AutoCloseable {
   }
 
   /**
-   * The state after the last record that was applied.
-   *
-   * @return the state; its service is the one of the context.
+   * Returns the replicated state after the last applied record. To inspect the service's own state,
+   * use the service instance that you passed to the context.
    */
   public State state() {
     return state::digest;
   }
 
-  /**
-   * Sequence of the last record that was applied.
-   *
-   * @return 0 if there is none.
-   */
+  /** Returns the sequence number of the last applied record, or 0 if there is none. */
   public long sequence() {
     return sequence;
   }
 
   /**
-   * The record up to which a snapshot stands for the journal.
-   *
-   * @return 0 if the replay began with record 1.
+   * Returns the sequence number of the snapshot from which the replay started, or 0 if the replay
+   * started at record 1.
    */
   public long snapshotSequence() {
     return context.snapshot == null ? 0 : context.snapshot.sequence();
   }
 
-  /**
-   * Epoch of the last record that was applied.
-   *
-   * @return 0 if there is none.
-   */
+  /** Returns the epoch of the last applied record, or 0 if there is none. */
   public long epoch() {
     return epoch;
   }
 
   /**
-   * Time of the last record that was applied.
+   * Returns the timestamp of the last applied record.
    *
-   * @return nanoseconds since 1970-01-01T00:00Z; 0 if there is none.
+   * @return nanoseconds since 1970-01-01T00:00Z, or 0 if no record was applied.
    */
   public long timestampNs() {
     return timestampNs;
   }
 
-  /**
-   * How many client operations were seen, repeated ones too.
-   *
-   * @return count.
-   */
+  /** Returns the number of client operations read so far, including duplicates. */
   public long operations() {
     return operations;
   }
 
   /**
-   * How many bytes of the journal were read, to be held against its size.
-   *
-   * @return bytes.
+   * Returns the number of journal bytes read so far. Compare it with the journal's size to show
+   * progress.
    */
   public long bytesRead() {
     return scan.bytesRead();
@@ -241,18 +229,20 @@ public final class JournalReplay implements AutoCloseable {
     }
   }
 
-  /** The service's state with its sessions, answers and timers. */
+  /**
+   * The replicated state, which consists of the service's state, the sessions, their answers and
+   * the timers.
+   */
   @FunctionalInterface
   public interface State {
     /**
-     * A digest of the state and of all answers so far, as the live nodes compare it.
-     *
-     * @return the digest after the last record that was applied.
+     * Returns the digest of the state and of all answers, as of the last applied record. The live
+     * nodes compute the same digest to detect divergence.
      */
     long digest();
   }
 
-  /** Settings of a replay. */
+  /** The settings of a replay. */
   public static final class Context {
     private static final int DEFAULT_SESSION_WINDOW = 4096;
 
@@ -268,10 +258,9 @@ public final class JournalReplay implements AutoCloseable {
     private ReplayListener listener = ReplayListener.NONE;
 
     /**
-     * Checks the settings.
+     * Validates the settings.
      *
-     * @return this.
-     * @throws IllegalArgumentException naming the setting that is wrong.
+     * @throws IllegalArgumentException if a setting is invalid. The message names the setting.
      */
     public Context conclude() {
       require(directory != null, "directory is not set");
@@ -313,12 +302,7 @@ public final class JournalReplay implements AutoCloseable {
       }
     }
 
-    /**
-     * Directory of the node whose journal is replayed.
-     *
-     * @param value path.
-     * @return this.
-     */
+    /** Sets the directory of the node whose journal is replayed. Required. */
     public Context directory(Path value) {
       directory = value;
       return this;
@@ -327,8 +311,8 @@ public final class JournalReplay implements AutoCloseable {
     /**
      * Sets the node's archive, from which the replay reads records that the node has pruned.
      *
-     * @param value the node's {@code hotpair.retention.archive.dir}; none by default.
-     * @return this.
+     * @param value the node's {@code hotpair.retention.archive.dir}. By default, no archive is
+     *     read.
      */
     public Context archive(Path value) {
       archive = value;
@@ -336,10 +320,9 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Service that the records go through.
+     * Sets the service that applies the records. Required.
      *
-     * @param value a new one, with the settings of the live one.
-     * @return this.
+     * @param value a new instance, configured like the live service.
      */
     public Context service(ReplicatedService value) {
       service = value;
@@ -347,11 +330,10 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * How many answers are kept per session, as {@code hotpair.session.window} of the live node. It
-     * changes neither answers nor digests.
+     * Sets how many answers are cached per session, like {@code hotpair.session.window} on the live
+     * node. The value affects neither answers nor digests.
      *
-     * @param value a power of two; 4096 by default.
-     * @return this.
+     * @param value a power of two. The default is 4096.
      */
     public Context sessionWindow(int value) {
       sessionWindow = value;
@@ -359,11 +341,8 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * First sequence of which the listener is told. Those before it are applied all the same: the
-     * state depends on them.
-     *
-     * @param value 1 by default.
-     * @return this.
+     * Sets the sequence number of the first record to report to the listener. Earlier records are
+     * still applied, because the state depends on them. The default is 1.
      */
     public Context fromSequence(long value) {
       fromSequence = value;
@@ -371,10 +350,8 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Last sequence to apply.
-     *
-     * @param value the end of the journal by default.
-     * @return this.
+     * Sets the sequence number of the last record to apply. By default, the replay runs to the end
+     * of the journal.
      */
     public Context toSequence(long value) {
       toSequence = value;
@@ -382,10 +359,10 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Moment up to which records are applied, that moment included.
+     * Sets the timestamp up to which records are applied, inclusive. By default, the replay runs to
+     * the end of the journal.
      *
-     * @param value nanoseconds since 1970-01-01T00:00Z; the end of the journal by default.
-     * @return this.
+     * @param value nanoseconds since 1970-01-01T00:00Z.
      */
     public Context untilNs(long value) {
       untilNs = value;
@@ -393,34 +370,27 @@ public final class JournalReplay implements AutoCloseable {
     }
 
     /**
-     * Snapshot that the replay begins from, in place of record 1: what it holds need not be
-     * replayed, and may be pruned. The listener hears only of the records behind it.
+     * Sets a snapshot from which to start. By default, the replay starts at record 1. The records
+     * that the snapshot covers are not replayed or reported to the listener, so they may have been
+     * pruned.
      *
-     * @param value of the same pair and service; {@link ReplayStart#newest} finds one. By default
-     *     none.
-     * @return this.
+     * @param value a snapshot of the same cluster and service. Use {@link ReplayStart#newest} to
+     *     find one.
      */
     public Context snapshot(ReplayStart value) {
       snapshot = value;
       return this;
     }
 
-    /**
-     * How fast it goes.
-     *
-     * @param value {@link ReplaySpeed#FULL} by default.
-     * @return this.
-     */
+    /** Sets the replay speed. The default is {@link ReplaySpeed#FULL}. */
     public Context speed(ReplaySpeed value) {
       speed = value;
       return this;
     }
 
     /**
-     * Who is told of each operation and its answer.
-     *
-     * @param value none by default.
-     * @return this.
+     * Sets the listener that receives each operation and its answer. By default, there is no
+     * listener.
      */
     public Context listener(ReplayListener value) {
       listener = value;

@@ -4,34 +4,37 @@ import io.hotpair.engine.service.Operation;
 import org.agrona.DirectBuffer;
 
 /**
- * Sees each operation of a replay with its answer. Called on the thread that replays. An exception
- * ends the replay and reaches its caller. The journal is unchanged, so a new replay can start over.
+ * Receives each operation of a replay, together with its answer. The methods run on the thread that
+ * drives the replay.
+ *
+ * <p>An exception from a method ends the replay and propagates to the replay's caller. The journal
+ * is unchanged, so you can start a new replay.
  */
 @FunctionalInterface
 public interface ReplayListener {
-  /** Takes no notice. */
+  /** A listener that does nothing. */
   ReplayListener NONE = (operation, answer, length) -> {};
 
   /**
-   * An operation was applied.
+   * Called when an operation has been applied. The arguments are valid only during the call.
    *
-   * @param operation that was applied; valid only during the call.
-   * @param answer that holds the answer at index 0; valid only during the call.
-   * @param length of the answer in bytes.
+   * @param answer the buffer that contains the answer at index 0.
+   * @param length the length of the answer in bytes.
    */
   void onAnswer(Operation operation, DirectBuffer answer, int length);
 
   /**
-   * An operation was offered again by its client, and not applied again.
+   * Called for a duplicate of an operation that the client had sent before. The duplicate is not
+   * applied.
    *
-   * @param operation that was repeated; valid only during the call.
+   * @param operation the duplicate, which is valid only during the call.
    */
   default void onRepeat(Operation operation) {}
 
   /**
-   * An operation came after its session had ended, and was not applied.
+   * Called for an operation that was not applied because its session had already ended.
    *
-   * @param operation that was ignored; valid only during the call.
+   * @param operation the ignored operation, which is valid only during the call.
    */
   default void onIgnored(Operation operation) {}
 }

@@ -3,7 +3,9 @@ package io.hotpair.engine.replay;
 import java.util.function.LongConsumer;
 import org.agrona.concurrent.NanoClock;
 
-/** Holds records back until their recorded time, scaled, has come. One thread. */
+/**
+ * Delays records to reproduce their recorded timing, scaled by the replay speed. Not thread-safe.
+ */
 final class ReplayPacer {
   private final double factor;
   private final NanoClock clock;
@@ -18,7 +20,7 @@ final class ReplayPacer {
     this.parkNs = parkNs;
   }
 
-  /** Waits until a record is due; ends early if the thread is interrupted. */
+  /** Waits until a record is due. Returns early if the thread is interrupted. */
   void await(long timestampNs) {
     if (factor == 0) {
       return;

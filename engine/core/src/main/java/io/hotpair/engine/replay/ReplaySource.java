@@ -7,7 +7,7 @@ import io.hotpair.journal.SegmentArchive;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The records of a node: those in its archive, if one is given, and then those in its journal. */
+/** Reads a node's records, first from its archive if one is given, and then from its journal. */
 final class ReplaySource implements AutoCloseable {
   private final Path directory;
   private final @Nullable Path archive;
@@ -19,7 +19,7 @@ final class ReplaySource implements AutoCloseable {
   private long lastEpoch;
   private long finishedBytes;
 
-  /** Opens the source at a record, or at its first record if that is later. */
+  /** Opens the source at record {@code from}, or at the first available record if that is later. */
   ReplaySource(Path directory, @Nullable Path configuredArchive, long from) {
     this.directory = directory;
     scan = JournalScan.open(directory, from);

@@ -1,20 +1,21 @@
 package io.hotpair.engine.replay;
 
 /**
- * How fast a replay goes.
+ * The speed of a replay.
  *
- * @param factor how many recorded seconds pass in one; 0 for as fast as it can.
+ * @param factor the number of recorded seconds to replay per second, or 0 to replay as fast as
+ *     possible.
  */
 public record ReplaySpeed(double factor) {
-  /** As fast as it can. */
+  /** Replays as fast as possible. */
   public static final ReplaySpeed FULL = new ReplaySpeed(0);
 
-  /** As it was recorded. */
+  /** Replays at the speed at which the records were written. */
   public static final ReplaySpeed RECORDED = new ReplaySpeed(1);
 
   private static final double MAX_FACTOR = 1e9;
 
-  /** Checks the factor. */
+  /** Validates the factor. */
   public ReplaySpeed {
     if (!(factor >= 0 && factor <= MAX_FACTOR)) {
       throw new IllegalArgumentException(
@@ -23,11 +24,9 @@ public record ReplaySpeed(double factor) {
   }
 
   /**
-   * Reads {@code full}, {@code recorded}, or a factor such as {@code x2} or {@code x0.5}.
+   * Parses {@code full}, {@code recorded}, or a factor such as {@code x2} or {@code x0.5}.
    *
-   * @param text to read.
-   * @return the speed.
-   * @throws IllegalArgumentException if it is none of these.
+   * @throws IllegalArgumentException if the text has none of these forms.
    */
   public static ReplaySpeed parse(String text) {
     switch (text) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot as the beginning of a replay, in place of record 1. Any thread. */
+/** A snapshot from which a replay can start, instead of starting at record 1. Thread-safe. */
 public final class ReplayStart {
   private final SnapshotFile snapshot;
 
@@ -19,39 +19,40 @@ public final class ReplayStart {
   }
 
   /**
-   * A snapshot by its file.
+   * Reads and verifies a snapshot file that a node wrote.
    *
-   * @param file as a node wrote it.
-   * @return the snapshot, read through and found whole.
-   * @throws RuntimeException naming the file, if it is damaged or no snapshot.
+   * @throws RuntimeException if the file is corrupt or is not a snapshot. The message names the
+   *     file.
    */
   public static ReplayStart of(Path file) {
     return new ReplayStart(SnapshotFile.verify(file, Pacer.none()));
   }
 
   /**
-   * The newest whole snapshot of a node that is not behind an end, and that the journal goes on
-   * from. Snapshots that are damaged are passed over.
+   * Finds the newest snapshot from which a replay can reach a given end. The snapshot must not be
+   * later than that end, and the journal must still contain the records that follow the snapshot.
+   * Corrupt snapshots are skipped.
    *
-   * @param directory of the node; it may be running.
-   * @param toSequence last record that is wanted.
-   * @param untilNs moment up to which records are wanted, nanoseconds since 1970-01-01T00:00Z.
-   * @return empty if there is none.
+   * @param directory the node's directory. The node may be running.
+   * @param toSequence the sequence number of the last record to replay.
+   * @param untilNs the time at which the replay ends, in nanoseconds since 1970-01-01T00:00Z.
+   * @return the snapshot, or empty if no snapshot is suitable.
    * @throws JournalException if there is no journal.
-   * @throws NewerSnapshotException if a snapshot is of a newer format than this build reads.
+   * @throws NewerSnapshotException if a snapshot's format is too new for this build.
    */
   public static Optional<ReplayStart> newest(Path directory, long toSequence, long untilNs) {
     return newest(directory, null, toSequence, untilNs);
   }
 
   /**
-   * Like {@link #newest(Path, long, long)}, for a replay that also reads the node's archive.
+   * Finds a snapshot like {@link #newest(Path, long, long)}, for a replay that also reads the
+   * node's archive.
    *
-   * @param directory of the node; it may be running.
-   * @param archive its {@code hotpair.retention.archive.dir}, or null.
-   * @param toSequence last record that is wanted.
-   * @param untilNs time up to which records are wanted, in nanoseconds since 1970-01-01T00:00Z.
-   * @return empty if there is no such snapshot.
+   * @param directory the node's directory. The node may be running.
+   * @param archive the node's {@code hotpair.retention.archive.dir}, or null.
+   * @param toSequence the sequence number of the last record to replay.
+   * @param untilNs the time at which the replay ends, in nanoseconds since 1970-01-01T00:00Z.
+   * @return the snapshot, or empty if no snapshot is suitable.
    */
   public static Optional<ReplayStart> newest(
       Path directory, @Nullable Path archive, long toSequence, long untilNs) {
@@ -70,28 +71,19 @@ public final class ReplayStart {
     return Optional.empty();
   }
 
-  /**
-   * The file that it is in.
-   *
-   * @return path.
-   */
+  /** Returns the path of the snapshot file. */
   public Path path() {
     return snapshot.path();
   }
 
-  /**
-   * Sequence of the last record that it contains.
-   *
-   * @return sequence.
-   */
+  /** Returns the sequence number of the last record that the snapshot covers. */
   public long sequence() {
     return snapshot.sequence();
   }
 
   /**
-   * Time of that record.
-   *
-   * @return nanoseconds since 1970-01-01T00:00Z.
+   * Returns the timestamp of the last record that the snapshot covers, in nanoseconds since
+   * 1970-01-01T00:00Z.
    */
   public long timestampNs() {
     return snapshot.header().timestampNs();
@@ -101,7 +93,9 @@ public final class ReplayStart {
     return snapshot.header().epoch();
   }
 
-  /** Puts the snapshot's state in place; the scan begins with the record behind it. */
+  /**
+   * Loads the snapshot into the state. The scan must start at the first record after the snapshot.
+   */
   void restore(ReplaySource scan, ReplicatedState state) {
     if (scan.firstSequence() > snapshot.sequence() + 1) {
       throw new JournalException(

@@ -1,7 +1,9 @@
 /**
- * Replays a node's journal through a service, from code: back-tests, audits, reproducing a
- * production failure in a debugger. It reads from outside the node, so it must never lock, write or
- * wait for anything in a journal directory, and it knows nothing of the network.
+ * Replays a node's journal through a service. Use it for back-tests and audits, or to reproduce a
+ * production failure in a debugger.
+ *
+ * <p>A replay reads the journal from outside the node. It must therefore never lock, write or wait
+ * for anything in the journal directory. It does not use the network.
  *
  * <pre>{@code
  * JournalReplay.Context context =
@@ -16,9 +18,9 @@
  * }
  * }</pre>
  *
- * <p>A compiled version is {@code ReplaySample} in the tests.
+ * <p>{@code ReplaySample} in the tests is a compiled version of this example.
  *
- * <p>The last records of a running or a killed node's journal may not be committed yet: the node
- * may still cut them. What was answered is always before them.
+ * <p>If the node is running or was killed, the last records in its journal may not be committed
+ * yet, and the node may still truncate them. All acknowledged operations come before those records.
  */
 package io.hotpair.engine.replay;

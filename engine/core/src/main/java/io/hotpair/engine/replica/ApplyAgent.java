@@ -5,7 +5,7 @@ import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.internal.node.Node;
 import org.agrona.concurrent.Agent;
 
-/** The apply thread. */
+/** The duty cycle that applies committed records to the service. */
 final class ApplyAgent implements Agent {
   private final Node node;
   private final FailureLatch failure;
@@ -23,13 +23,14 @@ final class ApplyAgent implements Agent {
     try {
       return node.apply();
     } catch (Throwable e) {
-      // Skipping the operation is no remedy for a lack of memory or a fault of the disk.
+      // Do not suggest skipping the operation if the cause is a lack of memory or a disk fault.
       boolean isOfHost = e instanceof OutOfMemoryError || e instanceof InternalError;
       if (node.replicated().failedAt() > 0 && !isOfHost) {
         tell(node.replicated().failedAt(), e);
       }
       if (node.replicated().isInDoubt()) {
-        // Whatever its type: an AeronException from the service must not pass as a network warning.
+        // Stop for any exception type. An AeronException from the service must not be mistaken for
+        // a network warning.
         failure.fail(e);
       }
       throw e;

@@ -1,6 +1,9 @@
 package io.hotpair.engine.replica;
 
-/** This node's state differs from the primary's at the same sequence: it must not carry on. */
+/**
+ * Signals that this node's state differs from the primary's state at the same sequence number. The
+ * node must stop serving.
+ */
 public final class DivergenceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -20,11 +23,7 @@ public final class DivergenceException extends RuntimeException {
     this.sequence = sequence;
   }
 
-  /**
-   * Where the two states differ.
-   *
-   * @return sequence of the record after which both digests were taken.
-   */
+  /** Returns the sequence number of the record after which the two digests differed. */
   public long sequence() {
     return sequence;
   }

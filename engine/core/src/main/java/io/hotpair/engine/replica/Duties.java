@@ -13,7 +13,10 @@ import org.agrona.concurrent.AgentTerminationException;
  * its callback.
  */
 final class Duties {
-  /** A healthy pair needs less than a millisecond; this also covers a failover of the standby. */
+  /**
+   * How long to wait for pending operations. A healthy cluster needs less than a millisecond. This
+   * timeout also covers a failure of the standby.
+   */
   private static final long DRAIN_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long DRAIN_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -34,7 +37,7 @@ final class Duties {
     return new Watched(agent);
   }
 
-  /** From now on the end of an agent is not a failure. */
+  /** Marks the start of a shutdown, after which the end of an agent is not a failure. */
   void expectEnd() {
     isEndExpected = true;
   }

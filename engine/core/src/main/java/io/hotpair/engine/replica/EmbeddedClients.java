@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The clients that {@link Replica#client} hands out. Any thread.
+ * Tracks the clients that {@link Replica#client} creates. Thread-safe.
  *
- * <p>They send to all nodes, like remote clients, instead of writing into this node's ring. The
- * standby then has every operation in flight, so a change of role leaves no outcome unknown, and no
- * client code runs on the node's threads.
+ * <p>These clients send to all nodes, like remote clients, instead of writing into this node's
+ * ring. The standby therefore has every operation in flight, and a role change leaves no outcome
+ * unknown. It also keeps client code off the node's threads.
  */
 final class EmbeddedClients implements AutoCloseable {
   private final List<AsyncClient> clients = new ArrayList<>();

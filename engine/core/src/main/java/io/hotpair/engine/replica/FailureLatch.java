@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * The first error that a replica cannot carry on with. Once it is there every agent of the replica
- * stops, so that a node whose state or journal cannot be trusted falls silent. Any thread.
+ * Records a replica's first fatal error. All agents of the replica then stop, so that a node with
+ * an untrustworthy state or journal sends nothing more. Thread-safe.
  */
 final class FailureLatch {
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -20,14 +20,14 @@ final class FailureLatch {
     this.onWarning = onWarning;
   }
 
-  /** Takes what a media driver, a client of it, or a thread reports. */
+  /** Handles an error from the media driver, the Aeron client, or one of the replica's threads. */
   void onError(Throwable error) {
     if (error instanceof AgentTerminationException) {
       return;
     }
     if (error instanceof AeronException) {
-      // The network's troubles are repaired or show as silence; they do not touch what this node
-      // holds.
+      // Network errors are either repaired or detected as missing heartbeats. They do not affect
+      // this node's data.
       onWarning.accept(error);
     } else {
       fail(error);
@@ -41,28 +41,30 @@ final class FailureLatch {
     }
   }
 
-  /** Ends every agent as a failure does, but nobody is told. */
+  /** Ends every agent as a failure does, but without calling the failure handler. */
   void silence() {
     failure.compareAndSet(null, new AgentTerminationException());
   }
 
-  /** Sequence at which this node's state was found to differ from the primary's; 0 if nowhere. */
+  /**
+   * Returns the sequence number at which this node diverged from the primary, or 0 if it did not.
+   */
   long divergedAt() {
     return failure.get() instanceof DivergenceException divergence ? divergence.sequence() : 0;
   }
 
-  /** Whether this node's state cannot be trusted any more. */
+  /** Returns whether the replica has failed, so that its state can no longer be trusted. */
   boolean hasFailed() {
     return failure.get() != null;
   }
 
-  /** The failure that was reported, or null. */
+  /** Returns the failure that was reported, or null. */
   Throwable cause() {
     Throwable error = failure.get();
     return error instanceof AgentTerminationException ? null : error;
   }
 
-  /** Whether the replica stopped because its disk failed. */
+  /** Returns whether the replica stopped because its disk failed. */
   boolean hasJournalFailed() {
     return failure.get() instanceof JournalException;
   }

@@ -15,7 +15,9 @@ import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.sbe.AnswerStatus;
 import org.agrona.DirectBuffer;
 
-/** Follows a stream of another component over the network, with the node's own media driver. */
+/**
+ * Subscribes to another component's stream over the network, through the node's own media driver.
+ */
 final class FollowedLink implements LinkStream, AutoCloseable {
   private final Source source;
   private final long followerId;
@@ -27,10 +29,13 @@ final class FollowedLink implements LinkStream, AutoCloseable {
   private boolean isFound;
   private long timeNs;
 
-  /** A component as this one calls it, its stream, and its settings as for a client. */
+  /**
+   * The source of a link: a component's name, its stream, and the client settings for that
+   * component.
+   */
   record Source(String component, String stream, Settings settings) {}
 
-  /** To be created where the media driver's client may be used. */
+  /** Call this constructor only where the Aeron client may be used. */
   FollowedLink(Source source, String taker, Aeron aeron) {
     this.source = source;
     followerId = LinkHolds.newFollowerId(LinkHolds.nameOf(source.stream(), taker));

@@ -81,7 +81,7 @@ record GuardedAnswers(InProcessAnswers answers, EventLog log) implements InProce
     guard("onSessionLost", "The session has ended", () -> answers.onSessionLost(reason));
   }
 
-  /** For the infrequent calls, which may allocate. */
+  /** Guards an infrequent call. This path may allocate. */
   private void guard(String method, String outcome, Runnable call) {
     try {
       call.run();

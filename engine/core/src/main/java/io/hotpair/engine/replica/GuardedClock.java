@@ -5,8 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
- * The application's clock. While it throws, its last reading stands in. The host's clock cannot: it
- * may be far ahead, and replicated time never goes back. Any thread.
+ * Wraps the application's clock, and returns the last reading if that clock throws an exception.
+ * The host's clock is no safe fallback, because it may be far ahead and replicated time never goes
+ * back. Thread-safe.
  */
 final class GuardedClock implements EpochNanoClock {
   private final EpochNanoClock clock;

@@ -2,63 +2,49 @@ package io.hotpair.engine.service;
 
 import org.agrona.DirectBuffer;
 
-/** A committed operation as the service sees it. A flyweight: valid only during the call. */
+/**
+ * A committed operation, as passed to the service. The object is a flyweight, and is valid only
+ * during the callback.
+ */
 public interface Operation {
   /**
-   * Sequence of the record: contiguous over all kinds of records, so a service sees gaps.
-   *
-   * @return sequence, 1 or more.
+   * Returns the sequence number of this operation's journal record, which is 1 or more. The journal
+   * also contains other kinds of records, so a service sees gaps between its operations.
    */
   long sequence();
 
   /**
-   * The replicated time: the same on every node, never decreasing.
+   * Returns the replicated time. It is the same on every node and never decreases.
    *
-   * @return nanoseconds since 1970-01-01T00:00Z by the clock of the primary that sequenced it.
+   * @return nanoseconds since 1970-01-01T00:00Z, by the clock of the primary that sequenced the
+   *     operation.
    */
   long timestampNs();
 
-  /**
-   * Session of the client that offered it.
-   *
-   * @return session id.
-   */
+  /** Returns the id of the client session that sent this operation. */
   long sessionId();
 
   /**
-   * The client's own number for it: 1, 2, 3, ... within the session.
-   *
-   * @return client sequence.
+   * Returns the operation's number within its session. A session numbers its operations 1, 2, 3 and
+   * so on.
    */
   long clientSequence();
 
   /**
-   * Whether an output of this operation may have left another node already, as FIX's PossDup says.
-   * It concerns outputs beside the answer only (a drop copy, a market data feed): the answer itself
-   * is told apart by the client. It may differ between nodes, so state must not depend on it.
+   * Returns whether another node may already have sent messages for this operation, like FIX's
+   * PossDup flag. This matters only for messages other than the answer, such as a drop copy or a
+   * market data feed. The client detects duplicate answers itself.
    *
-   * @return true if outputs may be repeats.
+   * <p>The value may differ between nodes, so the service's state must not depend on it.
    */
   boolean possibleRepeat();
 
-  /**
-   * Buffer that holds the bytes that the client offered.
-   *
-   * @return the buffer.
-   */
+  /** Returns the buffer that contains the bytes that the client sent. */
   DirectBuffer buffer();
 
-  /**
-   * Where the bytes begin.
-   *
-   * @return index in {@link #buffer()}.
-   */
+  /** Returns the index in {@link #buffer()} at which the operation starts. */
   int offset();
 
-  /**
-   * How many bytes they are.
-   *
-   * @return length in bytes.
-   */
+  /** Returns the length of the operation in bytes. */
   int length();
 }

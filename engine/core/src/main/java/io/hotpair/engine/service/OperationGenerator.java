@@ -4,18 +4,21 @@ import java.util.random.RandomGenerator;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Makes operations for a service, so that the commands can try it without a file of them. The
- * service's jar names it in {@code META-INF/services}, by the name of this interface, and it has a
- * public constructor without parameters.
+ * Generates test operations for a service, so that the {@code hotpair} commands can run the service
+ * without an input file.
+ *
+ * <p>An implementation needs a public no-argument constructor. Register it in the service's jar
+ * under {@code META-INF/services}, in a file named after this interface.
  */
 @FunctionalInterface
 public interface OperationGenerator {
   /**
-   * Makes the next operation. All kinds of operations should occur, and most should be accepted.
+   * Generates the next operation. Over time, a generator should produce every kind of operation,
+   * and the service should accept most of them.
    *
-   * @param random the only source of chance, so that the same operations can be made again.
-   * @param operation an expandable buffer in which the operation is written from index 0.
-   * @return its length in bytes, 1 or more.
+   * @param random the only source of randomness to use, so that a run can be reproduced.
+   * @param operation an expandable buffer. Write the operation at index 0.
+   * @return the length of the operation in bytes, 1 or more.
    */
   int next(RandomGenerator random, MutableDirectBuffer operation);
 }

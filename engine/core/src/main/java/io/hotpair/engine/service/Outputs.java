@@ -3,12 +3,15 @@ package io.hotpair.engine.service;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * What a service says without being asked: to an owner (of a resting order, an account, a FIX
- * session), or on a public stream that anybody may follow (trades, market data, a drop copy).
+ * Publishes outputs, which are messages that a service sends in addition to its answers. An output
+ * goes either to one owner or to a public stream. An owner is a private recipient, such as an
+ * account, a FIX session or the owner of a resting order. Any client may subscribe to a public
+ * stream, such as trades, market data or a drop copy.
  *
- * <p>To be used from within the service's callbacks only. Every hot replica says the same, and who
- * listens gets each output exactly once, in the order of its stream, through any failover. What an
- * owner is told while it is away waits for it.
+ * <p>Call these methods only from the service's callbacks. The primary and every hot standby
+ * produce the same outputs. A subscriber receives each output exactly once and in stream order,
+ * even across a failover. Outputs for a disconnected owner are kept for delivery when it
+ * reconnects.
  *
  * <pre>{@code
  * MutableDirectBuffer buffer = outputs.buffer();
@@ -17,35 +20,38 @@ import org.agrona.MutableDirectBuffer;
  * }</pre>
  */
 public interface Outputs {
-  /** Longest output in bytes. */
+  /** The maximum length of an output in bytes. */
   int MAX_LENGTH = 1 << 16;
 
   /**
-   * Where the next output is written, from index 0 on. It is journaled and sent from there.
+   * Returns the buffer for the next output. Write the output at index 0. Hotpair journals and sends
+   * the output from this buffer.
    *
-   * @return a buffer of {@link #MAX_LENGTH} bytes; its content does not outlive the next output.
+   * @return a buffer of {@link #MAX_LENGTH} bytes. Its content is valid only until the next output.
    */
   MutableDirectBuffer buffer();
 
   /**
-   * Tells an owner what is in the {@link #buffer()}.
+   * Sends the content of {@link #buffer()} to one owner.
    *
-   * @param owner 0 or more: a number that the service gives it, and that its client states.
-   * @param length of the output in bytes, 0 to {@link #MAX_LENGTH}.
-   * @return its number: 1, 2, 3, ... for this owner. 0: not all nodes can do this yet, as they are
-   *     being upgraded, and nobody is told.
-   * @throws IllegalArgumentException if owner or length is out of range.
+   * @param owner the owner's id, 0 or more. The service assigns the id, and the owner's client
+   *     subscribes with it.
+   * @param length the length of the output in bytes, 0 to {@link #MAX_LENGTH}.
+   * @return the output's number, counted from 1 for each owner. The result is 0 during an upgrade
+   *     in which some node does not support outputs yet. In that case nothing is sent.
+   * @throws IllegalArgumentException if the owner or the length is out of range.
    */
   long toOwner(long owner, int length);
 
   /**
-   * Says on a public stream what is in the {@link #buffer()}.
+   * Publishes the content of {@link #buffer()} on a public stream.
    *
-   * @param stream 1 for the first name that was given to {@link ServiceContext#outputs}, and so on.
-   * @param length of the output in bytes, 0 to {@link #MAX_LENGTH}.
-   * @return its number: 1, 2, 3, ... on this stream. 0: not all nodes can do this yet, as they are
-   *     being upgraded, and nothing is said.
-   * @throws IllegalArgumentException if there is no such stream, or the length is out of range.
+   * @param stream the stream's position among the names passed to {@link ServiceContext#outputs},
+   *     counted from 1.
+   * @param length the length of the output in bytes, 0 to {@link #MAX_LENGTH}.
+   * @return the output's number, counted from 1 for each stream. The result is 0 during an upgrade
+   *     in which some node does not support outputs yet. In that case nothing is published.
+   * @throws IllegalArgumentException if the stream does not exist, or the length is out of range.
    */
   long toStream(int stream, int length);
 }

@@ -4,90 +4,95 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A deterministic, single-threaded state machine: what an engine embeds. Given the same calls in
- * the same order, two instances must reach the same state and write the same answers, byte for
- * byte.
+ * A deterministic, single-threaded state machine that Hotpair replicates. Your application
+ * implements this interface. Given the same calls in the same order, two instances must reach the
+ * same state and write the same answers, byte for byte.
  *
- * <p>So an implementation must not look at a wall clock, a random source, identity hash codes, the
- * iteration order of hash sets of objects, or other threads. Its time is {@link
- * Operation#timestampNs()}.
+ * <p>An implementation must therefore not depend on the wall clock, random numbers, identity hash
+ * codes, the iteration order of hash sets of objects, or other threads. Use {@link
+ * Operation#timestampNs()} for the current time.
  *
- * <p>All methods are called by one thread at a time, and each call sees what the ones before it
- * did. Operations and timers come from one thread; a snapshot may be read or written by another.
+ * <p>Hotpair calls one method at a time, and each call sees the effects of all earlier calls.
+ * Operations and timers run on one thread. A different thread may read or write a snapshot.
  *
- * <p>An exception from a method that may change the state stops the replica, because the state may
- * be half changed. An exception from {@link #onQuery} does not.
+ * <p>If a method that may change the state throws an exception, the replica stops, because the
+ * state may be partly updated. An exception from {@link #onQuery} does not stop the replica.
  */
 public interface ReplicatedService {
   /**
-   * Longest answer, in bytes, that a remote client can be given. In place of a longer one it is
-   * told that its operation was applied, and how long the answer is; so a service that answers
-   * questions of any size answers in pages.
+   * The maximum length in bytes of an answer to a remote client. If an answer is longer, the client
+   * learns only that its operation was applied and how long the answer was. Split results of
+   * unbounded size into pages.
    */
   int MAX_ANSWER_LENGTH = 1 << 20;
 
   /**
-   * Name of the service. A snapshot taken under another name is refused.
-   *
-   * @return by default the name of the class.
+   * Returns the name of the service. A replica rejects a snapshot that was taken under a different
+   * name. The default is the class name.
    */
   default String name() {
     return getClass().getName();
   }
 
   /**
-   * The highest version of its own rules that this build of the service can apply. A build that
-   * answers an operation otherwise than the one before it raises it, and keeps the old ways: what a
-   * journal holds is applied by the rules under which it was answered. Once all nodes can apply a
-   * higher version, a sequenced record puts it in force, and {@link #onRulesVersion} says so at the
-   * same sequence on every node.
+   * Returns the highest service version that this build supports.
    *
-   * @return 1 or more; 1 by default. It must not change while the service runs.
+   * <p>If a new build responds differently to an existing operation, increment the version. Keep
+   * the code for the old versions, because a journaled operation is always replayed under the
+   * version that first applied it.
+   *
+   * <p>Once all nodes support a higher version, a journal record activates that version. Hotpair
+   * then calls {@link #onRulesVersion} at the same sequence number on every node.
+   *
+   * @return 1 or more. The default is 1. The value must not change while the service runs.
    */
   default int rulesVersion() {
     return 1;
   }
 
   /**
-   * From here on another version of the service's rules is in force; until the first call it is 1.
-   * Called too before {@link #readSnapshot}, with the version that was in force where the snapshot
-   * was taken. By default nothing happens.
+   * Switches the service to another service version for all following records. Version 1 is active
+   * until the first call. Hotpair also calls this method before {@link #readSnapshot}, with the
+   * version that was active when the snapshot was taken. The default implementation does nothing.
    *
-   * @param version at most {@link #rulesVersion}.
+   * @param version the version to use, at most {@link #rulesVersion}.
    */
   default void onRulesVersion(int version) {}
 
   /**
-   * Called once, before anything else. By default nothing happens.
+   * Called once, before any other callback. The default implementation does nothing.
    *
-   * @param context the way to timers; may be kept.
+   * @param context gives access to timers and outputs. The service may keep this reference.
    */
   default void onStart(ServiceContext context) {}
 
   /**
    * Applies one committed operation and writes its answer.
    *
-   * <p>An operation that the service cannot understand is answered with an error of the service's
-   * own; an exception thrown from here stops the replica, because its state can no longer be
-   * trusted, unless {@link #onFailedOperation} knows better.
+   * <p>If the operation is malformed, write an error answer in your own format instead of throwing
+   * an exception. An exception stops the replica, because the state can no longer be trusted. To
+   * handle exceptions instead, override {@link #onFailedOperation}.
    *
-   * @param operation the operation; valid only during the call.
-   * @param answer an expandable buffer in which the answer is written from index 0.
-   * @return length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}.
+   * @param operation the operation, which is valid only during the call.
+   * @param answer an expandable buffer. Write the answer at index 0.
+   * @return the length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}.
    */
   int onOperation(Operation operation, MutableDirectBuffer answer);
 
   /**
-   * {@link #onOperation} has thrown. A service that can promise that it has changed nothing, on any
-   * node, answers with a rejection here, and goes on: so one bad operation does not stop all
-   * replicas, at every start again. By default the exception goes on, and stops this one. Outputs
-   * that it had made by then are sent.
+   * Handles an exception from {@link #onOperation}. The default implementation rethrows the
+   * exception, which stops the replica.
    *
-   * @param operation that failed; valid only during the call.
-   * @param failure that was thrown. Its text may differ between nodes, so it must not be in the
-   *     answer.
-   * @param answer in which the rejection is written from index 0.
-   * @return length of the answer in bytes.
+   * <p>If you can guarantee that the failed operation changed no state on any node, write a
+   * rejection instead. The replica then keeps running. This prevents one bad operation from
+   * stopping all replicas, and from stopping them again at every restart. Outputs that the
+   * operation produced before it failed are still sent.
+   *
+   * @param operation the failed operation, which is valid only during the call.
+   * @param failure the exception. Do not copy its message into the answer, because the message may
+   *     differ between nodes.
+   * @param answer the buffer for the rejection. Write the rejection at index 0.
+   * @return the length of the answer in bytes.
    */
   default int onFailedOperation(
       Operation operation, RuntimeException failure, MutableDirectBuffer answer) {
@@ -95,56 +100,57 @@ public interface ReplicatedService {
   }
 
   /**
-   * Answers a question from the state as it is on this node, and changes nothing: no field, no
-   * timer, no output. Not every node is asked, and no replay asks again. By default no question is
-   * answered. If it throws, the client receives a refusal and the replica keeps serving. Anything
-   * but an {@link UnsupportedOperationException} also raises a notice.
+   * Answers a read-only query from this node's current state. This method must not change fields,
+   * change timers or publish outputs, because a query does not run on every node and is never
+   * replayed. The default implementation refuses all queries.
    *
-   * @param query buffer that holds the question; valid only during the call.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @param answer an expandable buffer in which the answer is written from index 0.
-   * @return length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}.
+   * <p>If this method throws an exception, the client receives a refusal and the replica keeps
+   * serving. Any exception other than {@link UnsupportedOperationException} also raises a notice.
+   *
+   * @param query the buffer that contains the query. It is valid only during the call.
+   * @param offset the index at which the query starts.
+   * @param length the length of the query in bytes.
+   * @param answer an expandable buffer. Write the answer at index 0.
+   * @return the length of the answer in bytes, 0 to {@link #MAX_ANSWER_LENGTH}.
    */
   default int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     throw new UnsupportedOperationException("this service does not support queries");
   }
 
   /**
-   * A timer that was scheduled with {@link ServiceContext#scheduleTimer} fires, at the same
-   * sequence on every node. By default nothing happens.
+   * Called when a timer fires. A timer fires at the same sequence number on every node. The default
+   * implementation does nothing.
    *
-   * @param correlationId as it was scheduled.
-   * @param timestampNs the replicated time, nanoseconds since 1970-01-01T00:00Z.
+   * @param correlationId the id that was passed to {@link ServiceContext#scheduleTimer}.
+   * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
    */
   default void onTimer(long correlationId, long timestampNs) {}
 
   /**
-   * A session began, at the same sequence on every node. By default nothing happens.
+   * Called when a client session opens, at the same sequence number on every node. The default
+   * implementation does nothing.
    *
-   * @param sessionId of the session.
-   * @param timestampNs the replicated time, nanoseconds since 1970-01-01T00:00Z.
+   * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
    */
   default void onSessionOpen(long sessionId, long timestampNs) {}
 
   /**
-   * A session ended, at the same sequence on every node. By default nothing happens.
+   * Called when a client session ends, at the same sequence number on every node. The default
+   * implementation does nothing.
    *
-   * @param sessionId of the session.
-   * @param timestampNs the replicated time, nanoseconds since 1970-01-01T00:00Z.
+   * @param timestampNs the replicated time, in nanoseconds since 1970-01-01T00:00Z.
    */
   default void onSessionClose(long sessionId, long timestampNs) {}
 
   /**
-   * A digest of the whole state: equal states have equal digests, different states almost surely
-   * have different ones. Called often, so it must be cheap (keep it incrementally) and must not
-   * allocate.
+   * Returns a checksum of the whole state, which the nodes compare to detect divergence. Equal
+   * states must have equal digests. Different states should almost always have different digests.
+   * Hotpair calls this method often, so it must be cheap and must not allocate. Update the digest
+   * incrementally.
    *
-   * <p>The replica itself digests every answer, and adds this. So the default, 0, finds two nodes
-   * that ever answered differently; one that went wrong in a part of its state that no answer has
-   * shown yet is found only by a digest of that state, here.
-   *
-   * @return the digest.
+   * <p>The replica combines this value with its own checksum of all answers. Different answers on
+   * two nodes are therefore detected even with the default value, 0. Override this method to also
+   * detect differences in state that no answer has exposed yet.
    */
   default long digest() {
     return 0;
@@ -153,16 +159,16 @@ public interface ReplicatedService {
   /**
    * Writes the whole state as a series of frames.
    *
-   * @param output takes the frames in order.
+   * @param output receives the frames in order.
    */
   void writeSnapshot(SnapshotOutput output);
 
   /**
-   * Replaces the whole state by what {@link #writeSnapshot} wrote.
+   * Replaces the whole state with a snapshot that {@link #writeSnapshot} wrote.
    *
-   * @param input gives the frames in the same order.
-   * @throws IllegalArgumentException if the frames are not a snapshot of this service, with the
-   *     reason.
+   * @param input supplies the frames in the order in which they were written.
+   * @throws IllegalArgumentException if the frames are not a snapshot of this service. The message
+   *     should give the reason.
    */
   void readSnapshot(SnapshotInput input);
 }

@@ -1,14 +1,19 @@
 package io.hotpair.engine.service;
 
-/** What a service may ask of its replica, from within its callbacks only. */
+/**
+ * Gives a service access to timers, outputs and links. Call these methods only from the service's
+ * callbacks.
+ */
 public interface ServiceContext {
   /**
-   * Schedules a timer, or moves it if one with this correlation id is pending. Timers are part of
-   * the replicated state: they fire as sequenced records and survive promotion. Those that are due
-   * fire in the order of their deadlines, and of their correlation ids where these are equal.
+   * Schedules a timer, or reschedules the pending timer that has the same correlation id.
    *
-   * @param correlationId chosen by the service.
-   * @param deadlineNs replicated time at or after which it fires, nanoseconds since
+   * <p>Timers are part of the replicated state. They fire through journal records, and they survive
+   * a failover. Timers that are due fire in deadline order. Timers with equal deadlines fire in the
+   * order of their correlation ids.
+   *
+   * @param correlationId an id that the service chooses.
+   * @param deadlineNs the earliest replicated time at which the timer fires, in nanoseconds since
    *     1970-01-01T00:00Z.
    */
   void scheduleTimer(long correlationId, long deadlineNs);
@@ -16,30 +21,29 @@ public interface ServiceContext {
   /**
    * Cancels a pending timer.
    *
-   * @param correlationId of the timer.
-   * @return true if it was pending; once it was sequenced it is no longer, so it cannot fire after
-   *     true.
+   * @return true if the timer was pending. After a result of true, the timer does not fire.
    */
   boolean cancelTimer(long correlationId);
 
   /**
-   * The way to say something without being asked: to owners, and on public streams. To be called in
-   * {@link ReplicatedService#onStart}, once.
+   * Declares the service's public streams, and returns the object for publishing outputs. Call this
+   * method once, in {@link ReplicatedService#onStart}.
    *
-   * @param streams names of the public streams, numbered from 1; lower-case letters, digits, dots
-   *     and hyphens. A later build may add names at the end.
-   * @return may be kept.
+   * @param streams the names of the public streams, which are numbered from 1 in this order. A name
+   *     consists of lower-case letters, digits, dots and hyphens. A later build may append names.
+   * @return the publisher for streams and owners. The service may keep this reference.
    */
   default Outputs outputs(String... streams) {
     throw new UnsupportedOperationException("this context does not support outputs");
   }
 
   /**
-   * Which stream of another component feeds a session: what that one says there arrives here as
-   * operations, each exactly once and in order.
+   * Returns the name of the link that feeds a session. A link delivers the outputs on another
+   * component's stream to this service as operations, exactly once and in order.
    *
-   * @param sessionId of an operation.
-   * @return component and stream, such as {@code matching.trades}; empty for a client's session.
+   * @param sessionId the {@link Operation#sessionId()} of an operation.
+   * @return the component and the stream, such as {@code matching.trades}, or an empty string for a
+   *     client's session.
    */
   default String link(long sessionId) {
     return "";

@@ -1,13 +1,13 @@
 package io.hotpair.engine.service;
 
-/** Gives the frames of a snapshot, in the order in which they were written. */
+/** Supplies the frames of a snapshot, in the order in which they were written. */
 @FunctionalInterface
 public interface SnapshotInput {
   /**
-   * Hands over the next frame.
+   * Passes the next frame to a handler.
    *
-   * @param handler called with the frame, which is valid only during the call.
-   * @return false if there is none left; the handler was not called.
+   * @param handler receives the frame, which is valid only during the call.
+   * @return false if no frames remain. In that case the handler is not called.
    */
   boolean poll(SnapshotOutput handler);
 }

@@ -1,5 +1,6 @@
 /**
- * The contract between a replica and the engine that it carries. The smallest has three methods:
+ * The interfaces between a replica and the service that it runs. A minimal service implements three
+ * methods:
  *
  * <pre>{@code
  * final class Counter implements ReplicatedService {
@@ -21,7 +22,7 @@
  * }
  * }</pre>
  *
- * <p>Nothing here knows how operations are sequenced, replicated or journaled, and nothing here may
- * ever depend on another package of Hotpair.
+ * <p>This package is independent of sequencing, replication and journaling. It must never depend on
+ * another Hotpair package.
  */
 package io.hotpair.engine.service;

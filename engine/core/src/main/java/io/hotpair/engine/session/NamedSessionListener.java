@@ -3,35 +3,36 @@ package io.hotpair.engine.session;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Receives the life cycle of a named session. The listeners of remote and in-process clients both
- * extend this interface. Every method but {@link #onNameOpened} ends the session, and a session
- * ends at most once.
+ * Receives the life-cycle events of a named session. The listeners of remote and in-process clients
+ * both extend this interface. Every event except {@link #onNameOpened} ends the session, and a
+ * session ends at most once.
  */
 @NullMarked
 public interface NamedSessionListener {
   /**
-   * The name is open. Called before any answer is delivered.
+   * Called when the name is open, before any answer is delivered.
    *
-   * @param session says which operations of earlier sessions were applied.
+   * @param session shows which operations of earlier sessions were applied.
    */
   default void onNameOpened(NamedSession session) {}
 
   /**
-   * Another process has the name now. Do not open it again: that would evict the successor. By
-   * default this calls {@link #onSessionLost}.
+   * Called when another process has taken over the name. Do not open the name again, because that
+   * would evict the other process. The default implementation calls {@link #onSessionLost}.
    *
-   * @param lastApplied this process's operations up to this client sequence were applied, and the
-   *     later ones never will be. It is {@link NamedSession#UNKNOWN} if {@link NamedSession#resume}
-   *     was refused; the outcome of unanswered operations then stays unknown.
-   * @param reason for people.
+   * @param lastApplied the client sequence of this process's last applied operation. Later
+   *     operations will never be applied. The value is {@link NamedSession#UNKNOWN} if {@link
+   *     NamedSession#resume} was refused. The outcome of unanswered operations then stays unknown.
+   * @param reason a human-readable explanation.
    */
   default void onFenced(long lastApplied, String reason) {
     onSessionLost(reason);
   }
 
   /**
-   * The name was not opened: it belongs to another client key, or the cluster already has {@link
-   * SessionName#MAX_NAMES} names. By default this calls {@link #onSessionLost}.
+   * Called when the cluster refuses to open the name. Either the name belongs to another client
+   * key, or the cluster already has {@link SessionName#MAX_NAMES} names. The default implementation
+   * calls {@link #onSessionLost}.
    *
    * @param reason the cause and the remedy.
    */
@@ -39,14 +40,14 @@ public interface NamedSessionListener {
     onSessionLost(reason);
   }
 
-  /** The name was released at this client's request, and the cluster has forgotten it. */
+  /** Called when the cluster has released and forgotten the name, at this client's request. */
   default void onNameReleased() {}
 
   /**
-   * The session has ended, but the name remains. Open {@link NamedSession#resume} to learn which
-   * operations were applied, and to continue.
+   * Called when the session has ended, but its name still exists. Open a session with {@link
+   * NamedSession#resume} to learn which operations were applied, and to continue.
    *
-   * @param reason for people.
+   * @param reason a human-readable explanation.
    */
   default void onSessionLost(String reason) {}
 }

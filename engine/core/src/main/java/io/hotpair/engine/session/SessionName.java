@@ -5,20 +5,23 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The durable name that a client opens, and how. Create it with {@link #of} when the process
- * starts, and with {@link NamedSession#resume} when the same process reconnects.
+ * The durable name of a session, together with the options for opening it. Create it with {@link
+ * #of} when the process starts, and with {@link NamedSession#resume} when the same process
+ * reconnects.
  *
  * @param name 1 to {@value #MAX_LENGTH} ASCII letters, digits and characters of {@code ._:/-}.
- * @param previous the session that this one continues, or null to take the name over from whichever
- *     process has it.
- * @param answersAfter the client sequence after which cached answers are delivered again.
+ * @param previous the session to continue, or null to take over the name from whichever process has
+ *     it.
+ * @param answersAfter the client sequence after which cached answers are redelivered.
  */
 @NullMarked
 public record SessionName(String name, @Nullable NamedSession previous, long answersAfter) {
   /** The maximum length of a name. */
   public static final int MAX_LENGTH = 64;
 
-  /** How many names a cluster keeps. A name counts until it is released. */
+  /**
+   * The maximum number of names in a cluster. A name counts toward this limit until it is released.
+   */
   public static final int MAX_NAMES = 1024;
 
   private static final Pattern VALID = Pattern.compile("[A-Za-z0-9._:/-]{1," + MAX_LENGTH + "}");
@@ -48,23 +51,18 @@ public record SessionName(String name, @Nullable NamedSession previous, long ans
   }
 
   /**
-   * Creates the name if it is new, and otherwise takes it over and fences the process that has it.
-   * No cached answers are delivered.
+   * Returns a name for a process that is starting. Opening the name creates it if it is new.
+   * Otherwise, opening takes over the name and fences the process that had it. No cached answers
+   * are redelivered.
    *
    * @param name 1 to {@value #MAX_LENGTH} ASCII letters, digits and characters of {@code ._:/-}.
-   * @return the session name.
    * @throws IllegalArgumentException if the name is invalid.
    */
   public static SessionName of(String name) {
     return new SessionName(name, null, Long.MAX_VALUE);
   }
 
-  /**
-   * Checks a name without throwing.
-   *
-   * @param name any text.
-   * @return whether {@link #of} accepts it.
-   */
+  /** Returns whether {@link #of} accepts a name. */
   public static boolean isValid(String name) {
     return VALID.matcher(name).matches();
   }

@@ -5,8 +5,8 @@ import java.util.List;
 import org.agrona.ErrorHandler;
 
 /**
- * A policy of the user's. A survivor must carry on whatever it does: where it fails, or chooses
- * none of those that it was asked about, the usual one decides.
+ * Wraps a user's placement policy, so that a faulty policy cannot prevent a failover. If the policy
+ * throws an exception or returns anything but a candidate, the default policy decides.
  */
 final class GuardedPolicy implements PlacementPolicy {
   private final PlacementPolicy policy;

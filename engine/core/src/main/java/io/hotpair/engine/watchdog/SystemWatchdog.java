@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
 
 /**
- * The watchdog of a system of several components, embedded. Each component has a view of its own;
- * one thread watches all of them. Any thread may call its methods.
+ * An embedded watchdog for a system of several components. Each component has its own view, and one
+ * thread monitors all components. Thread-safe.
  */
 public final class SystemWatchdog implements AutoCloseable {
   private final SharedWatch watch;
@@ -35,7 +35,7 @@ public final class SystemWatchdog implements AutoCloseable {
     }
   }
 
-  /** The scheduler serves all components, so each of them shows its notices. */
+  /** Raises the notice on every component, because all components share the scheduler. */
   private void onPolicyError(Throwable error) {
     for (Watchdog watchdog : watchdogs.values()) {
       watchdog.faults().onCallbackFailed("PlacementPolicy", "The default policy decided.", error);
@@ -48,7 +48,7 @@ public final class SystemWatchdog implements AutoCloseable {
     printFirst(error);
   }
 
-  /** Later errors are usually repetitions of the first. */
+  /** Prints only the first error, because later errors usually repeat it. */
   private synchronized void printFirst(Throwable error) {
     if (!isTroubleTold) {
       isTroubleTold = true;
@@ -58,24 +58,23 @@ public final class SystemWatchdog implements AutoCloseable {
   }
 
   /**
-   * Starts it, with an event log for each component, and the usual policy.
+   * Starts a watchdog with the default placement policy. Each component gets its own event log.
    *
-   * @param system to watch; {@code hotpair.register.create} makes the registers of a new one.
-   * @return the running watchdog.
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
+   * @param system the system to monitor. For a new system, set {@code hotpair.register.create} to
+   *     create the registers.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
-   * @throws RuntimeException if a register cannot be used; it names the file and the way out.
+   * @throws RuntimeException if a register cannot be used. The message names the file and the
+   *     remedy.
    */
   public static SystemWatchdog launch(SystemSettings system) {
     return launch(system, PlacementPolicy.PREFERRED_THEN_IDLEST);
   }
 
   /**
-   * The same with a policy of one's own.
+   * Starts a watchdog like {@link #launch(SystemSettings)}, but with a custom placement policy.
    *
-   * @param system to watch.
-   * @param policy decides which host carries a component's primary, where several could.
-   * @return the running watchdog.
+   * @param policy chooses the host for a component's primary when several hosts are eligible.
    */
   public static SystemWatchdog launch(SystemSettings system, PlacementPolicy policy) {
     JvmOptions.requireBuffers();
@@ -83,46 +82,37 @@ public final class SystemWatchdog implements AutoCloseable {
   }
 
   /**
-   * Watches one of the components.
-   *
-   * @param name of the component.
-   * @return its watchdog, not to be closed alone; null if there is no such component.
+   * Returns the watchdog of one component, or null if the component does not exist. Do not close
+   * the returned watchdog. Close this object instead.
    */
   public Watchdog component(String name) {
     return watchdogs.get(name);
   }
 
   /**
-   * Has other hosts carry all primaries of a host, and keeps it free until its replicas are started
-   * anew: before a reboot or an upgrade. It takes some milliseconds for each.
+   * Moves all primaries off a host, for example before a reboot or an upgrade. Each switchover
+   * takes a few milliseconds. No primaries are placed on the host until its replicas restart.
    *
-   * @param host of the system.
-   * @throws IllegalArgumentException if no component has a replica there.
+   * @throws IllegalArgumentException if no component has a replica on this host.
    */
   public void drain(String host) {
     watch.tell(scheduler -> scheduler.drain(host));
   }
 
-  /**
-   * Lets a drained host carry primaries again, though its replicas were not started anew.
-   *
-   * @param host of the system.
-   */
+  /** Allows a drained host to run primaries again, without a restart of its replicas. */
   public void endDrain(String host) {
     watch.tell(scheduler -> scheduler.endDrain(host));
   }
 
   /**
-   * The components whose primary is on a host.
-   *
-   * @param host of the system.
-   * @return names; none once it is drained.
+   * Returns the names of the components whose primary is on a host. The list is empty once the host
+   * is drained.
    */
   public List<String> primariesOn(String host) {
     return watch.ask(scheduler -> scheduler.primariesOn(host));
   }
 
-  /** Stops watching all components. It is as safe to call as {@link Watchdog#close}. */
+  /** Stops monitoring all components. The threading rules of {@link Watchdog#close} apply. */
   @Override
   public void close() {
     closer.close();

@@ -15,8 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 
 /**
- * The watchdog of a pair, embedded: hears the nodes' heartbeats, keeps the register of who may
- * carry on, and tells the nodes. Any thread may call its methods.
+ * An embedded watchdog, which is the arbiter (witness) of one cluster. The watchdog receives the
+ * nodes' heartbeats and decides which nodes are members and which node is primary. It stores this
+ * view in a file, the register, and publishes it to the nodes. Thread-safe.
  */
 public final class Watchdog implements AutoCloseable {
   private final RunningWatchdog running;
@@ -30,26 +31,26 @@ public final class Watchdog implements AutoCloseable {
   }
 
   /**
-   * Starts a watchdog with an event log of its own.
+   * Starts a watchdog that opens its own event log.
    *
-   * @param settings in force; {@code hotpair.register.create} makes the register of a new pair.
-   * @return the running watchdog.
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
+   * @param settings the settings. For a new cluster, set {@code hotpair.register.create} to create
+   *     the register.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
-   * @throws RuntimeException if the register cannot be used; it names the file and the way out.
+   * @throws RuntimeException if the register cannot be used. The message names the file and the
+   *     remedy.
    */
   public static Watchdog launch(Settings settings) {
     return launch(new WatchdogContext().settings(settings));
   }
 
   /**
-   * Starts a watchdog.
+   * Starts a watchdog with the settings and listeners of a context.
    *
-   * @param context what to run.
-   * @return the running watchdog.
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
-   * @throws RuntimeException if the register cannot be used; it names the file and the way out.
+   * @throws RuntimeException if the register cannot be used. The message names the file and the
+   *     remedy.
    */
   public static Watchdog launch(WatchdogContext context) {
     return launch(context, RunningWatchdog::launch);
@@ -77,56 +78,53 @@ public final class Watchdog implements AutoCloseable {
     }
   }
 
-  /**
-   * Who carries on, as of about a millisecond ago.
-   *
-   * @return the view in the register.
-   */
+  /** Returns the view that is stored in the register. The result may be about a millisecond old. */
   public View view() {
     return running.view();
   }
 
   /**
-   * Whether it still runs: it stops by itself when the register or the driver fails.
-   *
-   * @return false once it has stopped.
+   * Returns whether the watchdog is running. The watchdog stops by itself if the register or the
+   * media driver fails.
    */
   public boolean isRunning() {
     return running.isRunning();
   }
 
   /**
-   * Makes a node primary alone because an operator says so, whatever may be lost: only for when the
-   * others will never come back. The events say what that is.
+   * Performs a forced promotion, which makes a node the primary and the only member. This can lose
+   * committed operations, and the event log reports what may be lost. Use this method only if the
+   * other nodes will never return.
    *
-   * @param nodeId to promote; it must be running. If its process has yet to register, the result
-   *     waits for that for up to five seconds.
-   * @return completes with the new view, or with an {@link IllegalArgumentException} or {@link
-   *     IllegalStateException} that says what is wrong. If the register cannot be written, it
-   *     completes with that failure and the watchdog stops.
+   * @param nodeId the node to promote, which must be running. If its process has not registered
+   *     yet, the promotion waits up to five seconds for the registration.
+   * @return a future for the new view. If the promotion is refused, the future fails with an {@link
+   *     IllegalArgumentException} or {@link IllegalStateException} that gives the reason. If the
+   *     register cannot be written, the future fails with that error and the watchdog stops.
    */
   public CompletableFuture<View> force(int nodeId) {
     return running.force(nodeId);
   }
 
   /**
-   * Makes another node primary while all live: before a reboot of the primary's host, for instance.
-   * Nothing is lost, whatever happens meanwhile.
+   * Performs a switchover, which moves the primary role to a hot standby while all nodes are
+   * running. Use it before rebooting the primary's host, for example. A switchover loses no
+   * operations, even if a failure interrupts it.
    *
-   * @param nodeId to be primary; it must be hot.
-   * @return completes with the new view, or with an {@link IllegalArgumentException} or {@link
-   *     IllegalStateException} that says why not.
+   * @param nodeId the new primary, which must be a hot standby.
+   * @return a future for the new view. If the switchover is refused, the future fails with an
+   *     {@link IllegalArgumentException} or {@link IllegalStateException} that gives the reason.
    */
   public CompletableFuture<View> move(int nodeId) {
     return running.move(-1, nodeId);
   }
 
   /**
-   * Lets in the process that waits as a node because its directory came back in another place, as
-   * with a volume that moved to another host.
+   * Accepts a node that is waiting for an operator because its directory has moved. This happens,
+   * for example, when the node's volume is attached to another host.
    *
-   * @param nodeId that waits.
-   * @return completes with the view, or with an exception that says what is wrong.
+   * @return a future for the view. If the request is refused, the future fails with an exception
+   *     that gives the reason.
    */
   public CompletableFuture<View> accept(int nodeId) {
     return running.carryOut(
@@ -134,11 +132,13 @@ public final class Watchdog implements AutoCloseable {
   }
 
   /**
-   * Confirms that this register, which was copied or moved, is the one from now on, and that the
-   * watchdog that had it before is stopped.
+   * Confirms that this watchdog's register is the authoritative one, after the register was copied
+   * or moved. By calling this method, you also confirm that the watchdog that used the register
+   * before has stopped.
    *
-   * @param version of the register's view, from {@link #view}.
-   * @return completes with the view, or with an exception that says what is wrong.
+   * @param version the version of the register's view, from {@link #view}.
+   * @return a future for the view. If the request is refused, the future fails with an exception
+   *     that gives the reason.
    */
   public CompletableFuture<View> acceptRegister(long version) {
     return running.carryOut(
@@ -151,7 +151,8 @@ public final class Watchdog implements AutoCloseable {
 
   /**
    * Stops the watchdog. Any thread may call this method, more than once and concurrently. It waits
-   * until the watchdog is closed, unless a listener or a stage of a returned future calls it.
+   * until the watchdog is closed, unless it is called from a listener or from a callback of one of
+   * the watchdog's futures.
    */
   @Override
   public void close() {

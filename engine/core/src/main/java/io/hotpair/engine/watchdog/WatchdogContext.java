@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** What a {@link Watchdog} is launched with. Filled by one thread. */
+/** The settings and listeners for launching a {@link Watchdog}. Not thread-safe. */
 public final class WatchdogContext {
   private Settings settings = Settings.defaults();
   private EventLog eventLog;
@@ -17,7 +17,7 @@ public final class WatchdogContext {
   private Consumer<Throwable> failureHandler = WatchdogContext::reportToStandardError;
 
   /**
-   * Creates one with the default settings, overridden by system properties.
+   * Creates a context with the default settings, overridden by system properties.
    *
    * @throws IllegalStateException if the JVM lacks options that a watchdog needs.
    */
@@ -29,23 +29,15 @@ public final class WatchdogContext {
     System.err.println("hotpair: the watchdog has stopped: " + failure.getMessage());
   }
 
-  /**
-   * Sets all settings.
-   *
-   * @param value for instance what {@link Settings#load} gave.
-   * @return this.
-   */
+  /** Replaces all settings, for example with the result of {@link Settings#load}. */
   public WatchdogContext settings(Settings value) {
     settings = value;
     return this;
   }
 
   /**
-   * Sets the event log; by default {@code watchdog-events.jsonl} in {@code hotpair.dir}. Whoever
-   * opened it closes it.
-   *
-   * @param value the log.
-   * @return this.
+   * Sets the event log. The caller remains responsible for closing it. By default, the watchdog
+   * opens and closes {@code watchdog-events.jsonl} in {@code hotpair.dir}.
    */
   public WatchdogContext eventLog(EventLog value) {
     eventLog = value;
@@ -53,11 +45,11 @@ public final class WatchdogContext {
   }
 
   /**
-   * Sets who hears of what is refused or degraded while the watchdog runs, such as a node that
-   * waits for an operator's decision. By default that goes to the event log only.
+   * Sets the listener for notices. A notice reports a refusal or a degraded state, such as a node
+   * that is waiting for an operator's decision. By default, notices go only to the event log.
    *
-   * @param value called by the event log's thread. An exception from it raises a notice.
-   * @return this.
+   * @param value the listener, which runs on the event log's thread. An exception from the listener
+   *     raises a notice.
    */
   public WatchdogContext noticeListener(NoticeListener value) {
     noticeListener = value;
@@ -65,12 +57,12 @@ public final class WatchdogContext {
   }
 
   /**
-   * Sets what is told when the watchdog can no longer go on, as when its register cannot be
-   * written. It does nothing more by then and is to be closed.
+   * Sets the handler for fatal errors, such as a register that cannot be written. The watchdog has
+   * already stopped when the handler runs, but you must still close it. The default handler prints
+   * the message to standard error.
    *
-   * @param value called once, on a thread of its own. It may block, close the watchdog, or call
-   *     {@code System.exit}. By default the message goes to standard error.
-   * @return this.
+   * @param value the handler, which is called once, on its own thread. It may block, close the
+   *     watchdog, or call {@code System.exit}.
    */
   public WatchdogContext failureHandler(Consumer<Throwable> value) {
     failureHandler = value;
@@ -89,7 +81,7 @@ public final class WatchdogContext {
     return eventLog == null;
   }
 
-  /** The event log that was set, or one that the caller has to close. */
+  /** Returns the configured event log. If there is none, opens a log that the caller must close. */
   EventLog openEventLog() {
     EventLog log = isOwnEventLog() ? newEventLog() : eventLog;
     if (noticeListener != null) {

@@ -1,5 +1,6 @@
 /**
- * Embeds the watchdog, which decides who carries on when a node dies, in a process of one's own:
+ * Runs the watchdog inside your own process. The watchdog is the arbiter (witness) that detects a
+ * node's failure and decides which node is primary.
  *
  * <pre>{@code
  * try (Watchdog watchdog = Watchdog.launch(Settings.load(Path.of("watchdog.properties")))) {
@@ -7,6 +8,6 @@
  * }
  * }</pre>
  *
- * <p>There is one watchdog for each pair, on a host that is neither node's.
+ * <p>Each cluster has one active watchdog. Run it on a host that runs neither node.
  */
 package io.hotpair.engine.watchdog;

@@ -1,13 +1,22 @@
 package io.hotpair.engine.protocol.replica;
 
-/** A replica's place, as it follows from the view that it has adopted. */
+/** A replica's role, which follows from the view that the replica has installed. */
 public enum ReplicaRole {
-  /** Has no role: the watchdog has not assigned one yet, or the replica has failed or is closed. */
+  /**
+   * The replica has no role. Either the watchdog has not assigned a role yet, or the replica has
+   * failed or is closed.
+   */
   RECOVERING,
-  /** Not in the view: being brought level, or an observer, which is never more. */
+  /**
+   * The replica is not in the view. It is either a joining replica that is catching up, or an
+   * observer. An observer always keeps this role.
+   */
   CATCHING_UP,
-  /** In the view: applies and answers, does not sequence. */
+  /**
+   * The replica is a hot standby. It is in the view, and it applies and answers operations, but it
+   * does not order them.
+   */
   HOT,
-  /** In the view: sequences. */
+  /** The replica is the primary. It is in the view, and it orders the operations. */
   PRIMARY
 }

@@ -1,5 +1,5 @@
 /**
- * The place of a node among the others.
+ * The roles that a replica can have in its cluster.
  *
  * <pre>{@code
  * boolean isSequencing = replica.role() == ReplicaRole.PRIMARY;
