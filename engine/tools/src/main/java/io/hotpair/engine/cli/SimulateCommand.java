@@ -8,15 +8,19 @@ import io.hotpair.engine.simulation.BreakResult;
 import io.hotpair.engine.simulation.Fault;
 import io.hotpair.engine.simulation.Guest;
 import io.hotpair.engine.simulation.LeastWorld;
+import io.hotpair.engine.simulation.RunKind;
 import io.hotpair.engine.simulation.SimulationOptions;
 import io.hotpair.engine.simulation.SimulationReport;
 import io.hotpair.engine.simulation.Simulator;
 import io.hotpair.engine.simulation.WorldResult;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 import picocli.CommandLine;
@@ -25,26 +29,34 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** Runs simulated worlds, or the table of deliberate breaks. Exit code 0 only if all is well. */
+/** Runs the simulator, or checks that it detects injected bugs. */
 @Command(
     name = "simulate",
     description = {
-      "Tests the protocol with deterministic fault injection. Runs the production code once per"
-          + " seed, and checks every invariant after every step. With --service or --jar, your"
-          + " service runs beside the simulator's own.",
-      "The exit code is 0 only if no run failed, or with --breaks if every injected bug was caught."
+      "Runs the production code against a simulated network, disks and clocks, and checks every"
+          + " invariant after every step. Each seed determines one run with its own faults. With"
+          + " --service or --jar, your service runs alongside the simulator's own.",
+      "The exit code is 0 only if no run failed (with --breaks: if every injected bug was detected)."
     })
 final class SimulateCommand extends Subcommand {
   private static final int MOST_FAILURES_SHOWN = 5;
   private static final int MOST_OPERATIONS = 10_000;
   private static final long PROGRESS_INTERVAL = 5_000;
-  private static final Set<String> OF_THE_WORLD =
-      Set.of("--watchdogs", "--faults", "--service", "--jar", "--operations");
+
+  /** A long life takes about as long as this many other runs. */
+  private static final int SEEDS_PER_LONG_LIFE = 20;
+
+  /** The options that determine a run, apart from its seed, kind and cluster size. */
+  private static final Set<String> OF_THE_RUN =
+      Set.of("--faults", "--service", "--jar", "--operations");
 
   @Option(
       names = "--seeds",
-      description = "Number of seeds (default: ${DEFAULT-VALUE}).",
-      defaultValue = "2000")
+      description =
+          "Number of seeds for each kind of run and cluster size. Alongside other kinds, long-life gets one in "
+              + SEEDS_PER_LONG_LIFE
+              + " of them (default: ${DEFAULT-VALUE}).",
+      defaultValue = "1000")
   private long seeds;
 
   @Option(
@@ -54,28 +66,40 @@ final class SimulateCommand extends Subcommand {
   private long from;
 
   @Option(
+      names = "--kinds",
+      split = ",",
+      paramLabel = "KIND",
+      description =
+          "Kinds of run (default: all). transient: faults come and go. permanent: only one node, one watchdog and one client are repaired, and must keep committing. long-life: hundreds of restarts, takeovers and sessions, with size limits checked.")
+  private List<RunKind> kinds = List.of(RunKind.values());
+
+  @Option(
       names = "--nodes",
-      description = "Number of nodes, 2 or 3 (default: both, one after the other).")
-  private Integer nodes;
+      split = ",",
+      paramLabel = "N",
+      description = "Numbers of nodes, 2 or 3 (default: ${DEFAULT-VALUE}).",
+      defaultValue = "2,3")
+  private List<Integer> nodes;
 
   @Option(
       names = "--watchdogs",
-      description = "Number of watchdogs, 1 to 3 (default: ${DEFAULT-VALUE}).",
+      split = ",",
+      paramLabel = "N",
+      description = "Numbers of watchdogs, 1 to 3, such as 1,2,3 (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
-  private int watchdogs;
+  private List<Integer> watchdogs;
 
   @Option(
       names = "--faults",
       split = ",",
       paramLabel = "FAULT",
       description =
-          "Faults to inject. Each run uses its own mix of them (default: all):"
-              + " ${COMPLETION-CANDIDATES}.")
+          "The faults from which each run draws its mix (default: all): ${COMPLETION-CANDIDATES}.")
   private List<Fault> faults = List.of();
 
   @Option(
       names = "--threads",
-      description = "Number of parallel runs (default: ${DEFAULT-VALUE}).",
+      description = "Number of concurrent runs (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private int threads;
 
@@ -90,7 +114,8 @@ final class SimulateCommand extends Subcommand {
 
   @Option(
       names = "--trace",
-      description = "Number of final events to show for a failed run (default: ${DEFAULT-VALUE}).",
+      description =
+          "Number of events to show from the end of a failed run; 0 lists the failed runs without minimizing them (default: ${DEFAULT-VALUE}).",
       defaultValue = "60")
   private int events;
 
@@ -100,55 +125,75 @@ final class SimulateCommand extends Subcommand {
   @Option(
       names = "--breaks",
       description =
-          "Inject known bugs one at a time, and show how many seeds it takes to catch each. --seeds"
-              + " limits the search; 20000 is enough for all.")
+          "Inject one bug after another, and show which invariant detects each and after how many seeds. --seeds is the most that are tried for each bug.")
   private boolean isBreaks;
 
   @Override
   public Integer call() {
-    int[] counts = nodes == null ? new int[] {2, 3} : new int[] {nodes};
     if (isBreaks) {
-      return showBreaks(counts) ? 0 : 1;
+      return showBreaks() ? 0 : 1;
     }
-    boolean isWell = true;
-    for (int count : counts) {
-      isWell &= simulate(count);
+    Map<RunKind, Long> runs = new EnumMap<>(RunKind.class);
+    long failed = 0;
+    for (SimulationOptions batch : batches()) {
+      failed += simulate(batch);
+      runs.merge(batch.kind(), batch.seeds(), Long::sum);
     }
-    return isWell ? 0 : 1;
+    StringJoiner byKind = new StringJoiner(", ");
+    runs.forEach((kind, count) -> byKind.add(count + " " + kind));
+    long total = runs.values().stream().mapToLong(count -> count).sum();
+    printf("total: %d runs (%s), %d failed%n", total, byKind, failed);
+    return failed == 0 ? 0 : 1;
   }
 
-  private boolean simulate(int count) {
-    SimulationOptions options = options(count);
+  /** One batch for each kind of run and cluster size. All are validated before the first runs. */
+  private List<SimulationOptions> batches() {
+    Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
+    Set<RunKind> selected = EnumSet.copyOf(kinds);
+    List<SimulationOptions> batches = new ArrayList<>();
+    try {
+      Guest guest = guest();
+      for (RunKind kind : selected) {
+        boolean isSampled = kind == RunKind.LONG_LIFE && selected.size() > 1 && seeds > 0;
+        long count = isSampled ? Math.max(1, seeds / SEEDS_PER_LONG_LIFE) : seeds;
+        for (int nodeCount : nodes) {
+          for (int watchdogCount : watchdogs) {
+            batches.add(
+                new SimulationOptions(
+                    from, count, nodeCount, allowed, threads, isTwice, guest, watchdogCount, kind));
+          }
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage());
+    }
+    return batches;
+  }
+
+  /** Returns the number of failed runs. */
+  private int simulate(SimulationOptions options) {
     AtomicLong done = new AtomicLong();
     SimulationReport report =
         Simulator.run(
             options,
             result -> {
               if (result.isFailed()) {
-                say(oneLine(result));
+                say(oneLine(result, options));
               } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
-                printf("%d nodes: %d of %d seeds%n", count, done.get(), seeds);
+                printf("%s: %d of %d seeds%n", options.label(), done.get(), options.seeds());
               }
             });
     List<WorldResult> failures = report.failures();
-    for (int i = 0; i < Math.min(MOST_FAILURES_SHOWN, failures.size()); i++) {
-      show(failures.get(i), options);
-    }
-    printf("%d nodes, seeds %d to %d: %s%n", count, from, from + seeds - 1, report.summary());
-    return failures.isEmpty();
+    failures.stream()
+        .limit(events > 0 ? MOST_FAILURES_SHOWN : 0)
+        .forEach(failed -> show(failed, options));
+    printf(
+        "%s, seeds %d to %d: %s%n",
+        options.label(), from, from + options.seeds() - 1, report.summary());
+    return failures.size();
   }
 
-  private SimulationOptions options(int count) {
-    Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
-    try {
-      return new SimulationOptions(
-          from, seeds, count, allowed, threads, isTwice, guest(), watchdogs);
-    } catch (IllegalArgumentException e) {
-      throw new CommandLine.ParameterException(spec.commandLine(), e.getMessage());
-    }
-  }
-
-  /** Reads no more operations than a world can have. */
+  /** Reads no more operations than a run can use. */
   private Guest guest() {
     if (!serviceOptions.isGiven()) {
       return Guest.NONE;
@@ -165,33 +210,33 @@ final class SimulateCommand extends Subcommand {
     return new Guest(kind::newService, played);
   }
 
-  private static String oneLine(WorldResult result) {
+  private static String oneLine(WorldResult result, SimulationOptions options) {
     String why = result.violation().getMessage();
-    return "seed " + result.seed() + " with " + result.nodes() + " nodes: " + why;
+    return "seed " + result.seed() + " (" + options.label() + "): " + why;
   }
 
-  /** What is left of a failed world. One that fails only at times is shown as it is. */
+  /** Shows a failed run, minimized unless it is a long life or does not fail reproducibly. */
   private void show(WorldResult failed, SimulationOptions options) {
     out().println();
     WorldResult result = Simulator.trace(failed.seed(), options, events);
-    if (result.isFailed()) {
+    if (result.isFailed() && options.kind() != RunKind.LONG_LIFE) {
       LeastWorld least = LeastWorld.of(result, options, events);
       result = least.result();
-      out().println(oneLine(result));
+      out().println(oneLine(result, options));
       out().println(least);
     }
     out().println(result.mix());
     result.trace().forEach(out()::println);
     printf(
-        "again: hotpair simulate --from %d --seeds 1 --nodes %d%s --trace 400%n%n",
-        result.seed(), result.nodes(), optionsOfTheWorld());
+        "again: hotpair simulate --from %d --seeds 1 --kinds %s --nodes %d --watchdogs %d%s --trace 400%n%n",
+        result.seed(), options.kind(), options.nodes(), options.watchdogs(), optionsOfTheRun());
   }
 
-  /** What was given beside seed and nodes that makes a world, as a shell takes it. */
-  private String optionsOfTheWorld() {
+  /** The other options that determine a run, quoted for a shell. */
+  private String optionsOfTheRun() {
     StringBuilder text = new StringBuilder();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
-      if (OF_THE_WORLD.contains(option.longestName())) {
+      if (OF_THE_RUN.contains(option.longestName())) {
         String value = String.join(",", option.originalStringValues());
         boolean isPlain = value.matches("[\\w,./:-]+");
         text.append(' ').append(option.longestName()).append(' ');
@@ -201,7 +246,8 @@ final class SimulateCommand extends Subcommand {
     return text.toString();
   }
 
-  private boolean showBreaks(int[] counts) {
+  private boolean showBreaks() {
+    int[] counts = nodes.stream().mapToInt(n -> n).toArray();
     printf("%-50s %-12s %-7s  %6s  %s%n", "break", "rule", "worlds", "seeds", "caught by");
     boolean isEachCaught = true;
     for (Break what : Break.values()) {

@@ -154,6 +154,14 @@ public enum Break {
       "true time", atNodes(NodeBreaks::withOwnClock), Fault.CLOCK_HOURS_OFF, Fault.CRASH),
   /** C2: a session name is opened whichever generation the request names. */
   SKIP_THE_GENERATION_CHECK("C2", atNodes(NodeBreaks::ofCurrentGeneration), Fault.CLIENT_CRASH),
+  /** L1: the watchdog keeps a member that sends heartbeats but makes no progress. */
+  TRUST_HEARTBEATS_WITHOUT_PROGRESS("L1"),
+
+  /** L3: a standby watchdog keeps every promise, and overflows the frame of its first view. */
+  KEEP_EVERY_PROMISE("L3", WatchdogBreaks.KeepEveryPromise::new),
+
+  /** L3: the session of a client that has crashed stays for ever. */
+  NEVER_EXPIRE_SESSIONS("L3"),
 
   /** Exactly once: an operation that is offered again gets no answer. */
   FORGET_THE_REPLY_CACHE("exactly once", fromNodes(NodeBreaks::withoutRepeats));
@@ -201,7 +209,11 @@ public enum Break {
   int watchdogs() {
     return rule.equals("W1")
         ? 3
-        : rule.startsWith("W") || this == RAISE_THE_WIRE_WITHOUT_A_WATCHDOG ? 2 : 1;
+        : rule.startsWith("W")
+                || this == KEEP_EVERY_PROMISE
+                || this == RAISE_THE_WIRE_WITHOUT_A_WATCHDOG
+            ? 2
+            : 1;
   }
 
   /**
@@ -209,6 +221,12 @@ public enum Break {
    */
   Set<Fault> faults() {
     return faults;
+  }
+
+  RunKind kind() {
+    return rule.equals("L1")
+        ? RunKind.PERMANENT
+        : rule.equals("L3") ? RunKind.LONG_LIFE : RunKind.TRANSIENT;
   }
 
   Sabotage newSabotage() {

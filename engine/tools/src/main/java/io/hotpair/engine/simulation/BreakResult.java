@@ -31,7 +31,10 @@ public record BreakResult(Break what, int nodes, long seeds, WorldResult caught)
   }
 
   private static WorldResult run(long seed, int nodes, Break what, Sabotage sabotage) {
-    return Simulator.run(seed, nodes, what.watchdogs(), what.faults(), sabotage, 0);
+    SimulationOptions options =
+        new SimulationOptions(
+            seed, 1, nodes, what.faults(), 1, false, Guest.NONE, what.watchdogs(), what.kind());
+    return Simulator.run(seed, options, Extent.ALL, sabotage, 0);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import java.util.List;
 import java.util.SplittableRandom;
 
 /** The one source of chance in a world: the same seed gives the same choices. */
@@ -51,5 +52,9 @@ final class Chance {
 
   <T> T oneOf(T[] values) {
     return values[random.nextInt(values.length)];
+  }
+
+  <T> T oneOf(List<T> values) {
+    return values.get(random.nextInt(values.size()));
   }
 }

@@ -23,6 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** The invariants that are looked at after every step of a node. */
 final class Checks {
   private static final long NOBODY = -1;
+  private static final int TAIL_SHOWN = 4;
 
   /** A guest that has a timer pending after so long may have one for ever. */
   private static final long LONGEST_TIMERS_NS = 100_000_000;
@@ -33,6 +34,8 @@ final class Checks {
   private final Long2LongHashMap sequencerOf = new Long2LongHashMap(NOBODY);
   private final Long2ObjectHashMap<View> views = new Long2ObjectHashMap<>();
   private long takenUpVersion;
+  private long highestBallot;
+  private long highestBallotNs;
   private long firstLookNs = Long.MAX_VALUE;
   private long endOfWaiting = Long.MAX_VALUE;
 
@@ -62,6 +65,23 @@ final class Checks {
     if (last != null) {
       world.faults().onRegister(last, view);
     }
+  }
+
+  /** A standby watchdog asks the nodes for their promises. */
+  void onBallot(long ballot) {
+    if (ballot > highestBallot) {
+      highestBallot = ballot;
+      highestBallotNs = world.nowNs();
+    }
+  }
+
+  long highestBallot() {
+    return highestBallot;
+  }
+
+  /** When the highest ballot was first sent. */
+  long highestBallotNs() {
+    return highestBallotNs;
   }
 
   /** P12: nothing waits for an observer, so no primary has it admitted. */
@@ -189,17 +209,9 @@ final class Checks {
     return false;
   }
 
-  /** Whether everyone is hot again and level, and every client has its answers. */
-  boolean isWell() {
+  /** Whether every node is a running member that has installed the current view. */
+  boolean isRedundant() {
     View view = world.watchdog().view();
-    long end = world.history().committed();
-    firstLookNs = Math.min(firstLookNs, world.nowNs());
-    if (world.guest().isThere() && world.nowNs() - firstLookNs > LONGEST_TIMERS_NS) {
-      endOfWaiting = Math.min(endOfWaiting, end);
-    }
-    if (view.members().size() < world.swarm().nodes()) {
-      return false;
-    }
     for (Member member : view.members()) {
       SimNode node = world.processOf(member);
       boolean isHot =
@@ -208,9 +220,29 @@ final class Checks {
               && node.protocol().view().equals(view)
               && (node.protocol().role() == NodeRole.HOT
                   || node.protocol().role() == NodeRole.PRIMARY);
+      if (!isHot) {
+        return false;
+      }
+    }
+    return view.members().size() == world.swarm().nodes();
+  }
+
+  /** Whether everyone is hot again and level, and every client has its answers. */
+  boolean isWell() {
+    View view = world.watchdog().view();
+    long end = world.history().committed();
+    firstLookNs = Math.min(firstLookNs, world.nowNs());
+    if (world.guest().isThere() && world.nowNs() - firstLookNs > LONGEST_TIMERS_NS) {
+      endOfWaiting = Math.min(endOfWaiting, end);
+    }
+    if (!isRedundant()) {
+      return false;
+    }
+    for (Member member : view.members()) {
+      SimNode node = world.processOf(member);
       boolean isAtRest =
-          isHot && node.disk().last() == end && node.pipeline().replicated().timers().size() == 0;
-      boolean isGoingOn = isHot && node.pipeline().applied() >= endOfWaiting;
+          node.disk().last() == end && node.pipeline().replicated().timers().size() == 0;
+      boolean isGoingOn = node.pipeline().applied() >= endOfWaiting;
       if (!(isAtRest || isGoingOn) || !isLevel(node, end) || !hasAllOfItsSource(node)) {
         return false;
       }
@@ -275,6 +307,9 @@ final class Checks {
     StringBuilder text = new StringBuilder(" [");
     RecordFlyweight record = new RecordFlyweight();
     for (long at = node.protocol().committed() + 1; at <= node.disk().last(); at++) {
+      if (at < node.disk().first() || at <= node.disk().last() - TAIL_SHOWN) {
+        continue;
+      }
       byte[] bytes = node.disk().bytes(at);
       record.wrap(new UnsafeBuffer(bytes), 0, bytes.length);
       text.append(at).append(':').append(record.kind()).append('@').append(record.epoch());

@@ -30,6 +30,8 @@ final class FaultPlan {
   private final boolean[] isBackPressured;
   private final MixUps mixUps;
   private final int wrongClock;
+  private final List<Repair> postponed = new ArrayList<>();
+  private boolean isInjecting = true;
   private boolean isHealed;
 
   /** Of the fault that happens now: each has its own, so that one can be left out alone. */
@@ -218,7 +220,7 @@ final class FaultPlan {
   /** The register has a new view. */
   void onRegister(View former, View next) {
     boolean isPromotion = former.primaryId() != next.primaryId();
-    if (isHealed || !isPromotion || !swarm.has(Fault.BLINK_AFTER_PROMOTION)) {
+    if (!isInjecting || !isPromotion || !swarm.has(Fault.BLINK_AFTER_PROMOTION)) {
       return;
     }
     SimNode node = world.node(next.primaryId());
@@ -307,14 +309,28 @@ final class FaultPlan {
     return nodeId < isBackPressured.length && isBackPressured[nodeId] && backPressure.happens(0.9);
   }
 
-  /** Nothing goes wrong from now on, and what was wrong is mended. */
-  void heal() {
-    isHealed = true;
+  void endBackPressure(int nodeId) {
+    isBackPressured[nodeId] = false;
+  }
+
+  /** No new fault begins, and the current ones stay until {@link #heal}. */
+  void freeze() {
+    isInjecting = false;
     Arrays.fill(dueNs, Long.MAX_VALUE);
-    for (Repair repair : repairs) {
-      repair.action().run();
-    }
+    postponed.addAll(repairs);
     repairs.clear();
+  }
+
+  /** Whether new faults may still begin. */
+  boolean isInjecting() {
+    return isInjecting;
+  }
+
+  /** Repairs every fault, and no new one begins. */
+  void heal() {
+    freeze();
+    isHealed = true;
+    postponed.forEach(repair -> repair.action().run());
     world.network().heal();
     world.builds().heal();
     world.watchdogs().forEach(SimWatchdog::heal);

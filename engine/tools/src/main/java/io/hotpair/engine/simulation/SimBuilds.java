@@ -56,7 +56,7 @@ final class SimBuilds {
   }
 
   boolean hear(Station from, int to) {
-    return Math.abs(running[from.endpoint()] - running[to]) <= 1;
+    return world.isClient(from.endpoint()) || Math.abs(running[from.endpoint()] - running[to]) <= 1;
   }
 
   /** One process gets another build, mostly the next; or the operator gives some up. */

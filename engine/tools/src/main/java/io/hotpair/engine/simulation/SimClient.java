@@ -51,6 +51,7 @@ final class SimClient {
   private final SimName sessionName;
 
   private final long[] atLeast = new long[Swarm.SESSION_WINDOW];
+  private final long[] offeredNs = new long[Swarm.SESSION_WINDOW];
   private final boolean[] isAnswered = new boolean[Swarm.SESSION_WINDOW];
   private final byte[][] operations = new byte[Swarm.SESSION_WINDOW][];
   private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -76,6 +77,8 @@ final class SimClient {
   private long nextOfferNs;
   private long lastAnswerNs;
   private long lost;
+  private long lastAnsweredOfferNs = -1;
+  private boolean isUnlimited;
 
   SimClient(
       World world, int index, int endpoint, boolean isAsking, boolean isNamed, Chance chance) {
@@ -231,7 +234,7 @@ final class SimClient {
     if (nowNs < nextOfferNs
         || isFull
         || sendAgain.isUnderWay(oldest)
-        || (!hasRetry() && (isStopped || !world.offerOne()))) {
+        || (!hasRetry() && (isStopped || !(isUnlimited || world.offerOne())))) {
       return;
     }
     if (oldest == next) {
@@ -263,6 +266,7 @@ final class SimClient {
     int slot = slot(next);
     operations[slot] = bytes;
     atLeast[slot] = world.lastHeardAnswer();
+    offeredNs[slot] = world.nowNs();
     isAnswered[slot] = false;
   }
 
@@ -375,6 +379,7 @@ final class SimClient {
     }
     isAnswered[slot(clientSequence)] = true;
     firstNodeId = answer.fromId();
+    lastAnsweredOfferNs = Math.max(lastAnsweredOfferNs, offeredNs[slot(clientSequence)]);
     if (answer.sequence() <= atLeast[slot(clientSequence)]) {
       throw new Violation(
           "linearizable",
@@ -445,6 +450,21 @@ final class SimClient {
     starts++;
     nextNs = world.nowNs() + downNs;
     world.event(name, "crashes");
+  }
+
+  /** Restarts the client if it is down, and exempts it from the run's limit on operations. */
+  void keepOffering() {
+    isUnlimited = true;
+    nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
+  }
+
+  /** When the latest of the answered operations was first offered. */
+  long lastAnsweredOfferNs() {
+    return lastAnsweredOfferNs;
+  }
+
+  String name() {
+    return name;
   }
 
   /** Offers nothing new from now on. */

@@ -47,7 +47,7 @@ final class SimLifelines {
     if (!areThere) {
       return;
     }
-    if (world.nowNs() >= mistakeNs && !world.faults().isHealed()) {
+    if (world.nowNs() >= mistakeNs && world.faults().isInjecting()) {
       mistakeNs = world.nowNs() + chance.about(MEAN_MISTAKE_NS);
       SimNode node = world.node(chance.below(world.swarm().nodes()));
       if (node.isUp()) {

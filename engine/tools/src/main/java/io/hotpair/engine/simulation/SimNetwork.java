@@ -24,7 +24,7 @@ final class SimNetwork {
   private final boolean[][] isHolding;
   private final double[][] slowness;
   private final List<List<Frame>> toldViews = new ArrayList<>();
-  private boolean isHealed;
+  private final boolean[][] isReliable;
 
   SimNetwork(int endpoints, Swarm swarm, Chance chance) {
     this.endpoints = endpoints;
@@ -33,6 +33,7 @@ final class SimNetwork {
     this.chance = chance;
     isLosing = new boolean[endpoints][endpoints];
     isHolding = new boolean[endpoints][endpoints];
+    isReliable = new boolean[endpoints][endpoints];
     slowness = new double[endpoints][endpoints];
     for (int i = 0; i < endpoints; i++) {
       List<List<Channel>> ofEndpoint = new ArrayList<>();
@@ -51,6 +52,7 @@ final class SimNetwork {
   void send(Station from, int to, Frame frame, long nowNs) {
     StreamType type = frame.stream();
     int at = from.endpoint();
+    boolean isHealed = isReliable[at][to];
     if (isLosing[at][to] || (!isHealed && chance.happens(links.lossRate()))) {
       return;
     }
@@ -120,7 +122,10 @@ final class SimNetwork {
   /** A process starts at an endpoint; sometimes a view long past is among what reaches it first. */
   private void strayViews(int endpoint, long nowNs) {
     List<Frame> views = toldViews.get(endpoint);
-    if (isHealed || links.repeatRate() == 0 || views.isEmpty() || !chance.happens(0.5)) {
+    if (isReliable[endpoint][endpoint]
+        || links.repeatRate() == 0
+        || views.isEmpty()
+        || !chance.happens(0.5)) {
       return;
     }
     Frame view = views.get(chance.below(views.size()));
@@ -157,16 +162,39 @@ final class SimNetwork {
     slowness[from][to] = 0;
   }
 
+  /** Repairs a link, which neither loses nor repeats frames from now on. */
+  void makeReliable(int from, int to) {
+    mend(from, to);
+    isReliable[from][to] = true;
+  }
+
+  boolean isBroken(int from, int to) {
+    return isLosing[from][to] || isHolding[from][to];
+  }
+
+  /** The partitioned links, by endpoint numbers. */
+  List<String> brokenLinks() {
+    List<String> broken = new ArrayList<>();
+    for (int from = 0; from < endpoints; from++) {
+      for (int to = 0; to < endpoints; to++) {
+        if (isBroken(from, to)) {
+          broken.add(from + ">" + to);
+        }
+      }
+    }
+    return broken;
+  }
+
   boolean isLosing(int from, int to) {
     return isLosing[from][to];
   }
 
   /** From now on every link works. */
   void heal() {
-    isHealed = true;
+
     for (int from = 0; from < endpoints; from++) {
       for (int to = 0; to < endpoints; to++) {
-        mend(from, to);
+        makeReliable(from, to);
       }
     }
   }

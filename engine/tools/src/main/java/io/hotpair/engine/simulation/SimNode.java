@@ -60,6 +60,14 @@ final class SimNode {
   private LateFeeds late;
   private boolean isApplyingLate;
   private boolean isServiceFailing;
+  private Hang hang = Hang.NOTHING;
+
+  /** A thread that is blocked for good, also after a restart, while the duty cycle runs. */
+  enum Hang {
+    NOTHING,
+    BACKGROUND_WRITES,
+    SERVICE
+  }
 
   SimNode(World world, int id, int endpoint, SimDisk disk, Chance chance) {
     this.world = world;
@@ -238,7 +246,7 @@ final class SimNode {
     if (adapters.registration().isPassed()) {
       adapters.heartbeats().onDuty(streams.control(), monotonicNs());
     }
-    if (chance.happens(0.2)) {
+    if (chance.happens(0.2) && hang != Hang.BACKGROUND_WRITES) {
       keeper.flush();
     }
     apply();
@@ -265,7 +273,7 @@ final class SimNode {
 
   private void apply() {
     boolean isDue = !isApplyingLate || chance.happens(0.05);
-    if (isDue && world.sabotage().isApplying(this)) {
+    if (isDue && hang != Hang.SERVICE && world.sabotage().isApplying(this)) {
       pipeline.apply();
       points.pass();
     }
@@ -388,16 +396,31 @@ final class SimNode {
     isApplyingLate = isLate;
   }
 
-  /** Ends what slows it down, and has it restart soon if it is down. */
+  void hang(Hang thread) {
+    hang = thread;
+  }
+
+  /** The process takes no further step, or does not start, until it is repaired. */
+  void suspend() {
+    nextNs = Math.max(nextNs, World.FOREVER_NS);
+  }
+
+  /** Repairs the process, and completes a rolling upgrade. */
   void heal() {
-    isApplyingLate = false;
-    isServiceFailing = false;
-    points.disarm();
-    disk.full(false);
-    disk.slow(0);
     if (world.swarm().has(Fault.UPGRADE)) {
       upgrade();
     }
+    repair();
+  }
+
+  /** Ends what slows the process down, and restarts it soon if it is down. */
+  void repair() {
+    isApplyingLate = false;
+    isServiceFailing = false;
+    hang = Hang.NOTHING;
+    points.disarm();
+    disk.full(false);
+    disk.slow(0);
     if (!isEnded()) {
       nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
     }
@@ -481,6 +504,10 @@ final class SimNode {
 
   Node pipeline() {
     return pipeline;
+  }
+
+  NodeAdapters adapters() {
+    return adapters;
   }
 
   SimStreams streams() {

@@ -17,7 +17,9 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import io.hotpair.transport.sbe.ViewDecoder;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 
 /** The watchdog: its register for good, and the production protocol as long as it lives. */
@@ -46,6 +48,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private SimScheduler scheduler;
   private WatchdogWire wire;
   private Frame lastView;
+  private final Map<Integer, Long> suspectedAtNs = new HashMap<>();
   private IntPredicate isListed = id -> true;
   private WatchdogProtocol protocol;
 
@@ -159,6 +162,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   @Override
   public void ask(long registerId) {
+    world.checks().onBallot(registerId);
     wire.sender().ask(registerId);
   }
 
@@ -189,8 +193,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
       return;
     }
     if (second == null) {
-      world.event(name, "has a second one beside it, with a copy");
-      second = new SecondWatchdog(world, register.copy(), roster, clock);
+      startCopy();
       return;
     }
     SimRegister copy = second.register();
@@ -203,6 +206,12 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     }
   }
 
+  /** Starts a second watchdog with a copy of the register. */
+  void startCopy() {
+    world.event(name, "has a second one beside it, with a copy");
+    second = new SecondWatchdog(world, register.copy(), roster, clock);
+  }
+
   /**
    * A copy of the register is out of date: it lacks what was noted since of a directory, and that
    * is all by which one is told that was put back from a copy, too.
@@ -212,24 +221,34 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     earlier = null;
   }
 
-  /** The disk is gone, or what was on it a while ago is put back. */
+  /** The register is lost with its disk, or an earlier copy replaces it. */
   void loseRegister() {
-    boolean isKept = view().version() > 0;
-    for (Member member : view().members()) {
-      isKept &= world.processOf(member).disk().kept().isAnyForced();
-    }
-    if (!isKept) {
-      return; // nobody but this register knows the pair
+    if (!isViewStoredByMembers()) {
+      return;
     }
     if (earlier == null) {
       earlier = register.copy();
-      return;
+    } else {
+      restartWith(chance.happens(0.5) ? register.lost() : earlier);
     }
+  }
+
+  /** Whether the cluster could be rebuilt without this register. */
+  boolean isViewStoredByMembers() {
+    return view().version() > 0
+        && view().members().stream()
+            .allMatch(member -> world.processOf(member).disk().kept().isAnyForced());
+  }
+
+  void restartWithEmptyRegister() {
+    restartWith(register.lost());
+  }
+
+  private void restartWith(SimRegister other) {
     newest = register();
-    register = chance.happens(0.5) ? register.lost() : earlier;
-    earlier = null;
-    second = null;
-    world.event(name, "goes on with a register at version #", register.read().version());
+    register = other;
+    dropCopy();
+    world.event(name, "continues with a register at version #", register.read().version());
     if (isUp) {
       crash(chance.about(world.swarm().meanDownNs()));
     }
@@ -334,6 +353,29 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     }
   }
 
+  /** The process takes no further step, or does not start, until it is healed. */
+  void suspend() {
+    nextNs = World.FOREVER_NS;
+  }
+
+  /** Whether its settings list every node, and its build supports the cluster's wire version. */
+  boolean isFullyConfigured() {
+    return register.nodeIds().size() == world.swarm().nodes() && !hasWrongBuild();
+  }
+
+  /** When it last suspected a node, or -1. */
+  long suspectedAtNs(int nodeId) {
+    return suspectedAtNs.getOrDefault(nodeId, -1L);
+  }
+
+  String name() {
+    return name;
+  }
+
+  WatchdogWire wire() {
+    return wire;
+  }
+
   void heal() {
     points.disarm();
     nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
@@ -361,6 +403,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
 
   @Override
   public void suspected(int nodeId, long incarnation, long silentNs, long patienceNs, long atNs) {
+    suspectedAtNs.put(nodeId, world.nowNs());
     world.event(
         name, "suspects node-#, incarnation #, silent for # ns", nodeId, incarnation, silentNs);
   }

@@ -13,6 +13,7 @@ import java.util.Set;
  * @param isTwice whether each world runs twice, and must have the same trace digest.
  * @param guest the user's service in it.
  * @param watchdogs how many each world has, 1 to 3.
+ * @param kind of the runs.
  */
 public record SimulationOptions(
     long from,
@@ -22,7 +23,21 @@ public record SimulationOptions(
     int threads,
     boolean isTwice,
     Guest guest,
-    int watchdogs) {
+    int watchdogs,
+    RunKind kind) {
+  /** With transient faults. */
+  public SimulationOptions(
+      long from,
+      long seeds,
+      int nodes,
+      Set<Fault> faults,
+      int threads,
+      boolean isTwice,
+      Guest guest,
+      int watchdogs) {
+    this(from, seeds, nodes, faults, threads, isTwice, guest, watchdogs, RunKind.TRANSIENT);
+  }
+
   /** With one watchdog. */
   public SimulationOptions(
       long from,
@@ -53,6 +68,20 @@ public record SimulationOptions(
   /** The same with other faults. */
   SimulationOptions with(Set<Fault> otherFaults) {
     return new SimulationOptions(
-        from, seeds, nodes, otherFaults, threads, isTwice, guest, watchdogs);
+        from, seeds, nodes, otherFaults, threads, isTwice, guest, watchdogs, kind);
+  }
+
+  /**
+   * The kind of run and the size of the cluster, for people.
+   *
+   * @return for example "transient, 2 nodes, 1 watchdog".
+   */
+  public String label() {
+    return kind
+        + ", "
+        + nodes
+        + " nodes, "
+        + watchdogs
+        + (watchdogs == 1 ? " watchdog" : " watchdogs");
   }
 }

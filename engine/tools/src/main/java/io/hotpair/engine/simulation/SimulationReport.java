@@ -4,27 +4,27 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What became of a range of seeds. Thread-safe. */
 public final class SimulationReport {
-  private static final double NS_PER_HOUR = 3_600e9;
-  private static final double NS_PER_MINUTE = 60e9;
-
   private final List<WorldResult> failures = new ArrayList<>();
+  private final Map<String, Long> counts = new TreeMap<>();
   private long worlds;
   private long runs;
   private long simulatedNs;
   private long answered;
-  private long views;
+
   private long digest;
   private long tookNs;
 
   synchronized void add(WorldResult result, int timesRun) {
     worlds++;
     runs += timesRun;
-    simulatedNs += timesRun * result.simulatedNs();
+    simulatedNs += result.simulatedNs();
     answered += result.answered();
-    views += result.views();
+    result.counts().forEach((what, count) -> counts.merge(what, count, Long::sum));
     digest += Mix.of(result.seed(), result.traceDigest());
     if (result.isFailed()) {
       failures.add(result);
@@ -56,22 +56,32 @@ public final class SimulationReport {
   }
 
   /**
-   * The figures in one line.
+   * How often an event occurred in all runs together.
+   *
+   * @param what its name in the summary, such as "takeovers".
+   * @return 0 if it never did.
+   */
+  public synchronized long count(String what) {
+    return counts.getOrDefault(what, 0L);
+  }
+
+  /**
+   * The results in one line.
    *
    * @return text.
    */
   public synchronized String summary() {
+    StringBuilder events = new StringBuilder();
+    counts.forEach((what, count) -> events.append(", ").append(count).append(' ').append(what));
     return String.format(
         Locale.ROOT,
-        "%d worlds, %d failed; %.0f worlds/s, %.1f simulated hours per minute;"
-            + " per world %.2f s, %.0f operations answered, %.1f views; digest %016x",
+        "%d runs, %d failed; %.0f simulated seconds, %d operations%s; %.1f runs/s; digest %016x",
         worlds,
         failures.size(),
+        simulatedNs / 1e9,
+        answered,
+        events,
         runs / (tookNs / 1e9),
-        (simulatedNs / NS_PER_HOUR) / (tookNs / NS_PER_MINUTE),
-        simulatedNs / 1e9 / runs,
-        (double) answered / worlds,
-        (double) views / worlds,
         digest);
   }
 }

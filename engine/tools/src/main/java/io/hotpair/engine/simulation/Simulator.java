@@ -79,6 +79,7 @@ public final class Simulator {
         first.mix(),
         first.extent(),
         first.happened(),
+        first.counts(),
         first.trace());
   }
 
@@ -110,7 +111,7 @@ public final class Simulator {
     return run(seed, options, Extent.ALL, sabotage, events);
   }
 
-  private static WorldResult run(
+  static WorldResult run(
       long seed, SimulationOptions options, Extent extent, Sabotage sabotage, int events) {
     Trace trace = new Trace(events);
     World world = new World(seed, options, extent, sabotage, trace);
@@ -119,7 +120,7 @@ public final class Simulator {
       world.run();
     } catch (Violation e) {
       violation = e;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | AssertionError e) {
       violation = new Violation("nobody-fails", e + " at " + e.getStackTrace()[0], e);
     }
     long version = world.watchdog().view().version();
@@ -134,6 +135,7 @@ public final class Simulator {
         world.swarm().toString(),
         world.took(),
         world.faults().happened(),
+        world.counts(),
         trace.lines());
   }
 }

@@ -9,6 +9,7 @@ import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.protocol.suspicion.WatchdogTimings;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 /** The mix of one world: which faults it has and how often, its network, its load. */
 final class Swarm {
   static final int SESSION_WINDOW = 16;
+  static final int MAX_SESSIONS = 1024;
   static final String CLUSTER_NAME = "simulated";
   static final long CLUSTER_ID = 0x51;
 
@@ -25,6 +27,10 @@ final class Swarm {
 
   private static final long MS = 1_000_000;
   private static final long HEARTBEAT_NS = 2 * MS;
+
+  /** The background faults of a long life. {@link LongLife} causes the restarts itself. */
+  private static final Set<Fault> LONG_LIFE_FAULTS =
+      Set.of(Fault.SNAPSHOT, Fault.REPEAT, Fault.CLOCK_JUMP, Fault.TIMER_MOVE);
 
   private final int nodes;
   private final int clients;
@@ -62,16 +68,22 @@ final class Swarm {
    */
   record Snapshots(int kept, int heldRecords, int padding) {}
 
-  Swarm(int nodes, Set<Fault> allowed, boolean isWireMixed, Chance chance) {
-    this.nodes = nodes;
+  Swarm(SimulationOptions options, boolean isWireMixed, Sabotage sabotage, Chance chance) {
+    nodes = options.nodes();
+    boolean isLong = options.kind() == RunKind.LONG_LIFE;
+    Set<Fault> allowed = new HashSet<>(options.faults());
+    if (isLong) {
+      allowed.retainAll(LONG_LIFE_FAULTS);
+    }
     clients = 1 + chance.below(3);
     durability = chance.oneOf(Durability.values());
     double share = chance.between(0.1, 0.7);
     long frequencyNs = chance.scaled(25 * MS, 250 * MS);
-    EnumSet.range(Fault.CRASH, Fault.MOVE)
-        .forEach(fault -> draw(fault, allowed, share, frequencyNs, chance));
+    for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
+      draw(fault, allowed, isLong && fault == Fault.SNAPSHOT ? 1 : share, frequencyNs, chance);
+    }
     safetyNs = chance.between(300 * MS, 1_000 * MS);
-    stepNs = chance.scaled(MS / 5, MS);
+    stepNs = chance.scaled(isLong ? MS / 2 : MS / 5, MS);
     links =
         new Links(
             chance.scaled(MS / 20, MS / 2),
@@ -80,12 +92,20 @@ final class Swarm {
             has(Fault.REPEAT) ? chance.between(0.0005, 0.02) : 0,
             chance.between(0, 0.02),
             chance.scaled(MS, 20 * MS));
-    thinkNs = chance.scaled(MS / 2, 20 * MS);
-    meanDownNs = chance.scaled(2 * MS, 150 * MS);
+    thinkNs = chance.scaled(isLong ? 5 * MS : MS / 2, 20 * MS);
+    meanDownNs = chance.scaled(2 * MS, isLong ? 20 * MS : 150 * MS);
     meanFaultNs = chance.scaled(5 * MS, 150 * MS);
-    sessionTimeoutNs = chance.happens(0.2) ? chance.scaled(200 * MS, 2_000 * MS) : 3_600_000 * MS;
+    boolean isExpiring =
+        (isLong || chance.happens(0.2)) && !sabotage.breaks(Break.NEVER_EXPIRE_SESSIONS);
+    long timeoutNs = chance.scaled(200 * MS, isLong ? 400 * MS : 2_000 * MS);
+    sessionTimeoutNs = isExpiring ? timeoutNs : World.FOREVER_NS;
     writeBackNs = chance.scaled(5 * MS, 1_000 * MS);
-    progressTimeoutNs = chance.happens(0.7) ? chance.scaled(60 * MS, 300 * MS) : 0;
+    // Without a progress timeout, a hung member blocks commits for as long as it hangs.
+    boolean isProgressWatched =
+        (options.kind() == RunKind.PERMANENT || chance.happens(0.7))
+            && !sabotage.breaks(Break.TRUST_HEARTBEATS_WITHOUT_PROGRESS);
+    long stuckNs = chance.scaled(60 * MS, 300 * MS);
+    progressTimeoutNs = isProgressWatched ? stuckNs : 0;
     ackHoldNs = chance.happens(0.5) ? chance.scaled(MS / 10, 5 * MS) : 0;
     snapshots =
         new Snapshots(
@@ -93,9 +113,6 @@ final class Swarm {
             (int) chance.scaled(1, 200),
             chance.happens(0.5) ? (int) chance.scaled(8, 40_000) : 0);
     secondAnswerNs = chance.happens(0.8) ? chance.scaled(MS, 15 * MS) : 0;
-    // Last, so that a seed that a test names has the world that it is named for.
-    draw(Fault.NODE_LIST, allowed, share, frequencyNs, chance);
-    draw(Fault.LOST_REGISTER, allowed, share, frequencyNs, chance);
     if (isWireMixed) {
       draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, chance);
     }
@@ -127,7 +144,7 @@ final class Swarm {
         64,
         1 << 16,
         terms(),
-        1024,
+        MAX_SESSIONS,
         sessionTimeoutNs,
         durability,
         new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));

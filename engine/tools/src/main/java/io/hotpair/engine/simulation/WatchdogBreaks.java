@@ -1,15 +1,21 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.PeerMessage;
+import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
+import io.hotpair.engine.internal.protocol.identity.Seat;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.wire.ViewFrame;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.sbe.PromiseDecoder;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Breaks of what the watchdog hears and decides; {@link Break} names the rule of each. */
 final class WatchdogBreaks {
@@ -137,6 +143,32 @@ final class WatchdogBreaks {
                   .held(then.sequence());
             }
           });
+    }
+  }
+
+  /** A standby keeps the promise of every process, and its first view lists them all. */
+  static final class KeepEveryPromise implements Sabotage {
+    private final Map<Integer, Set<Seat>> promised = new HashMap<>();
+
+    @Override
+    public Frame arriving(SimWatchdog watchdog, Frame frame) {
+      if (frame.is(PromiseDecoder.TEMPLATE_ID) && watchdog.protocol().isStandingBy()) {
+        Claim claim = FrameEdits.decodePromise(frame).claim();
+        promised
+            .computeIfAbsent(watchdog.endpoint(), key -> new HashSet<>())
+            .add(new Seat(new Member(claim.nodeId(), claim.incarnation()), claim.home()));
+      }
+      return frame;
+    }
+
+    @Override
+    public boolean afterStep(SimWatchdog watchdog) {
+      if (!watchdog.protocol().isStandingBy() && promised.containsKey(watchdog.endpoint())) {
+        List<Seat> seats = List.copyOf(promised.remove(watchdog.endpoint()));
+        KeptView view = watchdog.register().kept(watchdog.view()).with(seats);
+        ViewFrame.encode(watchdog.wire().control().beginView(), view, new Member(0, 0), 0, 0, 0);
+      }
+      return false;
     }
   }
 }

@@ -21,6 +21,7 @@ import org.agrona.concurrent.NanoClock;
 final class WatchdogWire {
   private final WatchdogInbox inbox;
   private final FrameReceiver receiver;
+  private final ControlPublisher control;
   private final ViewWriter writer;
 
   /** Creates both. The frames that the watchdog sends go to {@code network}. */
@@ -45,9 +46,8 @@ final class WatchdogWire {
               network.accept(frame);
               return SendResult.SENT;
             });
-    writer =
-        new ViewWriter(
-            new ControlPublisher(sink), register, roster, cluster, clocks, monotonic, () -> {});
+    control = new ControlPublisher(sink);
+    writer = new ViewWriter(control, register, roster, cluster, clocks, monotonic, () -> {});
   }
 
   void deliverTo(WatchdogProtocol protocol) {
@@ -60,5 +60,9 @@ final class WatchdogWire {
 
   ViewSender sender() {
     return writer;
+  }
+
+  ControlPublisher control() {
+    return control;
   }
 }

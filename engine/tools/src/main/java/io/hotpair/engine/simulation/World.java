@@ -5,11 +5,17 @@ import io.hotpair.transport.FrameRejections;
 import io.hotpair.transport.sbe.QueryDecoder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** Everything that one seed makes, and the time in it. */
 final class World {
   /** The id of no node. */
   static final int NOBODY = -1;
+
+  /** Longer than any run. */
+  static final long FOREVER_NS = 3_600_000_000_000L;
 
   /** One world of so many has a component that feeds the nodes, too. */
   private static final int ONE_WITH_A_SOURCE = 4;
@@ -28,13 +34,14 @@ final class World {
 
   static final int SEED_WITH_A_NAME = 2;
 
-  private static final long WELL_CHECK_NS = 2_000_000;
+  private static final long POLL_NS = 2_000_000;
   private static final long LIVENESS_NS = 5_000_000_000L;
 
   /** How many processes there may be beside the first one of each node. */
   private static final int MOST_OTHERS = 6;
 
   private final long seed;
+  private final RunKind kind;
   private final Extent extent;
   private final Swarm swarm;
   private final Trace trace;
@@ -53,7 +60,9 @@ final class World {
   private final SimLifelines lifelines;
   private final Chance others;
   private final boolean hasObserver;
+  private final Map<String, Long> counts = new TreeMap<>();
   private int hosts;
+  private long faultPhaseNs = Long.MAX_VALUE;
   private long nowNs;
   private int offered;
   private long lastHeardAnswer;
@@ -61,13 +70,14 @@ final class World {
 
   World(long seed, SimulationOptions options, Extent extent, Sabotage sabotage, Trace trace) {
     this.seed = seed;
+    kind = options.kind();
     this.extent = extent;
     guest = options.guest();
     int nodeCount = options.nodes();
     Chance chance = new Chance(Mix.of(nodeCount, seed));
     this.sabotage = sabotage;
     this.trace = trace;
-    swarm = new Swarm(nodeCount, options.faults(), seed % ONE_WITH_MIXED_WIRE == 0, chance.split());
+    swarm = new Swarm(options, seed % ONE_WITH_MIXED_WIRE == 0, sabotage, chance.split());
     network = new SimNetwork(mostEndpoints() + options.watchdogs() - 1, swarm, chance.split());
     checks = new Checks(this);
     builds = new SimBuilds(this, mostEndpoints() + options.watchdogs() - 1);
@@ -169,42 +179,74 @@ final class World {
   /**
    * Runs to the end.
    *
-   * @throws Violation if a promise is broken.
+   * @throws Violation if an invariant fails.
    */
   void run() {
-    long wellCheckNs = 0;
-    long brokenNs = Math.min(swarm.safetyNs(), extent.lengthNs());
-    while (true) {
-      long safetyEndNs = faults.isHealed() ? Long.MAX_VALUE : brokenNs;
-      long next = faults.nextNs();
-      for (SimWatchdog watchdog : watchdogs) {
-        next = Math.min(next, watchdog.nextNs());
-      }
-      for (SimNode node : processes) {
-        next = Math.min(next, node.nextNs());
-      }
-      for (SimClient client : clients) {
-        next = Math.min(next, client.nextNs());
-      }
-      nowNs = Math.max(nowNs, Math.min(next, safetyEndNs));
-      if (nowNs >= safetyEndNs) {
-        faults.heal();
-      } else {
-        step();
-      }
-      if (faults.isHealed() && nowNs >= wellCheckNs) {
-        wellCheckNs = nowNs + WELL_CHECK_NS;
-        if (checks.isWell() && builds.isWell()) {
-          checkTime();
-          checks.atEnd();
-          return;
-        }
-        if (nowNs > brokenNs + LIVENESS_NS) {
-          checks.atEnd();
-          throw new Violation("all-is-well-again", checks.whatIsWrong() + builds);
-        }
-      }
+    if (kind == RunKind.LONG_LIFE) {
+      new LongLife(this, others.split()).run();
+    } else {
+      runFor(Math.min(swarm.safetyNs(), extent.lengthNs()));
     }
+    faultPhaseNs = nowNs;
+    if (kind == RunKind.PERMANENT) {
+      new PermanentFaults(this, others.split()).run();
+    }
+    faults.heal();
+    require(() -> checks.isWell() && builds.isWell());
+    checkTime();
+    checks.atEnd();
+  }
+
+  /** Runs until a condition is true, and fails the run if that takes too long. */
+  void require(BooleanSupplier condition) {
+    if (!await(condition, LIVENESS_NS)) {
+      checks.atEnd();
+      throw new Violation("all-is-well-again", checks.whatIsWrong() + builds);
+    }
+  }
+
+  /** Runs until a condition is true. Returns false if the timeout passes first. */
+  boolean await(BooleanSupplier condition, long timeoutNs) {
+    long deadlineNs = nowNs + timeoutNs;
+    while (!condition.getAsBoolean()) {
+      if (nowNs > deadlineNs) {
+        return false;
+      }
+      runFor(POLL_NS);
+    }
+    return true;
+  }
+
+  void runFor(long durationNs) {
+    long endNs = nowNs + durationNs;
+    for (long next = nextNs(); next < endNs; next = nextNs()) {
+      nowNs = Math.max(nowNs, next);
+      step();
+    }
+    nowNs = endNs;
+  }
+
+  private long nextNs() {
+    long next = faults.nextNs();
+    for (int i = 0; i < watchdogs.size(); i++) {
+      next = Math.min(next, watchdogs.get(i).nextNs());
+    }
+    for (int i = 0; i < processes.size(); i++) {
+      next = Math.min(next, processes.get(i).nextNs());
+    }
+    for (SimClient client : clients) {
+      next = Math.min(next, client.nextNs());
+    }
+    return next;
+  }
+
+  /** Counts an occurrence for the summary. */
+  void count(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  Map<String, Long> counts() {
+    return Map.copyOf(counts);
   }
 
   /** Once all hear each other, the one clock that may be wrong is outvoted on every node. */
@@ -254,8 +296,7 @@ final class World {
 
   /** What has taken place. */
   Extent took() {
-    long lengthNs = Math.min(nowNs, Math.min(swarm.safetyNs(), extent.lengthNs()));
-    return new Extent(lengthNs, offered, extent.leftOut());
+    return new Extent(Math.min(nowNs, faultPhaseNs), offered, extent.leftOut());
   }
 
   void onHeardAnswer(long sequence) {
@@ -381,6 +422,10 @@ final class World {
 
   FaultPlan faults() {
     return faults;
+  }
+
+  boolean isClient(int endpoint) {
+    return endpoint > swarm.nodes() && endpoint < endpoints();
   }
 
   int endpoints() {

@@ -1,6 +1,7 @@
 package io.hotpair.engine.simulation;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * What became of one world.
@@ -8,6 +9,7 @@ import java.util.List;
  * @param seed that made it.
  * @param nodes how many nodes it has.
  * @param violation the broken promise, null if there is none.
+ * @param counts how often the events occurred that this kind of run is about, by name.
  * @param traceDigest digest of everything that happened.
  * @param simulatedNs simulated time in nanoseconds.
  * @param answered operations that were answered.
@@ -28,6 +30,7 @@ public record WorldResult(
     String mix,
     Extent extent,
     List<SingleFault> happened,
+    Map<String, Long> counts,
     List<String> trace) {
   /**
    * Whether a promise was broken.

@@ -15,9 +15,10 @@ public final class ClosedSessions {
   public static final int CAPACITY = 1 << 15;
 
   private static final long NONE = 0;
+  private static final int INITIAL_LENGTH = 64;
 
   private final LongHashSet ids = new LongHashSet();
-  private final long[] inOrder = new long[CAPACITY];
+  private long[] inOrder = new long[INITIAL_LENGTH];
   private long count;
 
   /**
@@ -27,6 +28,9 @@ public final class ClosedSessions {
   public void add(long sessionId) {
     if (sessionId > 0 && ids.add(sessionId)) {
       int index = index(count);
+      if (index == inOrder.length) {
+        inOrder = Arrays.copyOf(inOrder, 2 * index);
+      }
       if (inOrder[index] != NONE) {
         ids.remove(inOrder[index]);
       }

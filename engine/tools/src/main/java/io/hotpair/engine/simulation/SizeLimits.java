@@ -1,0 +1,177 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.session.ClosedSessions;
+import io.hotpair.engine.internal.wire.PromiseFrame;
+import io.hotpair.engine.protocol.Member;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Checks that no table or file grows with the age of a cluster (L3). It finds the tables by walking
+ * the objects of each process, so a new table is checked without being registered anywhere. {@link
+ * SimSink} checks the frames.
+ */
+final class SizeLimits {
+  static final String INVARIANT = "everything-is-bounded";
+
+  /** The limit of every table that is not listed below, for three nodes and three clients. */
+  private static final int DEFAULT_LIMIT = 64;
+
+  /** The most rows that the header of a snapshot can contain. */
+  private static final int MAX_EPOCHS = 65_534;
+
+  /** A node also keeps this many subscribers that it has refused, to tell them why. */
+  private static final int REFUSED_SUBSCRIBERS = 64;
+
+  private static final Map<String, Integer> LIMITS =
+      Map.of(
+          "ClosedSessions.ids",
+          ClosedSessions.CAPACITY,
+          "ClosedSessions.inOrder",
+          ClosedSessions.CAPACITY,
+          "IngressFeed.heardAtNs",
+          Swarm.MAX_SESSIONS,
+          "OutputSender.followers",
+          Swarm.MAX_SESSIONS + REFUSED_SUBSCRIBERS,
+          "OutputSender.byId",
+          Swarm.MAX_SESSIONS + REFUSED_SUBSCRIBERS,
+          "EpochTable.epochs",
+          MAX_EPOCHS,
+          "EpochTable.firstSequences",
+          MAX_EPOCHS);
+
+  /** A snapshot's size apart from the service's state, the epochs and the closed sessions. */
+  private static final int MAX_SNAPSHOT_BYTES = DEFAULT_LIMIT * 1024;
+
+  private static final int BYTES_PER_SNAPSHOT_ROW = 16;
+
+  private final World world;
+  private final Map<Class<?>, List<Field>> fields = new HashMap<>();
+
+  /** Most arrays are allocated once, so their first length is their limit. */
+  private final Map<String, Integer> firstArrayLengths = new HashMap<>();
+
+  SizeLimits(World world) {
+    this.world = world;
+  }
+
+  void check() {
+    for (SimNode node : world.processes()) {
+      if (node.isUp()) {
+        checkTables(node.name(), node.pipeline(), node.adapters(), node.journal().epochs());
+        checkFiles(node);
+      }
+    }
+    for (SimWatchdog watchdog : world.watchdogs()) {
+      if (watchdog.isUp()) {
+        checkTables(watchdog.name(), watchdog.protocol(), watchdog.register().ledger());
+      }
+    }
+  }
+
+  private void checkFiles(SimNode node) {
+    KeptView view = node.disk().kept().view();
+    int viewLength = PromiseFrame.encode(new ExpandableArrayBuffer(), view, new Member(0, 0));
+    require(node.name(), "the file VIEW", viewLength, SimSink.MAX_PAYLOAD_LENGTH);
+    for (SimSnapshot snapshot : node.disk().snapshots().newestFirst()) {
+      LongArrayList closed = new LongArrayList();
+      snapshot.forEachClosedSession(closed::addLong);
+      long rows = snapshot.header().epochs().size() + (long) closed.size();
+      long limit =
+          world.swarm().snapshots().padding() + rows * BYTES_PER_SNAPSHOT_ROW + MAX_SNAPSHOT_BYTES;
+      require(node.name(), "a snapshot", snapshot.length(), limit);
+    }
+  }
+
+  private void checkTables(String process, Object... roots) {
+    Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    Deque<Reached> open = new ArrayDeque<>();
+    Arrays.stream(roots).forEach(root -> open.add(new Reached(process, root)));
+    while (!open.isEmpty()) {
+      Reached next = open.remove();
+      if (next.value() != null && seen.add(next.value())) {
+        visit(process, next, open);
+      }
+    }
+  }
+
+  /** An object, with the name of the field through which it was reached. */
+  private record Reached(String name, Object value) {}
+
+  private void visit(String process, Reached reached, Deque<Reached> open) {
+    String name = reached.name();
+    Object value = reached.value() instanceof Map<?, ?> map ? map.values() : reached.value();
+    if (value instanceof Collection<?> table) {
+      require(process, name, table.size(), LIMITS.getOrDefault(name, DEFAULT_LIMIT));
+      // Agrona's concurrent queues have no iterator.
+      if (!(table instanceof Queue) || table instanceof Deque) {
+        table.forEach(element -> open.add(new Reached(name + "[]", element)));
+      }
+    } else if (value.getClass().isArray()) {
+      int length = Array.getLength(value);
+      int first = firstArrayLengths.computeIfAbsent(name, key -> length);
+      require(process, name, length, LIMITS.getOrDefault(name, Math.max(first, DEFAULT_LIMIT)));
+      if (value instanceof Object[] elements) {
+        Arrays.stream(elements).forEach(element -> open.add(new Reached(name + "[]", element)));
+      }
+    } else {
+      for (Field field : fields.computeIfAbsent(value.getClass(), SizeLimits::productionFields)) {
+        open.add(new Reached(nameOf(field), read(field, value)));
+      }
+    }
+  }
+
+  /** The reference fields that Hotpair's production classes declare. */
+  private static List<Field> productionFields(Class<?> type) {
+    List<Field> found = new ArrayList<>();
+    for (Class<?> at = type; isProduction(at); at = at.getSuperclass()) {
+      for (Field field : at.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
+          field.setAccessible(true);
+          found.add(field);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean isProduction(Class<?> type) {
+    String name = type.getPackageName();
+    return name.startsWith("io.hotpair.") && !name.equals(SizeLimits.class.getPackageName());
+  }
+
+  private static String nameOf(Field field) {
+    return field.getDeclaringClass().getSimpleName() + "." + field.getName();
+  }
+
+  private static Object read(Field field, Object owner) {
+    try {
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("cannot read " + field, e);
+    }
+  }
+
+  static void require(String process, String what, long size, long limit) {
+    if (size > limit) {
+      throw new Violation(
+          INVARIANT, what + " of " + process + " has size " + size + ", limit " + limit);
+    }
+  }
+}
