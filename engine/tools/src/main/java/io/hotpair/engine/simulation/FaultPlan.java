@@ -14,9 +14,6 @@ final class FaultPlan {
   private static final long LEAST_CLOCK_OFF_NS = 1_000_000_000L;
   private static final long MOST_CLOCK_OFF_NS = 40 * 86_400_000_000_000L;
 
-  /** How long an operator lets a watchdog wait. */
-  private static final long OPERATOR_NS = 500_000_000;
-
   private final World world;
   private final Swarm swarm;
   private final Chance promotions;
@@ -200,7 +197,8 @@ final class FaultPlan {
     later(lasting(), action);
   }
 
-  private void later(long afterNs, Runnable action) {
+  /** Schedules an action. {@link #heal} runs it early. */
+  void later(long afterNs, Runnable action) {
     repairs.add(new Repair(world.nowNs() + afterNs, action));
   }
 
@@ -340,12 +338,7 @@ final class FaultPlan {
       client.heal();
     }
     world.event(NAME, "everything heals");
-    later(OPERATOR_NS, this::decide);
-  }
-
-  private void decide() {
-    mixUps.decide();
-    later(OPERATOR_NS, this::decide);
+    new SimOperator(world).start();
   }
 
   List<SingleFault> happened() {

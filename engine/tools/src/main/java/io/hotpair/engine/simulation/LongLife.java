@@ -9,8 +9,11 @@ import java.util.stream.IntStream;
 final class LongLife {
   private static final int MIN_EPISODES = 200;
   private static final int MAX_EPISODES = 400;
-  private static final int EPISODES_PER_SIZE_CHECK = 25;
+  private static final int EPISODES_PER_SIZE_CHECK = 10;
   private static final long MEAN_PAUSE_NS = 5_000_000;
+
+  /** A node forgets a subscriber after five silent seconds, and a session sooner. */
+  private static final long EXPIRY_NS = 5_500_000_000L;
 
   private final World world;
   private final Chance chance;
@@ -32,13 +35,11 @@ final class LongLife {
 
   void run() {
     long episodes = chance.between(MIN_EPISODES, MAX_EPISODES);
-    for (int episode = 0;
-        episode < episodes && world.nowNs() < world.extent().lengthNs();
-        episode++) {
+    for (int episode = 0; episode < episodes; episode++) {
       world.require(world.checks()::isRedundant);
       world.runFor(chance.about(MEAN_PAUSE_NS));
       if (episode % EPISODES_PER_SIZE_CHECK == 0) {
-        limits.check();
+        limits.checkWatchdogs();
       }
       replaceSession();
       if (chance.happens(takeoverShare)) {
@@ -47,7 +48,9 @@ final class LongLife {
         disturbNodes();
       }
     }
-    limits.check();
+    world.runFor(EXPIRY_NS);
+    limits.checkWatchdogs();
+    limits.checkNodes();
   }
 
   private void replaceSession() {

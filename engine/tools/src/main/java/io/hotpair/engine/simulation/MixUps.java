@@ -3,7 +3,6 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
 import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
-import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,10 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What happens in operation (I1, I2, I5, I8): a node id is typed twice, a volume is not mounted, a
- * directory is put back from a copy, a register is copied, a command stays in a start script. And
- * the operator, who puts right in the end what the watchdog names, and is never needed but where a
- * directory was destroyed, or the nodes follow another watchdog and keep no view.
+ * Operators' mistakes (I1, I2, I5): a node id is used twice, a volume is not mounted, a directory
+ * is restored from an old copy, or a forced promotion is left in a start script.
  */
 final class MixUps {
   private static final String NAME = "operator";
@@ -47,7 +44,7 @@ final class MixUps {
 
   /** A second process is stopped, unless it has become the one that serves. */
   void endSecond(SimNode second) {
-    if (!second.isEnded() && !isNeeded(second)) {
+    if (!second.isEnded() && !isMember(second)) {
       say(second, "ends the other node-# on host #");
       second.end();
     }
@@ -66,13 +63,7 @@ final class MixUps {
   /** The volume is there again, unless the node has served without it. */
   void mount(SimNode node, SimDisk volume) {
     unmounted.remove(node);
-    boolean isServing = false;
-    for (Member member : needed()) {
-      isServing |=
-          world.processOf(member) == node
-              && node.past().diskOf(member.incarnation()) == node.disk();
-    }
-    if (!isServing && !node.isEnded() && node.disk() != volume) {
+    if (!isMember(node) && !node.isEnded() && node.disk() != volume) {
       say(node, "starts node-# on host # with its volume");
       node.restartOn(volume);
     }
@@ -122,7 +113,7 @@ final class MixUps {
     boolean isServed =
         protocol.report(primaryId).incarnation() == view.incarnationOf(primaryId)
             && !protocol.isSuspected(primaryId);
-    if (!isServed || watchdog.isWaiting()) {
+    if (!isServed || protocol.blocker().isPresent()) {
       return;
     }
     try {
@@ -143,140 +134,26 @@ final class MixUps {
     }
   }
 
-  /**
-   * Everything is put right: each process that is needed has the directory with which it served,
-   * and no node has two processes.
-   */
+  /** Leaves each node with one process: the one that is a member, or else the first. */
   void heal() {
     for (int id = 0; id < world.swarm().nodes(); id++) {
-      SimNode kept = kept(id);
+      int nodeId = id;
+      List<SimNode> processes =
+          world.processes().stream().filter(each -> each.id() == nodeId).toList();
+      SimNode kept = processes.stream().filter(this::isMember).findFirst().orElse(world.node(id));
       kept.revive();
-      for (SimNode process : world.processes()) {
-        if (process.id() == id && process != kept) {
-          process.end();
-        }
-      }
+      processes.stream().filter(each -> each != kept).forEach(SimNode::end);
     }
-    Set<SimNode> mounted = new HashSet<>();
-    for (Member member : needed()) {
-      SimNode process = world.processOf(member);
-      SimDisk served = process.past().diskOf(member.incarnation());
-      // A process may be needed with two directories: the first is the one that is waited for.
-      if (mounted.add(process) && served != process.disk()) {
-        say(process, "mounts the volume of node-# on host #");
-        process.restartOn(served);
-      }
-    }
+  }
+
+  /** Whether the current view names this process with its present directory. */
+  private boolean isMember(SimNode process) {
+    long incarnation = world.watchdog().view().incarnationOf(process.id());
+    return process.past().diskOf(incarnation) == process.disk();
   }
 
   private static OperatorDecision toForce(int nodeId) {
     return new OperatorDecision(OperatorDecision.Kind.FORCE, nodeId, OperatorDecision.UNNAMED);
-  }
-
-  private SimNode kept(int id) {
-    for (Member member : needed()) {
-      if (member.nodeId() == id) {
-        return world.processOf(member);
-      }
-    }
-    return world.node(id);
-  }
-
-  private boolean isNeeded(SimNode process) {
-    for (Member member : needed()) {
-      if (world.processOf(member) == process) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** Whether its directory was not destroyed, or it has all that it had as a member since. */
-  private boolean isIntact(SimNode process) {
-    boolean isIntact = !process.past().isDestroyed();
-    for (Member member : needed()) {
-      isIntact |=
-          world.processOf(member) == process
-              && !process.past().hasLostRecordsSince(member.incarnation());
-    }
-    return isIntact;
-  }
-
-  /**
-   * Members of the view, then former ones and whoever may be one without anybody knowing: of two
-   * processes of a node a takeover waits for the newcomer, a cold start for the former member.
-   */
-  private List<Member> needed() {
-    SimWatchdog watchdog = world.watchdog();
-    List<Member> former = watchdog.register().former();
-    boolean isTakingOver = watchdog.isUp() && watchdog.protocol().isStandingBy();
-    List<Member> needed = new ArrayList<>(watchdog.view().members());
-    needed.addAll(isTakingOver ? newcomers() : former);
-    needed.addAll(isTakingOver ? former : newcomers());
-    return needed;
-  }
-
-  private List<Member> newcomers() {
-    List<Member> newcomers = new ArrayList<>();
-    // A view that no node was told is lost with its watchdog: the next one goes by what they keep.
-    long newest = 0;
-    for (SimNode process : world.processes()) {
-      if (!process.isEnded()) {
-        newest = Math.max(newest, process.disk().kept().view().view().version());
-      }
-    }
-    for (SimNode process : world.processes()) {
-      SimKept kept = process.disk().kept();
-      boolean isOfNow = kept.view().view().version() >= newest;
-      if (isOfNow && kept.newcomer() != null && world.processOf(kept.newcomer()) != null) {
-        newcomers.add(kept.newcomer());
-      }
-    }
-    return newcomers;
-  }
-
-  /**
-   * Looks whether the watchdog waits: for a process that was stopped just before it was let into
-   * the view, or for a word.
-   */
-  void decide() {
-    SimWatchdog watchdog = world.watchdog();
-    if (watchdog.isWaiting()) {
-      heal();
-    }
-    if (!(isDestroyed || watchdog.isPassedOver()) || !watchdog.isUp()) {
-      return;
-    }
-    SimNode best = null;
-    for (SimNode process : world.processes()) {
-      boolean isHeard =
-          process.incarnation() != 0 || watchdog.isWaiting() || watchdog.isPassedOver();
-      boolean isThere = process.isUp() && isHeard && !process.isObserver();
-      if (isThere && isIntact(process) && (best == null || isAhead(process, best))) {
-        best = process;
-      }
-    }
-    if (best != null) {
-      try {
-        WatchdogProtocol protocol = watchdog.protocol();
-        boolean isStuck = protocol.isStandingBy() && watchdog.isWaiting();
-        long version = isStuck ? protocol.view().version() : OperatorDecision.UNNAMED;
-        OperatorDecision force =
-            new OperatorDecision(OperatorDecision.Kind.FORCE, best.id(), version);
-        if (protocol.carryOut(force, watchdog.monotonicNs())) {
-          say(best, "forces node-# on host #");
-        }
-      } catch (SpentDecisionException | IllegalStateException e) {
-        // nothing waits for it, or not yet
-      }
-    }
-  }
-
-  /** By epoch first: a primary that was cut off has a long end that was never committed. */
-  private static boolean isAhead(SimNode one, SimNode other) {
-    long epoch = one.journal().epochs().lastEpoch();
-    long otherEpoch = other.journal().epochs().lastEpoch();
-    return epoch == otherEpoch ? one.disk().last() > other.disk().last() : epoch > otherEpoch;
   }
 
   /** Whether the watchdog may rightly refuse to go on without an operator. */

@@ -1,22 +1,16 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.protocol.View;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** What a simulated process was let in as, and what it held as that: the checks go by it. */
 final class NodePast {
-  private final int nodeId;
+
   private final Long2LongHashMap heldMost = new Long2LongHashMap(-1);
   private final Long2ObjectHashMap<SimDisk> disks = new Long2ObjectHashMap<>();
   private long incarnation;
   private long foundLast;
   private long lostRecordsAs;
-  private boolean isDestroyed;
-
-  NodePast(int nodeId) {
-    this.nodeId = nodeId;
-  }
 
   void onStart(long last) {
     incarnation = 0;
@@ -26,10 +20,6 @@ final class NodePast {
   void onLetIn(long given, SimDisk disk) {
     incarnation = given;
     disks.put(given, disk);
-  }
-
-  void onView(View view) {
-    isDestroyed &= !view.names(nodeId, incarnation);
   }
 
   void onCut(long last, long formerLast) {
@@ -57,11 +47,6 @@ final class NodePast {
     for (Long2LongHashMap.KeyIterator been = heldMost.keySet().iterator(); been.hasNext(); ) {
       lostRecordsAs = Math.max(lostRecordsAs, been.nextValue());
     }
-    isDestroyed = true;
-  }
-
-  boolean isDestroyed() {
-    return isDestroyed;
   }
 
   /** The number of the process; 0 until it is let in. */

@@ -29,7 +29,7 @@ final class NodeTrace implements NodeEvents {
           "views-go-up", node.name() + " adopted " + view + " after version " + adoptedVersion);
     }
     adoptedVersion = view.version();
-    node.past().onView(view);
+
     world.checks().onAdopted(node, view);
     event("adopts version # epoch #", view.version(), view.epoch());
     world.line(node.name(), "  " + role + " in " + view);

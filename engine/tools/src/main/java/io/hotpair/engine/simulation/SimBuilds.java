@@ -84,7 +84,8 @@ final class SimBuilds {
     return world.processes().stream().filter(each -> each.id() == nodeId).findFirst().orElseThrow();
   }
 
-  private void install(int endpoint, int build) {
+  /** Installs a build, and restarts the process with it. */
+  void install(int endpoint, int build) {
     if (installed[endpoint] == build) {
       return;
     }

@@ -127,6 +127,20 @@ final class SimDisk {
         "machine-" + number, bootId, "address-" + number, number, lockFile, volumeId, false, label);
   }
 
+  /** Whether this is the directory that a storage identity names, and was not emptied since. */
+  boolean isAt(Home home) {
+    return home.fileSystem() == host.number()
+        && home.inode() == lockFile
+        && home.volumeId() == volumeId;
+  }
+
+  /** As in production, a directory without records and views may join any cluster. */
+  void leaveClusterIfUnused() {
+    if (last() == 0 && ownVersion == 0) {
+      keep(0, 0, 0);
+    }
+  }
+
   /** Identifies the lock file. Each directory has its own. */
   long lockFile() {
     return lockFile;

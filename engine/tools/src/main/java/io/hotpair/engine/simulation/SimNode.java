@@ -22,6 +22,8 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalException;
 import io.hotpair.transport.ClusterId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -42,7 +44,8 @@ final class SimNode {
   private final int endpoint;
   private final String name;
   private final Chance chance;
-  private final NodePast past;
+  private final NodePast past = new NodePast();
+  private final List<SimDisk> usedDisks = new ArrayList<>();
   private final StepPoints points = new StepPoints();
   private SimDisk disk;
   private int build = SimService.FIRST_BUILD;
@@ -75,7 +78,7 @@ final class SimNode {
     this.endpoint = endpoint;
     this.disk = disk;
     this.chance = chance;
-    past = new NodePast(id);
+    usedDisks.add(disk);
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
   }
 
@@ -89,6 +92,18 @@ final class SimNode {
     }
     disk.force();
     disk = other;
+    if (!hasUsed(other)) {
+      usedDisks.add(other);
+    }
+  }
+
+  /** The directories in which this process has run. */
+  List<SimDisk> usedDisks() {
+    return usedDisks;
+  }
+
+  boolean hasUsed(SimDisk directory) {
+    return usedDisks.contains(directory);
   }
 
   void step() {
@@ -182,6 +197,7 @@ final class SimNode {
   }
 
   private void connect(TransportPeerOutput output) {
+    disk.leaveClusterIfUnused();
     SimDirectory directory = new SimDirectory(world, this);
     keeper = new MembershipKeeper(directory, pipeline);
     SimKept found = disk.kept();

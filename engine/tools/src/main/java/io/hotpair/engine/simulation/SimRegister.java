@@ -174,12 +174,16 @@ final class SimRegister implements Register {
 
   /** An empty directory in its place. */
   SimRegister lost() {
-    SimRegister empty =
-        new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
+    SimRegister empty = created();
     empty.id = 0;
     empty.clusterId = ClusterId.UNKNOWN;
     empty.isMoved = true;
     return empty;
+  }
+
+  /** The register of a new cluster. */
+  SimRegister created() {
+    return new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
   }
 
   @Override

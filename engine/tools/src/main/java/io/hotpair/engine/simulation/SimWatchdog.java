@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
@@ -39,8 +40,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private boolean isUp;
   private boolean isAccepted;
   private boolean isOfCopy;
-  private boolean isWaiting;
-  private boolean isPassedOver;
+
   private long nextNs;
   private Roster roster;
   private SimClock clock;
@@ -95,6 +95,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
       world.network().poll(endpoint, StreamType.CONTROL, LIMIT, world.nowNs(), this::take);
       accept();
       protocol.onTick(monotonicNs());
+      checkDeadline();
       if (turn == 0) {
         world.lifelines().deliver(protocol, monotonicNs());
       }
@@ -109,6 +110,15 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
       return;
     }
     nextNs = world.nowNs() + chance.about(world.swarm().stepNs());
+  }
+
+  /** No wait is silent (L2). A tick may be one poll interval late in acting on a deadline. */
+  private void checkDeadline() {
+    if (protocol.state().hasDeadline()
+        && monotonicNs() - protocol.deadlineNs() > Swarm.TAKEOVER_TIMEOUT_NS) {
+      throw new Violation(
+          "no-silent-wait", name + " is " + protocol.state() + " after its deadline");
+    }
   }
 
   private void start() {
@@ -126,8 +136,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   }
 
   private void begin() {
-    isWaiting = false;
-    isPassedOver = false;
+
     isOfCopy &= register.isMoved();
     isAccepted = !isOfCopy;
     protocol =
@@ -189,7 +198,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     if (!isUp) {
       return;
     }
-    if (world.watchdogs().size() > 1 || register.read().version() == 0) {
+    if (world.watchdogs().size() > 1) {
       return;
     }
     if (second == null) {
@@ -238,6 +247,15 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     return view().version() > 0
         && view().members().stream()
             .allMatch(member -> world.processOf(member).disk().kept().isAnyForced());
+  }
+
+  void restartWithNewRegister() {
+    restartWith(register.created());
+  }
+
+  /** The ballot of the register that this watchdog has now. */
+  long registerId() {
+    return register.id();
   }
 
   void restartWithEmptyRegister() {
@@ -419,43 +437,21 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     world.line(name, "  " + why + " " + view);
   }
 
-  /** Whether it has said that it waits for somebody, and not yet that this is over. */
-  boolean isWaiting() {
-    return isWaiting;
-  }
-
-  /** Whether it has asked for an operator's word, as nodes that keep no view have left it. */
-  boolean isPassedOver() {
-    return isPassedOver;
-  }
-
-  @Override
-  public void resumed(long atNs) {
-    isWaiting = false;
-    isPassedOver = false;
-  }
-
   @Override
   public void blocked(Blocker blocker, long atNs) {
-    String why = BlockerTexts.describe(blocker);
-    isPassedOver =
-        blocker.reason() instanceof Reason.RegisterSuperseded && register.read().version() > 0;
-    if (!blocker.reason().awaitedNodeIds().isEmpty()) {
-      isWaiting = true;
-      world.line(name, "waits: " + why);
-      return;
-    }
-    // A moved register waits for its nodes; a destroyed directory, a wrong build, or a promise to
-    // another watchdog, for an operator.
-    boolean isRight =
-        hasMoved()
-            || (isPassedOver && world.watchdogs().size() > 1)
+    world.line(name, "is blocked: " + blocker);
+    // Crashes, restarts and partitions alone never need more than the return of a node (I7).
+    Reason reason = blocker.reason();
+    boolean isJustified =
+        !reason.awaitedNodeIds().isEmpty()
+            || hasMoved()
+            || (reason instanceof Reason.RegisterSuperseded && world.watchdogs().size() > 1)
             || world.faults().mixUps().isDestroyed()
             || hasWrongBuild();
-    if (!isRight) {
-      throw new Violation("register-is-newest", "the watchdog refuses to go on: " + why);
+    if (!isJustified) {
+      throw new Violation(
+          "register-is-newest", name + " is blocked: " + BlockerTexts.describe(blocker));
     }
-    world.line(name, "refuses: " + why);
   }
 
   /** Whether it does not speak the pair's version of the wire. */
@@ -465,8 +461,8 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   }
 
   @Override
-  public void standsBy(Reason cause, long atNs) {
-    world.event(name, "stands by");
+  public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
+    world.line(name, "  is " + to);
   }
 
   /** The last view that it granted, also if its register is lost. */

@@ -1,6 +1,7 @@
 package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.internal.protocol.identity.KeptView;
+import io.hotpair.engine.internal.protocol.watchdog.TableSize;
 import io.hotpair.engine.internal.session.ClosedSessions;
 import io.hotpair.engine.internal.wire.PromiseFrame;
 import io.hotpair.engine.protocol.Member;
@@ -36,21 +37,12 @@ final class SizeLimits {
   /** The most rows that the header of a snapshot can contain. */
   private static final int MAX_EPOCHS = 65_534;
 
-  /** A node also keeps this many subscribers that it has refused, to tell them why. */
-  private static final int REFUSED_SUBSCRIBERS = 64;
-
   private static final Map<String, Integer> LIMITS =
       Map.of(
           "ClosedSessions.ids",
           ClosedSessions.CAPACITY,
           "ClosedSessions.inOrder",
           ClosedSessions.CAPACITY,
-          "IngressFeed.heardAtNs",
-          Swarm.MAX_SESSIONS,
-          "OutputSender.followers",
-          Swarm.MAX_SESSIONS + REFUSED_SUBSCRIBERS,
-          "OutputSender.byId",
-          Swarm.MAX_SESSIONS + REFUSED_SUBSCRIBERS,
           "EpochTable.epochs",
           MAX_EPOCHS,
           "EpochTable.firstSequences",
@@ -71,15 +63,22 @@ final class SizeLimits {
     this.world = world;
   }
 
-  void check() {
+  /** Call this once the sessions and subscriptions of dead clients have expired. */
+  void checkNodes() {
     for (SimNode node : world.processes()) {
       if (node.isUp()) {
         checkTables(node.name(), node.pipeline(), node.adapters(), node.journal().epochs());
         checkFiles(node);
       }
     }
+  }
+
+  void checkWatchdogs() {
     for (SimWatchdog watchdog : world.watchdogs()) {
       if (watchdog.isUp()) {
+        for (TableSize table : watchdog.protocol().tableSizes()) {
+          require(watchdog.name(), table.name(), table.size(), table.limit());
+        }
         checkTables(watchdog.name(), watchdog.protocol(), watchdog.register().ledger());
       }
     }
@@ -168,7 +167,7 @@ final class SizeLimits {
     }
   }
 
-  static void require(String process, String what, long size, long limit) {
+  private static void require(String process, String what, long size, long limit) {
     if (size > limit) {
       throw new Violation(
           INVARIANT, what + " of " + process + " has size " + size + ", limit " + limit);

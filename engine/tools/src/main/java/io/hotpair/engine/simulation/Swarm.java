@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** The mix of one world: which faults it has and how often, its network, its load. */
 final class Swarm {
   static final int SESSION_WINDOW = 16;
-  static final int MAX_SESSIONS = 1024;
+  static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
   static final String CLUSTER_NAME = "simulated";
   static final long CLUSTER_ID = 0x51;
 
@@ -144,7 +144,7 @@ final class Swarm {
         64,
         1 << 16,
         terms(),
-        MAX_SESSIONS,
+        1024,
         sessionTimeoutNs,
         durability,
         new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
@@ -182,7 +182,7 @@ final class Swarm {
         .tellIntervalNs(3 * MS)
         .keepAliveIntervalNs(15 * MS)
         .noteIntervalNs(10 * MS)
-        .takeoverPatienceNs(60 * MS);
+        .takeoverPatienceNs(TAKEOVER_TIMEOUT_NS);
   }
 
   int nodes() {

@@ -379,6 +379,11 @@ final class World {
     return processes;
   }
 
+  /** Every directory in which a process has run. */
+  List<SimDisk> disks() {
+    return processes.stream().flatMap(process -> process.usedDisks().stream()).toList();
+  }
+
   /** The process that is, or was, a member; null if none ever was. */
   SimNode processOf(Member member) {
     for (SimNode process : processes) {

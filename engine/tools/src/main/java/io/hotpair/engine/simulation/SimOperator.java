@@ -1,0 +1,152 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.protocol.watchdog.AwaitedNode;
+import io.hotpair.engine.internal.protocol.watchdog.Blocker;
+import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
+import io.hotpair.engine.internal.protocol.watchdog.Remedy;
+import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Carries out the first possible remedy of a blocked watchdog, and nothing else (L2). It knows only
+ * what the watchdog reports and which directories exist, so a wrong or incomplete remedy fails the
+ * run.
+ */
+final class SimOperator {
+  private static final String NAME = "operator";
+  private static final long CHECK_INTERVAL_NS = 200_000_000;
+  private static final long RETRY_INTERVAL_NS = 2_000_000;
+
+  private final World world;
+
+  /** The blocker at the previous check. The operator acts only on one that persists. */
+  private Blocker previous;
+
+  SimOperator(World world) {
+    this.world = world;
+  }
+
+  /** Checks the watchdogs regularly from now on. */
+  void start() {
+    world.faults().later(CHECK_INTERVAL_NS, this::check);
+  }
+
+  private void check() {
+    start();
+    SimWatchdog watchdog = responsibleWatchdog();
+    Blocker blocker = watchdog == null ? null : watchdog.protocol().blocker().orElse(null);
+    if (blocker == null
+        || previous == null
+        || !blocker.reason().code().equals(previous.reason().code())) {
+      previous = blocker;
+      return;
+    }
+    previous = null;
+    for (Remedy remedy : blocker.remedies()) {
+      if (carryOut(remedy, watchdog)) {
+        world.event(
+            NAME,
+            "resolves " + blocker.reason().code() + " with " + remedy.getClass().getSimpleName());
+        world.count("remedies");
+        return;
+      }
+    }
+  }
+
+  /** The active watchdog, or else the standby with the newest register. */
+  private SimWatchdog responsibleWatchdog() {
+    return world.watchdogs().stream()
+        .filter(SimWatchdog::isUp)
+        .max(
+            Comparator.comparing((SimWatchdog each) -> each.protocol().state().isActive())
+                .thenComparingLong(SimWatchdog::registerId))
+        .orElse(null);
+  }
+
+  /** Returns false if the remedy is impossible. */
+  private boolean carryOut(Remedy remedy, SimWatchdog watchdog) {
+    if (remedy instanceof Remedy.StartNodes start) {
+      return startNodes(start.nodes());
+    }
+    if (remedy instanceof Remedy.ListNodes) {
+      watchdog.startAnew(nodeId -> true);
+    } else if (remedy instanceof Remedy.InstallBuild build) {
+      world.builds().install(watchdog.endpoint(), build.wireVersion());
+    } else if (remedy instanceof Remedy.CreateRegister) {
+      createRegister(watchdog);
+    } else if (remedy instanceof Remedy.AcceptRegister) {
+      long version = watchdog.protocol().view().version();
+      confirm(
+          watchdog,
+          () -> new OperatorDecision(OperatorDecision.Kind.ACCEPT_REGISTER, World.NOBODY, version));
+    } else if (remedy instanceof Remedy.ForcePromotion) {
+      confirm(
+          watchdog,
+          () -> watchdog.protocol().planPromotion(World.NOBODY, watchdog.monotonicNs()).decision());
+    } else {
+      // No simulated directory moves, and what was destroyed has no backup to restore.
+      return false;
+    }
+    return true;
+  }
+
+  /** Starts what can be started first, even if another directory is gone. */
+  private boolean startNodes(List<AwaitedNode> nodes) {
+    boolean isComplete = true;
+    boolean hasActed = false;
+    for (AwaitedNode awaited : nodes) {
+      if (awaited.served() == null) {
+        continue; // any process will do, and each node has one that is running
+      }
+      Optional<SimDisk> directory =
+          world.disks().stream().filter(disk -> disk.isAt(awaited.served())).findFirst();
+      isComplete &= directory.isPresent();
+      hasActed |= directory.isPresent() && runOnly(awaited.nodeId(), directory.get());
+    }
+    return isComplete || hasActed;
+  }
+
+  /** Runs a node in a directory and nowhere else. Returns false if it does so already. */
+  private boolean runOnly(int nodeId, SimDisk directory) {
+    boolean hasActed = false;
+    for (SimNode process : world.processes()) {
+      if (process.id() == nodeId && process.hasUsed(directory)) {
+        hasActed |= process.isEnded() || process.disk() != directory;
+        process.revive();
+        if (process.disk() != directory) {
+          process.restartOn(directory);
+        }
+      } else if (process.id() == nodeId && !process.isEnded()) {
+        process.end();
+        hasActed = true;
+      }
+    }
+    return hasActed;
+  }
+
+  private void createRegister(SimWatchdog creator) {
+    for (SimWatchdog watchdog : world.watchdogs()) {
+      if (watchdog == creator) {
+        watchdog.restartWithNewRegister();
+      } else {
+        watchdog.restartWithEmptyRegister();
+      }
+    }
+    world.processes().forEach(process -> process.restartOn(process.disk()));
+  }
+
+  /** Repeats a forced promotion until it is complete, as {@code hotpair promote} does. */
+  private void confirm(SimWatchdog watchdog, Supplier<OperatorDecision> plan) {
+    try {
+      OperatorDecision decision = plan.get();
+      if (!watchdog.protocol().confirm(decision, watchdog.monotonicNs())) {
+        world.faults().later(RETRY_INTERVAL_NS, () -> confirm(watchdog, () -> decision));
+      }
+    } catch (SpentDecisionException | IllegalStateException e) {
+      world.line(NAME, "the watchdog rejects the command: " + e.getMessage());
+    }
+  }
+}
