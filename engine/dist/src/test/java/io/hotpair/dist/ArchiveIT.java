@@ -110,16 +110,30 @@ class ArchiveIT {
     Path hotpair = archive.resolve("hotpair");
     assertTrue(runBare(hotpair, "--version").matches("hotpair \\S+\\R"));
     assertTrue(runBare(hotpair, "settings").contains("hotpair.cluster = hotpair"));
-    String simulated = runBare(hotpair, "simulate", "--seeds", "10", "--nodes", "2");
-    assertTrue(simulated.startsWith("2 nodes, seeds 1 to 10: 10 worlds, 0 failed"), simulated);
+    String simulated =
+        runBare(hotpair, "simulate", "--seeds", "10", "--nodes", "2", "--kinds", "transient");
+    assertTrue(
+        simulated.startsWith("transient, 2 nodes, 1 watchdog, seeds 1 to 10: 10 runs, 0 failed"),
+        simulated);
   }
 
   @Test
   void shouldHaveJarsThatStartByThemselves() throws IOException, InterruptedException {
     Path lib = archive.resolve("lib");
     String engine = only(lib, "hotpair-engine-*.jar").toString();
-    String simulated = runBare(JAVA, "-jar", engine, "simulate", "--seeds", "2", "--nodes", "2");
-    assertTrue(simulated.contains(" 2 worlds, 0 failed"), simulated);
+    String simulated =
+        runBare(
+            JAVA,
+            "-jar",
+            engine,
+            "simulate",
+            "--seeds",
+            "2",
+            "--nodes",
+            "2",
+            "--kinds",
+            "transient");
+    assertTrue(simulated.contains(" 2 runs, 0 failed"), simulated);
     String core = only(lib, "hotpair-core-*.jar").toString();
     assertEquals(Files.readString(archive.resolve("java-options")), runBare(JAVA, "-jar", core));
   }

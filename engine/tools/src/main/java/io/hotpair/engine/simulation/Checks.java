@@ -67,6 +67,13 @@ final class Checks {
     }
   }
 
+  /** A new register starts counting views and epochs again. What was committed must stay. */
+  void onNewCluster() {
+    views.clear();
+    sequencerOf.clear();
+    takenUpVersion = 0;
+  }
+
   /** A standby watchdog asks the nodes for their promises. */
   void onBallot(long ballot) {
     if (ballot > highestBallot) {

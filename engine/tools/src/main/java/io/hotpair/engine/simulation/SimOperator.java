@@ -128,12 +128,9 @@ final class SimOperator {
   }
 
   private void createRegister(SimWatchdog creator) {
+    world.checks().onNewCluster();
     for (SimWatchdog watchdog : world.watchdogs()) {
-      if (watchdog == creator) {
-        watchdog.restartWithNewRegister();
-      } else {
-        watchdog.restartWithEmptyRegister();
-      }
+      watchdog.restartForNewCluster(watchdog == creator);
     }
     world.processes().forEach(process -> process.restartOn(process.disk()));
   }

@@ -249,8 +249,10 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
             .allMatch(member -> world.processOf(member).disk().kept().isAnyForced());
   }
 
-  void restartWithNewRegister() {
-    restartWith(register.created());
+  /** Restarts with an empty directory, in which it may create a register. */
+  void restartForNewCluster(boolean creates) {
+    restartWith(creates ? register.created() : register.lost());
+    newest = register;
   }
 
   /** The ballot of the register that this watchdog has now. */

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.collections.LongArrayList;
+import org.agrona.collections.MutableLong;
 
 /**
  * Checks that no table or file grows with the age of a cluster (L3). It finds the tables by walking
@@ -48,10 +48,11 @@ final class SizeLimits {
           "EpochTable.firstSequences",
           MAX_EPOCHS);
 
-  /** A snapshot's size apart from the service's state, the epochs and the closed sessions. */
-  private static final int MAX_SNAPSHOT_BYTES = DEFAULT_LIMIT * 1024;
+  /** A session takes the most room in a snapshot, because of its cached answers. */
+  private static final int BYTES_PER_SESSION = 2048;
 
-  private static final int BYTES_PER_SNAPSHOT_ROW = 16;
+  private static final int BYTES_PER_ROW = 16;
+  private static final int SNAPSHOT_BASE_BYTES = 4096;
 
   private final World world;
   private final Map<Class<?>, List<Field>> fields = new HashMap<>();
@@ -89,12 +90,12 @@ final class SizeLimits {
     int viewLength = PromiseFrame.encode(new ExpandableArrayBuffer(), view, new Member(0, 0));
     require(node.name(), "the file VIEW", viewLength, SimSink.MAX_PAYLOAD_LENGTH);
     for (SimSnapshot snapshot : node.disk().snapshots().newestFirst()) {
-      LongArrayList closed = new LongArrayList();
-      snapshot.forEachClosedSession(closed::addLong);
-      long rows = snapshot.header().epochs().size() + (long) closed.size();
-      long limit =
-          world.swarm().snapshots().padding() + rows * BYTES_PER_SNAPSHOT_ROW + MAX_SNAPSHOT_BYTES;
-      require(node.name(), "a snapshot", snapshot.length(), limit);
+      MutableLong limit =
+          new MutableLong(SNAPSHOT_BASE_BYTES + world.swarm().snapshots().padding());
+      limit.addAndGet((long) snapshot.header().epochs().size() * BYTES_PER_ROW);
+      snapshot.forEachClosedSession(sessionId -> limit.addAndGet(BYTES_PER_ROW));
+      snapshot.forEachSession((sessionId, last) -> limit.addAndGet(BYTES_PER_SESSION));
+      require(node.name(), "a snapshot", snapshot.length(), limit.get());
     }
   }
 

@@ -28,7 +28,7 @@ class SimulateCommandTest {
             """);
     CommandRun run = simulate(orders);
     assertEquals("", run.err());
-    assertTrue(run.out().contains("1 worlds, 0 failed"), run.out());
+    assertTrue(run.out().contains("total: 1 runs (1 transient), 0 failed"), run.out());
   }
 
   @Test
@@ -52,13 +52,15 @@ class SimulateCommandTest {
             "simulate",
             "--seeds=1",
             "--nodes=2",
+            "--kinds=transient",
             "--faults=CRASH",
             "--faults=LOSS,DELAY",
             "--service=" + service,
             "--operations=" + operations);
     assertEquals(1, run.exitCode(), run.err());
     String again =
-        "again: hotpair simulate --from 1 --seeds 1 --nodes 2 --faults CRASH,LOSS,DELAY --service "
+        "again: hotpair simulate --from 1 --seeds 1 --kinds transient --nodes 2 --watchdogs 1"
+            + " --faults CRASH,LOSS,DELAY --service "
             + service
             + " --operations '"
             + operations
@@ -73,6 +75,8 @@ class SimulateCommandTest {
         "orderbook",
         "--operations",
         orders.toString(),
+        "--kinds",
+        "transient",
         "--seeds",
         "1",
         "--nodes",

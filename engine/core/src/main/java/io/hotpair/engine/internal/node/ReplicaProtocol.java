@@ -208,7 +208,10 @@ public final class ReplicaProtocol implements AdoptedView {
   /** An Admit record, sequenced in a version of the view, is in the journal (P8 b). */
   void onAdmitJournaled(
       int newcomerId, long newcomerIncarnation, long version, long recordSequence) {
-    admission.onAdmit(newcomerId, newcomerIncarnation, version, recordSequence);
+    // A replay passes every old Admit record, and only the next view would remove them again.
+    if (version >= view.version()) {
+      admission.onAdmit(newcomerId, newcomerIncarnation, version, recordSequence);
+    }
   }
 
   /** A record that takes an Admit back is in the journal. */

@@ -19,6 +19,7 @@ final class HeartbeatReader {
         .journal(heartbeat.lastEpoch(), heartbeat.held())
         .progress(heartbeat.committed(), heartbeat.applied())
         .follows(heartbeat.registerId(), heartbeat.ownVersion())
+        .watchdogSilent(heartbeat.watchdogSilentNs())
         .forced(heartbeat.committedEpoch(), heartbeat.forcedEpoch(), heartbeat.forced());
     HeartbeatDecoder.PeersDecoder peers = heartbeat.peers();
     while (peers.hasNext()) {

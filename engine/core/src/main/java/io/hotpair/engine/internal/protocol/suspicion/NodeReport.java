@@ -25,6 +25,7 @@ public final class NodeReport {
   private long forcedEpoch;
   private long forced;
   private long ownVersion;
+  private long watchdogSilentNs;
   private int peerCount;
   private int[] peerIds = new int[8];
   private long[] peerSilentNs = new long[8];
@@ -76,6 +77,12 @@ public final class NodeReport {
     return this;
   }
 
+  /** How long the node had received nothing from the watchdog when it sent this. */
+  public NodeReport watchdogSilent(long silentNs) {
+    watchdogSilentNs = silentNs;
+    return this;
+  }
+
   /** What its disk has of what is committed; sequence 0 for nothing. */
   public NodeReport forced(long epochOfCommitted, long epochOfForced, long forcedTo) {
     committedEpoch = epochOfCommitted;
@@ -108,6 +115,7 @@ public final class NodeReport {
         .journal(other.lastEpoch, other.held)
         .progress(other.committed, other.applied)
         .follows(other.registerId, other.ownVersion)
+        .watchdogSilent(other.watchdogSilentNs)
         .forced(other.committedEpoch, other.forcedEpoch, other.forced);
     for (int i = 0; i < other.peerCount; i++) {
       addPeer(other.peerIds[i], other.peerSilentNs[i], other.peerBeats[i]);
@@ -153,6 +161,10 @@ public final class NodeReport {
       }
     }
     return -1;
+  }
+
+  public long watchdogSilentNs() {
+    return watchdogSilentNs;
   }
 
   public int nodeId() {

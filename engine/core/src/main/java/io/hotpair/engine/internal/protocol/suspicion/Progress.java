@@ -10,14 +10,20 @@ import java.util.List;
  * primary's, and what is applied or adopted against what another living member has.
  */
 public final class Progress {
+  private static final int MISSED_KEEP_ALIVES = 3;
+
   private final NodeTable nodes;
   private final SuspicionEvents events;
   private final long timeoutNs;
+
+  /** A node that has received no view for this long is cut off from the watchdog. */
+  private final long cutOffNs;
 
   public Progress(NodeTable nodes, WatchdogTimings timings, SuspicionEvents events) {
     this.nodes = nodes;
     this.events = events;
     timeoutNs = timings.progressTimeoutNs();
+    cutOffNs = Math.max(timeoutNs / 2, MISSED_KEEP_ALIVES * timings.keepAliveIntervalNs());
   }
 
   /** A new view came: everyone has the whole time again. */
@@ -63,7 +69,10 @@ public final class Progress {
     long adoptionNs = node.adoptionStall.look(isDeaf, 0, own.version(), audibleNs);
     long longestNs = Math.max(journalNs, Math.max(applyNs, adoptionNs));
     boolean isNew = longestNs > timeoutNs && !node.isStuck();
-    node.stuck(longestNs > timeoutNs, nowNs);
+    if (isNew && isOnlyReachableMember(node, view)) {
+      return blameOthers(node, view, longestNs, nowNs);
+    }
+    node.stuck(longestNs > timeoutNs || (isLiving && node.isStuck() && isCutOff(node)), nowNs);
     if (isNew) {
       StuckReason why =
           longestNs == journalNs
@@ -72,6 +81,36 @@ public final class Progress {
       events.stuck(node.nodeId(), own.incarnation(), why, longestNs, nowNs);
     }
     return isNew;
+  }
+
+  /**
+   * Whether no other member would receive a view that removes this one. The stall may be due to a
+   * broken link between the members, and then only this member can continue (L1).
+   */
+  private boolean isOnlyReachableMember(NodeWatch node, View view) {
+    for (NodeWatch other : nodes.all()) {
+      if (other != node && isLiving(other, view) && !other.isStuck() && !isCutOff(other)) {
+        return false;
+      }
+    }
+    return !isCutOff(node);
+  }
+
+  private boolean blameOthers(NodeWatch spared, View view, long stalledNs, long nowNs) {
+    boolean isNew = false;
+    for (NodeWatch other : nodes.all()) {
+      if (other != spared && isLiving(other, view) && !other.isStuck()) {
+        other.stuck(true, nowNs);
+        events.stuck(
+            other.nodeId(), other.report().incarnation(), StuckReason.VIEW, stalledNs, nowNs);
+        isNew = true;
+      }
+    }
+    return isNew;
+  }
+
+  private boolean isCutOff(NodeWatch node) {
+    return node.report().watchdogSilentNs() > cutOffNs;
   }
 
   private static boolean isLiving(NodeWatch node, View view) {

@@ -6,6 +6,6 @@ public enum StuckReason {
   JOURNAL,
   /** It has applied less than another member, and applies nothing more. */
   APPLY,
-  /** It has not adopted a view that another member has. */
+  /** It has not installed a view that another member has, or it cannot receive the next one. */
   VIEW
 }

@@ -163,7 +163,8 @@ public final class BlockerTexts {
     }
     if (remedy instanceof Remedy.CreateRegister) {
       return "Only for a new cluster whose nodes have no data: start the watchdog with an empty"
-          + " hotpair.dir and --create (hotpair.register.create).";
+          + " hotpair.dir and --create (hotpair.register.create). Then restart any running node, and any standby watchdog"
+          + " with an empty hotpair.dir.";
     }
     if (remedy instanceof Remedy.AcceptRegister) {
       return "If the register has moved and its previous watchdog is stopped, run 'hotpair accept'"

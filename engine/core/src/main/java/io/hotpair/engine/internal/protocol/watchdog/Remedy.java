@@ -24,7 +24,7 @@ public sealed interface Remedy {
   /** Restart this watchdog with a build that supports this wire protocol version. */
   record InstallBuild(int wireVersion) implements Remedy {}
 
-  /** Create the register of a cluster that has never run. */
+  /** Create the register of a cluster that has never run, and restart the other processes. */
   record CreateRegister() implements Remedy {}
 
   /** Confirm that the register has moved, and that its previous watchdog is stopped. */

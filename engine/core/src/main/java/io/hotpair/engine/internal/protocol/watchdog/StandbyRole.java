@@ -30,6 +30,9 @@ final class StandbyRole implements Role {
   /** The deadline of {@link WatchdogState#DISCOVERING}, in takeover timeouts. */
   private static final int DISCOVERY_TIMEOUTS = 5;
 
+  /** How long the active watchdog may leave a failed member in the view, in takeover timeouts. */
+  private static final int OVERDUE_TIMEOUTS = 2;
+
   /** The ballot of a poll that asks for no promise. */
   private static final long POLL_ONLY = 0;
 
@@ -43,6 +46,8 @@ final class StandbyRole implements Role {
   private final long sinceNs;
   private final Promises promises;
   private final TakeoverQuorum quorum;
+  private final NewProcesses newProcesses;
+  private final OverdueFailover failover;
   private long polledAtNs;
   private boolean hasNews;
 
@@ -61,6 +66,8 @@ final class StandbyRole implements Role {
     polledAtNs = nowNs - pollIntervalNs;
     promises = new Promises(FRESH_POLLS * pollIntervalNs);
     quorum = new TakeoverQuorum(register, promises);
+    newProcesses = new NewProcesses(timeoutNs);
+    failover = new OverdueFailover(parts.nodes(), OVERDUE_TIMEOUTS * timeoutNs, nowNs);
     discover(nowNs);
   }
 
@@ -72,6 +79,9 @@ final class StandbyRole implements Role {
   /** A standby registers no process. It only tells new ones why no watchdog does. */
   @Override
   public void onClaim(Claim claim, long nowNs) {
+    if (!claim.isObserver() && register.nodeIds().contains(claim.nodeId())) {
+      newProcesses.onClaim(claim, nowNs);
+    }
     Registrar registrar = roles.active().registrar();
     String blocker = machine.blockerText();
     if (claim.incarnation() == 0 && !blocker.isEmpty() && !registrar.hasRegistered(claim)) {
@@ -103,6 +113,7 @@ final class StandbyRole implements Role {
 
   @Override
   public void onTick(boolean hasNewSuspect, long nowNs) {
+    failover.onTick(parts.view().get(), nowNs);
     boolean isPollDue = nowNs - polledAtNs >= pollIntervalNs;
     if (isPollDue) {
       poll(nowNs);
@@ -167,15 +178,17 @@ final class StandbyRole implements Role {
         poll(nowNs);
       }
     } else if (promises.anyFresh(answer -> true, nowNs)) {
-      block(withoutPromises(stored, missing), nowNs);
+      block(withoutPromises(stored, missing, nowNs), nowNs);
     } else {
-      blockAfterDeadline(withoutPromises(stored, missing), nowNs);
+      blockAfterDeadline(withoutPromises(stored, missing, nowNs), nowNs);
     }
   }
 
   private boolean wouldPromise(Answer answer, long nowNs) {
     return promises.isFresh(answer, nowNs)
-        && (quorum.isOperatorVouching() || !hearsActiveWatchdog(answer));
+        && (quorum.isOperatorVouching()
+            || !hearsActiveWatchdog(answer)
+            || failover.isOverdue(nowNs));
   }
 
   /** A takeover keeps the epoch. If one has not caught up with the node, another would not. */
@@ -194,19 +207,21 @@ final class StandbyRole implements Role {
       List<Member> former = view.version() == 0 ? List.of() : stored.former();
       roles.activate(quorum.content(ballot, view, former, nowNs), GrantReason.TAKEN_OVER, nowNs);
     } else if (machine.isOverdue(nowNs) || machine.is(WatchdogState.PREPARE_BLOCKED)) {
-      machine.block(WatchdogState.PREPARE_BLOCKED, withoutPromises(stored, missing), nowNs);
+      machine.block(WatchdogState.PREPARE_BLOCKED, withoutPromises(stored, missing, nowNs), nowNs);
     }
   }
 
-  private Blocker withoutPromises(KeptView stored, List<AwaitedNode> missing) {
+  private Blocker withoutPromises(KeptView stored, List<AwaitedNode> missing, long nowNs) {
+    List<AwaitedNode> toStart = newProcesses.notRunning(missing, nowNs);
     if (stored.view().version() > 0) {
-      return Blocker.of(new Reason.PromisesMissing(AwaitedNode.ids(missing)), missing);
+      return Blocker.of(new Reason.PromisesMissing(AwaitedNode.ids(missing)), toStart);
     }
-    return Blocker.of(
-        register.isMoved()
-            ? new Reason.RegisterMoved(0)
-            : new Reason.FirstStartIncomplete(AwaitedNode.ids(missing)),
-        missing);
+    if (register.isMoved()) {
+      return Blocker.of(new Reason.RegisterMoved(0), toStart);
+    }
+    return toStart.isEmpty()
+        ? Blocker.of(new Reason.RegisterSuperseded())
+        : Blocker.of(new Reason.FirstStartIncomplete(AwaitedNode.ids(toStart)), toStart);
   }
 
   private Blocker withoutStoredView(long nowNs) {
@@ -218,6 +233,7 @@ final class StandbyRole implements Role {
   private List<AwaitedNode> silentNodes(long nowNs) {
     return register.nodeIds().stream()
         .filter(nodeId -> waitingClaim(nodeId, nowNs) == null)
+        .filter(nodeId -> newProcesses.running(nodeId, nowNs) == null)
         .map(AwaitedNode::anyProcess)
         .toList();
   }
@@ -273,7 +289,12 @@ final class StandbyRole implements Role {
 
   @Override
   public Claim waitingClaim(int nodeId, long nowNs) {
-    return promises.running(nodeId, nowNs).max(Comparator.comparing(Claim::journal)).orElse(null);
+    // An empty directory is a candidate only if the cluster is known and no node has stored a view.
+    boolean isUnused = quorum.highestView().view().version() == 0 && register.id() != 0;
+    return promises
+        .running(nodeId, nowNs)
+        .max(Comparator.comparing(Claim::journal))
+        .orElse(isUnused ? newProcesses.running(nodeId, nowNs) : null);
   }
 
   @Override
@@ -318,6 +339,7 @@ final class StandbyRole implements Role {
     int nodes = parts.nodes().all().length;
     return List.of(
         new TableSize("promises", promises.all().size(), Promises.MAX_PER_NODE * nodes),
+        new TableSize("new processes", newProcesses.size(), nodes),
         new TableSize("accepted directories", quorum.acceptedCount(), nodes));
   }
 }

@@ -15,6 +15,7 @@ final class FakeNode {
   View view = View.NONE;
   long lastEpoch;
   long held;
+  long watchdogSilentNs;
   long committed;
   long applied;
   long beatAtNs;
@@ -74,6 +75,7 @@ final class FakeNode {
         .adopted(view.version(), view.epoch())
         .journal(lastEpoch, held)
         .follows(MemoryRegister.ID, 0)
+        .watchdogSilent(watchdogSilentNs)
         .progress(committed, applied);
   }
 }

@@ -1,0 +1,48 @@
+package io.hotpair.engine.internal.protocol.watchdog;
+
+import io.hotpair.engine.internal.protocol.suspicion.NodeTable;
+import io.hotpair.engine.internal.protocol.suspicion.NodeWatch;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+
+/**
+ * Tells a standby that the active watchdog has failed although the nodes still receive its views.
+ * It may receive nothing itself, or restart before each of its timeouts expires. The sign is a
+ * failed member that stays in the view while another member could continue without it (L1).
+ */
+final class OverdueFailover {
+  private final NodeTable nodes;
+  private final long timeoutNs;
+  private long version;
+  private long dueSinceNs;
+
+  OverdueFailover(NodeTable nodes, long timeoutNs, long nowNs) {
+    this.nodes = nodes;
+    this.timeoutNs = timeoutNs;
+    dueSinceNs = nowNs;
+  }
+
+  void onTick(View view, long nowNs) {
+    if (view.version() != version || !isFailoverDue(view, nowNs)) {
+      version = view.version();
+      dueSinceNs = nowNs;
+    }
+  }
+
+  boolean isOverdue(long nowNs) {
+    return nowNs - dueSinceNs >= timeoutNs;
+  }
+
+  private boolean isFailoverDue(View view, long nowNs) {
+    boolean hasFailed = false;
+    boolean hasSurvivor = false;
+    for (int i = 0; i < view.members().size(); i++) {
+      Member member = view.members().get(i);
+      NodeWatch node = nodes.get(member.nodeId());
+      boolean isFailed = node.deadAtNs(member) != NodeWatch.NEVER;
+      hasFailed |= isFailed;
+      hasSurvivor |= !isFailed && node.isAlive(member.incarnation(), nowNs);
+    }
+    return hasFailed && hasSurvivor;
+  }
+}
