@@ -5,7 +5,7 @@ import java.util.Collection;
 /**
  * The settings of a node's adapters.
  *
- * @param nodeIds of all nodes, without observers.
+ * @param nodeIds the ids of all nodes, excluding observers.
  */
 public record AdapterSettings(
     String clusterName,

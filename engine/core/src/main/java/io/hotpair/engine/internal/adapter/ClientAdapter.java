@@ -8,8 +8,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * What clients say, given to the node. While that waits for a role they are only told why; what
- * else they say is dropped, and comes again. Sequencing thread.
+ * Passes client messages to the node. While the node is waiting for a role, clients only receive
+ * the reason. Their other messages are dropped, and the clients retransmit them. Used on the
+ * sequencing thread.
  */
 final class ClientAdapter implements IngressHandler {
   private final Node node;
@@ -22,7 +23,10 @@ final class ClientAdapter implements IngressHandler {
     this.clock = clock;
   }
 
-  /** Ids up to 0 are of links, and of clients in a node's process: nobody speaks for them here. */
+  /**
+   * Returns whether to drop a session's message. Ids of 0 or less belong to links and in-process
+   * clients, and must not be accepted from the network.
+   */
   private boolean isIgnored(long sessionId) {
     return unserved.isWaiting() || sessionId <= 0;
   }
@@ -95,7 +99,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onFollow(FollowDecoder follow) {
-    // The variable-length fields are read in their order.
+    // Variable-length fields must be read in schema order.
     String channel = follow.responseChannel();
     String streamName = follow.streamName();
     String wantedName = follow.clusterName();

@@ -14,13 +14,14 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * This node's heartbeats (P10): sent by the thread that sequences, so that a stuck node stops
- * beating, and carrying progress, so that one that beats but does not move is seen too.
+ * Sends this node's heartbeats (P10). The sequencing thread sends them, so they stop if that thread
+ * is stuck. They also carry the node's progress, so the watchdog can detect a node that runs but
+ * does not advance.
  */
 public final class HeartbeatSender {
   /**
-   * Not a switch: the compiler leaves out the cases that it has never seen, and a promotion would
-   * throw its code for the whole duty cycle away.
+   * A map instead of a switch. The JIT compiler omits cases that it has never seen, so a promotion
+   * would deoptimize the entire duty cycle.
    */
   private static final Map<NodeRole, WireRole> WIRE_ROLES =
       new EnumMap<>(
@@ -52,7 +53,7 @@ public final class HeartbeatSender {
     nextNs = parts.clock().nanoTime();
   }
 
-  /** Sends one if it is time; returns whether it did. */
+  /** Sends a heartbeat if one is due. Returns whether it was sent. */
   public boolean onDuty(ControlPublisher publisher, long nowNs) {
     if (nowNs - nextNs < 0) {
       return false;
@@ -61,7 +62,7 @@ public final class HeartbeatSender {
     return beat(publisher, nowNs, node.digests().lastSequence());
   }
 
-  /** Sends one now, with the digest at a sequence. */
+  /** Sends a heartbeat immediately, with the digest at the given sequence. */
   public boolean beat(ControlPublisher publisher, long nowNs, long digestSequence) {
     ReplicaProtocol protocol = node.protocol();
     EpochTable epochs = journal.epochs();

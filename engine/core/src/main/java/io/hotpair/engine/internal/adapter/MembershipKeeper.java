@@ -22,13 +22,15 @@ public final class MembershipKeeper {
 
     long registerId();
 
-    /** The version of the last view that the node installed. */
+    /** Returns the version of the last view that the node installed. */
     long version();
 
     /** Replaces all three values. They are on disk when this returns. */
     void keep(long clusterId, long registerId, long version);
 
-    /** The last journal record that is known to be fsynced, unless it was truncated since. */
+    /**
+     * Returns the last journal record that is known to be fsynced, unless it was truncated since.
+     */
     long forced();
   }
 
@@ -51,14 +53,17 @@ public final class MembershipKeeper {
   }
 
   /**
-   * Stores the cluster that has registered this process, and that cluster's register id. They are
-   * on disk when this returns. Any thread.
+   * Stores the cluster that has registered this process, and that cluster's register id. Both are
+   * on disk when this method returns. Thread-safe.
    */
   void join(long clusterId, long registerId) {
     store(clusterId, registerId, 0);
   }
 
-  /** Two threads store, each with values that it read earlier, so nothing stored may go back. */
+  /**
+   * Stores the values without ever lowering a stored one. Two threads call this, each with values
+   * that it read earlier.
+   */
   private synchronized void store(long clusterId, long registerId, long version) {
     store.keep(
         clusterId == ClusterId.UNKNOWN ? store.clusterId() : clusterId,

@@ -6,7 +6,10 @@ import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.NodeHandlers;
 import org.agrona.CloseHelper;
 
-/** All adapters of one node, wired alike for a replica and for the simulator. Sequencing thread. */
+/**
+ * Creates and connects all adapters of one node, in the same way for a replica and for the
+ * simulator. Used on the sequencing thread.
+ */
 public final class NodeAdapters implements AutoCloseable {
   private final Node node;
   private final Registration registration;
@@ -63,10 +66,10 @@ public final class NodeAdapters implements AutoCloseable {
   }
 
   /**
-   * Returns whether the node is to receive from clients now. Call it in every duty cycle.
+   * Returns whether the node should receive client messages now. Call this in every duty cycle.
    *
-   * <p>A node that replays or is far behind receives nothing. Otherwise it would lag so far behind
-   * the clients' streams that, as a new member, it had seconds of old operations to read first.
+   * <p>A node that is replaying or far behind receives nothing. Otherwise, it would lag behind the
+   * clients' streams, and would have to read seconds of old operations after becoming a member.
    */
   public boolean isReceivingClients(long nowNs) {
     // An observer is never connected, and answers every client that queries it.

@@ -5,8 +5,9 @@ import io.hotpair.transport.IngressHandler;
 import org.agrona.DirectBuffer;
 
 /**
- * What clients ask an observer; they offer it nothing. A question waits in its client's stream
- * until this node knows to be committed what the client has seen. Sequencing thread.
+ * Handles client queries on an observer, and ignores all other client messages. A query waits in
+ * its client's stream until this node knows that the client's last seen sequence is committed. Used
+ * on the sequencing thread.
  */
 final class ObserverIngress implements IngressHandler {
   private final Node node;
@@ -30,7 +31,7 @@ final class ObserverIngress implements IngressHandler {
     if (atLeast > node.protocol().committed()) {
       return false;
     }
-    // All that is committed is in the ring already, so it is applied before the question's turn.
+    // All committed records are already in the ring, so they are applied before the query.
     node.ingress().onQuery(sessionId, number, atLeast, true, buffer, offset, length);
     return true;
   }

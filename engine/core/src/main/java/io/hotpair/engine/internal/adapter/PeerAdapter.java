@@ -26,7 +26,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What arrives from other nodes and the watchdog, given to the node. Sequencing thread. */
+/**
+ * Decodes messages from other nodes and from the watchdog, and passes them to the node. Used on the
+ * sequencing thread.
+ */
 public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUpHandler {
   private final int nodeId;
   private final FollowedRegister register;

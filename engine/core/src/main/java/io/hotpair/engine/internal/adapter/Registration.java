@@ -20,15 +20,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The way in: asks the watchdog, again and again, until this process is let in and has an
- * incarnation. Until then it takes part in nothing. Sequencing thread.
+ * Registers this process with the watchdog. It repeats the request until the watchdog assigns an
+ * incarnation. Until then, the process takes no part in the cluster. Used on the sequencing thread.
  *
- * <p>While it is no member, or does not hear the watchdog, it says who it is all the same: a
- * register that took the place of another one need not know it, and a later process may have its
- * place.
+ * <p>A registered process keeps announcing itself while it is outside the view or receives nothing
+ * from the watchdog. A new register may not know the process, or a later process may have replaced
+ * it.
  *
- * <p>A directory that never took part belongs to no pair yet. So that it does not get into a wrong
- * one it waits for a moment, and goes in nowhere if two pairs of its name would let it in.
+ * <p>A new directory belongs to no cluster yet. To avoid joining the wrong one, the process waits
+ * briefly for further responses. It joins no cluster if two clusters with its name would register
+ * it.
  */
 public final class Registration {
   private static final String NOTICE = "letIn";
@@ -71,12 +72,12 @@ public final class Registration {
     return node.protocol().incarnation() != 0;
   }
 
-  /** Whether the watchdog is there, and does not let this process in. */
+  /** Returns whether the watchdog has responded and refuses to register this process. */
   public boolean isTurnedAway() {
     return isTurnedAway;
   }
 
-  /** What the watchdog has said of it; empty if nothing. */
+  /** Returns the watchdog's reason why no node is serving, or an empty string if it gave none. */
   String whyNobodyServes() {
     return whyNobodyServes;
   }
@@ -103,7 +104,10 @@ public final class Registration {
     return publisher.send() ? 1 : 0;
   }
 
-  /** Says to a watchdog that may have to decide what is kept here, and whom this node follows. */
+  /**
+   * Responds to a watchdog that may take over, with this node's copy of the register and the id of
+   * the followed register.
+   */
   private void answer(ControlPublisher publisher, long nowNs) {
     KeptRegister.Question question = kept.takeQuestion();
     boolean isOfPair =
@@ -123,7 +127,7 @@ public final class Registration {
     Promise promise = kept.promise(self, Math.min(ageNs, node.protocol().watchdogSilentNs(nowNs)));
     PromiseFrame.encode(publisher.beginPromise(), publisher.maxBodyLength(), promise);
     publisher.send();
-    // Watchdogs do not hear each other.
+    // Relay the watchdog's wire versions, because watchdogs do not receive each other's messages.
     SpeaksFrame.send(publisher, question.speakerId(), 0, question.wire());
   }
 
@@ -131,7 +135,10 @@ public final class Registration {
     return own().as(incarnation).following(membership.clusterId(), register.id());
   }
 
-  /** Another watchdog decides than the one that let this process in, and it is no member. */
+  /**
+   * Returns whether this process must register again. It must if it is outside the view and another
+   * watchdog has taken over since it registered.
+   */
   private boolean isToAskAnew() {
     long incarnation = node.protocol().incarnation();
     return incarnation != 0
@@ -140,7 +147,7 @@ public final class Registration {
         && !node.protocol().view().names(own().nodeId(), incarnation);
   }
 
-  /** A watchdog has answered some process. */
+  /** Handles a watchdog's response to a registration request, which may be for another process. */
   void onWelcome(WelcomeDecoder frame) {
     boolean isOwn = frame.targetId() == own().nodeId() && frame.processId() == own().processId();
     if (!isOwn || frame.registerId() < register.id()) {
@@ -199,7 +206,7 @@ public final class Registration {
       return;
     }
     Welcome answer = open.values().iterator().next();
-    // What the directory belongs to is on its disk before the node takes part.
+    // The directory's cluster id must be on disk before the node takes part.
     keeper.join(answer.clusterId(), answer.registerId());
     cluster.set(answer.clusterId());
     knownTo = answer.registerId();

@@ -3,12 +3,12 @@ package io.hotpair.engine.internal.adapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How often a process contacts the watchdog apart from its heartbeats.
+ * How often a process contacts the watchdog, apart from its heartbeats.
  *
- * @param retryNs between two registration requests.
- * @param reminderNs between two repetitions of a registration that was granted.
- * @param versionsNs between two reports of the wire versions. The watchdog regards a process as
- *     absent after one second without a report.
+ * @param retryNs the interval between registration requests.
+ * @param reminderNs the interval at which a granted registration is repeated.
+ * @param versionsNs the interval between reports of the wire versions. The watchdog regards a
+ *     process as absent after one second without a report.
  * @param discoveryNs how long a new directory waits for a second cluster that would register it.
  */
 public record RegistrationTimings(
@@ -20,7 +20,10 @@ public record RegistrationTimings(
           TimeUnit.MILLISECONDS.toNanos(250),
           TimeUnit.MILLISECONDS.toNanos(100));
 
-  /** For a network with one cluster only, such as that of a test. */
+  /**
+   * Returns a copy without the discovery wait, for a network with only one cluster, such as a
+   * test's.
+   */
   public RegistrationTimings withoutDiscovery() {
     return new RegistrationTimings(retryNs, reminderNs, versionsNs, 0);
   }

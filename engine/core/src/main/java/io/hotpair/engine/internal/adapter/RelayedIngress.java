@@ -12,7 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Decodes the client frames that a standby has relayed, and passes them to the handler that also
- * takes direct frames. The standby has already checked the client's key. Sequencing thread.
+ * takes direct frames. The standby has already checked the client's key. Used on the sequencing
+ * thread.
  */
 final class RelayedIngress {
   private final RelayInbox inbox;
@@ -27,7 +28,7 @@ final class RelayedIngress {
         new IngressAdapter(clients, new FrameRejections(), new ClusterId((other, source) -> {}));
   }
 
-  /** Returns false if there is no room now. */
+  /** Handles a relayed frame. Returns false if there is no room now. */
   boolean onFrame(int standbyId, long sessionId, DirectBuffer buffer, int offset, int length) {
     frame.wrap(buffer, offset, length);
     return inbox.onRelayed(standbyId, sessionId, delivery);

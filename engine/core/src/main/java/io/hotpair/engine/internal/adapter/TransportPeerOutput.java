@@ -21,7 +21,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What the pipeline says to other nodes and to clients, as frames. Sequencing thread. */
+/**
+ * Encodes the pipeline's messages to peers and clients, and sends them over the transport. Used on
+ * the sequencing thread.
+ */
 public final class TransportPeerOutput implements PeerOutput {
   private static final int FRAGMENT_LIMIT = 64;
 
@@ -32,7 +35,12 @@ public final class TransportPeerOutput implements PeerOutput {
   private ReplicaProtocol protocol;
   private NodeStreams transport;
 
-  /** {@code driver} takes a turn of the media driver, if this thread drives it. */
+  /**
+   * Creates the output.
+   *
+   * @param driver runs one duty cycle of the media driver, if this thread is responsible for the
+   *     driver.
+   */
   public TransportPeerOutput(int nodeId, Runnable driver) {
     this.nodeId = nodeId;
     this.driver = driver;
@@ -156,13 +164,14 @@ public final class TransportPeerOutput implements PeerOutput {
 
   @Override
   public void drainRecords() {
-    // Bounded by what is in the log buffers now: the old primary sends nothing more, or is ignored.
+    // This loop is bounded by the current contents of the log buffers, because the old primary has
+    // stopped sending or is ignored.
     while (transport.pollRecords(FRAGMENT_LIMIT) > 0) {
       Thread.onSpinWait();
     }
   }
 
-  /** The way to one client. Apply thread. */
+  /** The channel to one client. Used on the apply thread. */
   private record ToClient(AnswerSender publisher) implements AnswerChannel {
     @Override
     public Result send(

@@ -14,22 +14,25 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells clients why they find no pair here: nobody serves yet, or it is another one than they look
- * for. Else all that they see is silence, and they look for the trouble in the network. Only who
- * has asked for a while is told: where somebody serves, that one has answered by then. Sequencing
- * thread.
+ * Tells clients why they get no service: either no node is serving yet, or this is not the cluster
+ * that they want. Without this, clients would see only silence and suspect the network. A client is
+ * notified only after it has kept asking for a while, by which time a serving node would have
+ * responded. Used on the sequencing thread.
  */
 final class UnservedClients implements AutoCloseable {
-  /** More wait for one of these to give up. */
+  /**
+   * The most clients that are notified at a time. Further clients wait until one of these stops
+   * asking.
+   */
   private static final int MOST = 16;
 
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A node that starts where others serve has its role by then. */
+  /** A node that starts in a running cluster gets its role within this time. */
   private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** More names than anybody sets by mistake. */
+  /** The most wrong cluster names that are logged, which is more than honest mistakes produce. */
   private static final int MOST_NAMES = 16;
 
   private final String clusterName;
@@ -58,12 +61,19 @@ final class UnservedClients implements AutoCloseable {
     this.log = log;
   }
 
-  /** Whether the node has no role, and nothing to replay: it hears clients only to tell them. */
+  /**
+   * Returns whether the node has no role and nothing to replay. It then receives client messages
+   * only to explain the wait.
+   */
   boolean isWaiting() {
     return isWaiting;
   }
 
-  /** A client or a follower looks for a pair by its name, or for any if that is empty. */
+  /**
+   * Returns true if a client or subscriber cannot be served here, and notifies it of the reason.
+   *
+   * @param wantedName the cluster that the client wants, or empty for any cluster.
+   */
   boolean turnsAway(long id, int streamId, String channel, String wantedName, long nowNs) {
     boolean isOfOtherPair = !wantedName.isEmpty() && !wantedName.equals(clusterName);
     if (isOfOtherPair) {
@@ -110,7 +120,7 @@ final class UnservedClients implements AutoCloseable {
     }
   }
 
-  /** Tells a client or a follower, if it has asked for long enough. */
+  /** Sends the reason to a client or subscriber, once it has kept asking for long enough. */
   void onAsking(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
     Asking client = asking.get(id);
     if (client == null && asking.size() < MOST) {
@@ -136,8 +146,9 @@ final class UnservedClients implements AutoCloseable {
   }
 
   /**
-   * Time passes, and those that ask no more are forgotten. The reason why nobody serves is the
-   * watchdog's, empty if it has said none.
+   * Updates the waiting state, and forgets clients that have stopped asking.
+   *
+   * @param reason the watchdog's reason why no node is serving, or empty if it gave none.
    */
   void onDuty(NodeRole role, long appliedTo, String reason, long nowNs) {
     if (role != NodeRole.RECOVERING || appliedTo != applied) {

@@ -14,8 +14,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Both ends of a catch-up: what a primary sends to followers that ask, and how a follower gets a
- * snapshot, and what the records in it had the service say (O4). Sequencing thread.
+ * Implements both sides of catch-up. On the primary, it serves requests from standbys. On a joining
+ * replica, it fetches a snapshot and the outputs that the snapshot's records produced (O4). Used on
+ * the sequencing thread.
  */
 public final class CatchUp {
   private static final long OUTPUTS_WINDOW = 4096;
@@ -32,7 +33,7 @@ public final class CatchUp {
   private final SnapshotServer snapshots;
   private final SnapshotReceiver receiver;
 
-  /** Null, as is its server, where no outputs are kept. */
+  /** Null if the node has no output log. The server for outputs is then null, too. */
   private OutputLog outputLog;
 
   private CatchUpServer outputs;
@@ -42,8 +43,9 @@ public final class CatchUp {
   private volatile long heldFrom = Long.MAX_VALUE;
 
   /**
-   * {@link #poll} sends records until the turn is over.
+   * Creates the catch-up of one node.
    *
+   * @param isTurnOver returns true when {@link #poll} must stop sending for this duty cycle.
    * @param onUnreadable receives the reason if a record cannot be read for a joining replica.
    */
   public CatchUp(
@@ -65,13 +67,15 @@ public final class CatchUp {
     receiver = new SnapshotReceiver(depot, output);
   }
 
-  /** Has the output log, which is kept in that journal, go with snapshots. */
+  /**
+   * Makes snapshot transfers include the output log, which is stored in the journal {@code ofLog}.
+   */
   public void withOutputs(OutputLog log, Journal ofLog) {
     outputLog = log;
     outputs = new CatchUpServer(ofLog, protocol, output, isTurnOver, onUnreadable);
   }
 
-  /** Sends what followers have asked for, as far as there is room. */
+  /** Sends the data that standbys have requested, as far as flow control allows. */
   public int poll(long nowNs) {
     int work = records.poll(nowNs) + snapshots.poll(nowNs);
     work += outputs == null ? 0 : outputs.poll(nowNs);
@@ -91,18 +95,24 @@ public final class CatchUp {
     }
   }
 
-  /** The first record that a joining replica still needs, or {@link Long#MAX_VALUE}. Any thread. */
+  /**
+   * Returns the first record that a joining replica still needs, or {@link Long#MAX_VALUE}.
+   * Thread-safe.
+   */
   public long heldFrom() {
     return heldFrom;
   }
 
-  /** The first record that a follower is to be sent; for those before it, it gets a snapshot. */
+  /**
+   * Returns the first record to send to a standby. A snapshot replaces any earlier records that the
+   * standby lacks.
+   */
   public long firstRecordFor(PeerMessage.AlignRequest request) {
     records.retryUnreadable();
     return snapshots.firstRecordFor(request);
   }
 
-  /** A request, or a reply, that is about a catch-up. */
+  /** Handles a catch-up request or reply. */
   public void on(PeerMessage message) {
     if (message instanceof PeerMessage.CatchUpRequest request) {
       onRequest(request);
@@ -120,7 +130,7 @@ public final class CatchUp {
   private void onRequest(PeerMessage.CatchUpRequest request) {
     long first = records.firstFor(request.from());
     if (request.fromSequence() < first && protocol.isSequencing()) {
-      // The records were pruned since it was aligned: it has to know.
+      // The records were pruned after the standby aligned, so send it the new first sequence.
       int nodeId = protocol.self().nodeId();
       output.send(
           new PeerMessage.AlignReply(nodeId, request.from(), request.epoch(), 0, 0, 0, 0, first));
@@ -141,26 +151,32 @@ public final class CatchUp {
         new PeerMessage.CatchUpRequest(request.from(), request.toId(), request.epoch(), from, to));
   }
 
-  /** This node's journal cannot be caught up from the primary's; only who is no member asks. */
+  /**
+   * Requests a snapshot because the primary's journal cannot catch this node up. Has no effect on a
+   * member.
+   */
   public void askForSnapshot(long nowNs) {
     if (protocol.isOutside()) {
       receiver.ask(protocol.self(), protocol.view(), nowNs);
     }
   }
 
-  /** A piece of the primary's snapshot, for this node. */
+  /** Handles a chunk of the snapshot that the primary is sending to this node. */
   public void onSnapshotPiece(long epoch, SnapshotPiece piece) {
     if (epoch == protocol.view().epoch() && protocol.isOutside()) {
       receiver.onPiece(piece);
     }
   }
 
-  /** A record of the primary's output log; false if there is no room now. */
+  /** Handles a record from the primary's output log. Returns false if there is no room now. */
   public boolean onOutput(DirectBuffer buffer, int offset, int length) {
     return outputs == null || !protocol.isOutside() || outputLog.offerCopy(buffer, offset, length);
   }
 
-  /** Whether all is here that a snapshot's state has said; if not, more of it is asked for. */
+  /**
+   * Returns whether this node has all outputs up to a snapshot. If it does not, this method
+   * requests more of them.
+   */
   public boolean hasOutputsOf(StateSnapshot snapshot) {
     long position = snapshot.outputs();
     long held = outputs == null ? position : outputLog.copied(position);
@@ -184,14 +200,14 @@ public final class CatchUp {
     return false;
   }
 
-  /** The snapshot is about to count: its outputs are forced first. */
+  /** Fsyncs the copied outputs. Call this before installing the snapshot. */
   public void forceOutputs() {
     if (outputs != null) {
       outputLog.endCopies();
     }
   }
 
-  /** Closes its cursors. */
+  /** Closes the journal cursors. */
   public void close() {
     records.close();
     if (outputs != null) {

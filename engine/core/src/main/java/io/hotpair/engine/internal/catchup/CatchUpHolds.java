@@ -4,11 +4,11 @@ import io.hotpair.engine.internal.protocol.NodeIds;
 import java.util.concurrent.TimeUnit;
 
 /**
- * On the primary: the records that joining replicas still need, and that must not be pruned.
+ * Tracks the records that the primary must not prune because joining replicas still need them.
  *
  * <p>A replica requests nothing while it verifies or restores a snapshot, which can take minutes. A
- * hold therefore lasts from the replica's first request until it has caught up, for as long as its
- * heartbeats arrive. Sequencing thread.
+ * hold therefore lasts from the replica's first request until it has caught up, as long as its
+ * heartbeats arrive. Used on the sequencing thread.
  */
 final class CatchUpHolds {
   /** Long enough for a replica to be restarted and to resume its transfer. */
@@ -25,7 +25,7 @@ final class CatchUpHolds {
     private boolean isHeard;
   }
 
-  /** A replica is being sent the snapshot that ends with this record. */
+  /** Holds the records that follow the snapshot which a replica is fetching. */
   void onSnapshotRequest(int nodeId, long sequence) {
     Hold hold = holdOf(nodeId);
     hold.from = sequence + 1;
@@ -33,7 +33,7 @@ final class CatchUpHolds {
     hold.requestedTo = sequence;
   }
 
-  /** A replica requests a range of records. */
+  /** Moves a replica's hold to the range of records that it has requested. */
   void onRecordsRequest(int nodeId, long from, long to) {
     boolean isFirst = holds[nodeId] == null;
     Hold hold = holdOf(nodeId);
@@ -52,14 +52,14 @@ final class CatchUpHolds {
     return holds[nodeId];
   }
 
-  /** A replica is alive. */
+  /** Extends a replica's hold because the replica is alive. */
   void onHeartbeat(int nodeId) {
     if (holds[nodeId] != null) {
       holds[nodeId].isHeard = true;
     }
   }
 
-  /** A replica has appended the primary's records up to a sequence. */
+  /** Handles a replica's append position, and releases its hold if it has caught up. */
   void onAppended(int nodeId, long sequence, long primaryLastSequence) {
     Hold hold = holds[nodeId];
     // Records beyond what it requested came from the live stream.

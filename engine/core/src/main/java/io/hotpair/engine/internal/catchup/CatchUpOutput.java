@@ -5,15 +5,18 @@ import io.hotpair.engine.internal.snapshot.SnapshotPiece;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.JournalCursor;
 
-/** What a node says to one other. Sending never blocks. Sequencing thread. */
+/**
+ * Sends messages from this node to a single peer. Sending never blocks. Used on the sequencing
+ * thread.
+ */
 public interface CatchUpOutput {
-  /** Says something that is rare; it is lost if it finds no room. */
+  /** Sends an infrequent control message. The message is dropped on back pressure. */
   void send(PeerMessage message);
 
-  /** Sends a record out of the journal to one follower; false if there was no room. */
+  /** Sends a journal record to one standby. Returns false on back pressure. */
   boolean catchUp(int followerId, long followerIncarnation, long epoch, JournalCursor record);
 
-  /** Sends a piece of a snapshot to one follower; false if there was no room. */
+  /** Sends a snapshot chunk to one joining replica. Returns false on back pressure. */
   default boolean snapshotPiece(Member follower, long epoch, SnapshotPiece piece) {
     return false;
   }

@@ -12,19 +12,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * On the primary: sends records out of its journal to followers that asked (P8 a), a few in each
- * duty cycle, so that the live stream is not held up. Sequencing thread.
+ * Sends records from the primary's journal to the standbys that have requested them (P8 a). It
+ * sends a limited number per duty cycle, so that the live stream is not delayed. Used on the
+ * sequencing thread.
  */
 final class CatchUpServer {
   /**
-   * A few hundred microseconds' work. Where threads share cores a node has some hundred turns a
-   * second, so this bounds how fast a follower catches up.
+   * The most records per duty cycle, which is a few hundred microseconds of work. On shared cores,
+   * a node runs only a few hundred cycles per second, so this limits the speed of catch-up.
    */
   private static final int LIMIT = 512;
 
   /**
-   * To open a cursor takes milliseconds, in which everybody waits. A follower whose thread had no
-   * core for a while asks several times a second.
+   * How long an idle cursor stays open. Opening a cursor stalls the primary for milliseconds, and a
+   * standby that is short of CPU sends several requests per second.
    */
   private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -53,7 +54,12 @@ final class CatchUpServer {
     }
   }
 
-  /** The turn bounds {@link #poll}: records that are long, or on the disk only, take their time. */
+  /**
+   * Creates a server.
+   *
+   * @param isTurnOver limits the duration of {@link #poll}, because long or uncached records are
+   *     slow to read.
+   */
   CatchUpServer(
       Journal journal,
       AdoptedView protocol,
@@ -67,7 +73,7 @@ final class CatchUpServer {
     this.isTurnOver = isTurnOver;
   }
 
-  /** Handles a request for records; false if it is not served. */
+  /** Handles a request for records. Returns false if the request is not served. */
   boolean onRequest(PeerMessage.CatchUpRequest request) {
     int followerId = request.from().nodeId();
     long fromSequence = request.fromSequence();
@@ -117,7 +123,10 @@ final class CatchUpServer {
     return true;
   }
 
-  /** The first record that a replica can be sent; it needs a snapshot for the earlier ones. */
+  /**
+   * Returns the first record that can be sent to a replica. The replica needs a snapshot for
+   * earlier records.
+   */
   long firstFor(Member replica) {
     long first = journal.firstSequence();
     return isMember(replica.nodeId(), replica.incarnation())
@@ -134,7 +143,7 @@ final class CatchUpServer {
     return protocol.view().names(nodeId, incarnation);
   }
 
-  /** Sends what there is room for. */
+  /** Sends requested records, as far as flow control allows. */
   int poll(long nowNs) {
     if (active == 0) {
       return 0;
@@ -191,8 +200,9 @@ final class CatchUpServer {
   }
 
   /**
-   * A member can take over from a primary whose journal is damaged. A joining replica cannot, so
-   * stopping the primary would stop the cluster.
+   * Stops the primary only if the reader is a member, which can take over from a primary with a
+   * damaged journal. A joining replica cannot take over, so stopping the primary would stop the
+   * cluster.
    */
   private void onReadError(Follower follower, JournalException error) {
     if (isMember(follower.nodeId, follower.incarnation)) {
@@ -212,7 +222,7 @@ final class CatchUpServer {
     return 0;
   }
 
-  /** Gives up what it holds. */
+  /** Closes all cursors. */
   void close() {
     for (Follower follower : followers) {
       if (follower != null) {

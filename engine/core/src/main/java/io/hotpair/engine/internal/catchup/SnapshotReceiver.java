@@ -7,8 +7,8 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * On a follower that is too far behind: asks for the primary's snapshot piece by piece, again where
- * pieces were lost (P8 a). Sequencing thread.
+ * Fetches the primary's snapshot in chunks, on a replica that is too far behind for record catch-up
+ * (P8 a). Lost chunks are requested again. Used on the sequencing thread.
  */
 final class SnapshotReceiver {
   private static final long WINDOW = 256 << 10;
@@ -26,9 +26,7 @@ final class SnapshotReceiver {
     this.output = output;
   }
 
-  /**
-   * The journal cannot be caught up from the primary's: asks for the next pieces, if it is time.
-   */
+  /** Requests the next chunks if the previous window is complete or has timed out. */
   void ask(Member self, View view, long nowNs) {
     if (!depot.isTakingPieces()) {
       return;

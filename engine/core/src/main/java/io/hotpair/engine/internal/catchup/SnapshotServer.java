@@ -9,20 +9,21 @@ import io.hotpair.engine.protocol.Member;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * On the primary: sends pieces of a snapshot to followers whose next record the journal no longer
- * has, or who miss so many that it takes longer to send them (P8 a), a little in each duty cycle,
- * so that the live stream is not held up. Sequencing thread.
+ * Sends a snapshot in chunks from the primary to a joining replica (P8 a). A replica gets a
+ * snapshot if the journal no longer has its next record, or if sending the records would take
+ * longer. Only a few chunks are sent per duty cycle, so that the live stream is not delayed. Used
+ * on the sequencing thread.
  */
 final class SnapshotServer {
-  /** Longest piece in bytes. */
+  /** The maximum length of a chunk, in bytes. */
   private static final int PIECE_LENGTH = 8 << 10;
 
   private static final int PIECES_PER_DUTY = 2;
   private static final long IDLE_NS = 5_000_000_000L;
 
   /**
-   * So often, some seconds long, a follower asks in vain for a snapshot in place of records that
-   * the journal has: it may be damaged. Then it gets the records.
+   * How many failed requests for an optional snapshot are tolerated, which takes a few seconds. The
+   * snapshot may be corrupt, so the replica then gets the records instead.
    */
   private static final int MOST_IN_VAIN = 200;
 
@@ -59,8 +60,9 @@ final class SnapshotServer {
   }
 
   /**
-   * The first record that a follower is to be sent, which asks where its journal ends in this one:
-   * for those before it, it gets a snapshot. A member never does, as commits rest on what it holds.
+   * Returns the first record to send to a standby that is aligning its journal. A snapshot replaces
+   * any earlier records that the standby lacks. A member never gets a snapshot, because commits
+   * depend on its journal.
    */
   long firstRecordFor(PeerMessage.AlignRequest request) {
     int followerId = request.from().nodeId();
@@ -81,7 +83,7 @@ final class SnapshotServer {
     return transfers[followerId];
   }
 
-  /** A follower asks for a snapshot, or for more of one. */
+  /** Handles a request to start or continue a snapshot transfer. */
   void onRequest(PeerMessage.SnapshotRequest request) {
     int followerId = request.from().nodeId();
     boolean isServed =
@@ -136,7 +138,7 @@ final class SnapshotServer {
     }
   }
 
-  /** Sends what there is room for; how many pieces. */
+  /** Sends requested chunks, as far as flow control allows. Returns the number of chunks sent. */
   int poll(long nowNs) {
     if (active == 0) {
       return 0;

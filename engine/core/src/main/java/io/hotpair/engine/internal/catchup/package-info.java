@@ -1,7 +1,7 @@
 /**
- * What brings a follower level (P8 a), beside a node's main path: records out of the primary's
- * journal, its snapshot, and its output log. The node has one {@link
- * io.hotpair.engine.internal.catchup.CatchUp}; nothing here decides who is a member, or reads a
- * clock, a file or the network by itself.
+ * Brings a standby up to date with the primary's journal records, snapshot and output log (P8 a).
+ * This is separate from the node's main path. Each node has one {@link
+ * io.hotpair.engine.internal.catchup.CatchUp}. No class in this package decides on membership, or
+ * accesses the system clock, files or the network directly.
  */
 package io.hotpair.engine.internal.catchup;

@@ -1,11 +1,13 @@
 package io.hotpair.engine.internal.client;
 
 /**
- * Decides when a client says up to where it has answers, so that one node's are enough: with an
- * operation that it sends anyway, often enough that the other nodes hear it before they answer,
- * too; and without one only for many answers, as saying it costs the nodes as much as an answer.
+ * Decides when a client acknowledges its answers, so that only one node has to send them.
  *
- * <p>One thread. Times are in ns, of a monotonic clock.
+ * <p>An acknowledgement normally travels with an operation. It is sent often enough to reach the
+ * other nodes before they send their delayed answers. A separate acknowledgement is sent only for
+ * many answers, because it costs the nodes as much as an answer.
+ *
+ * <p>Times are nanoseconds of a monotonic clock. Not thread-safe.
  */
 public final class AnsweredPolicy {
   private static final int SHARE = 4;
@@ -15,12 +17,17 @@ public final class AnsweredPolicy {
   private long said;
   private long saidAtNs;
 
-  /** The other nodes answer after so long, too; with 0 at once, and nothing is to be said. */
+  /**
+   * Creates a policy.
+   *
+   * @param secondAnswerNs how long the other nodes delay their answers. With 0, the client sends no
+   *     acknowledgements.
+   */
   public AnsweredPolicy(long secondAnswerNs) {
     intervalNs = secondAnswerNs / SHARE;
   }
 
-  /** Whether it is to be said now that there are answers up to a client sequence. */
+  /** Returns whether to acknowledge the answers up to the client sequence {@code answered} now. */
   public boolean isDue(long answered, boolean isOffering, long nowNs) {
     return intervalNs > 0
         && answered >= said + (isOffering ? 1 : MANY)

@@ -8,7 +8,10 @@ import io.hotpair.transport.sbe.AnswerStatus;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/** Follows one stream over a client's network: says where it is, and hands outputs over. */
+/**
+ * Subscribes to one stream over a client's transport. It reports the subscriber's position to the
+ * nodes and delivers the outputs.
+ */
 public final class Following {
   private final long followerId;
   private final long owner;
@@ -22,9 +25,11 @@ public final class Following {
   private long nextSayNs;
 
   /**
-   * Follows a public stream, or with an empty name the owner's, behind the last output that was
-   * taken. An empty cluster name means whichever pair there is. Nothing is said before the first
-   * {@link #onTime}.
+   * Creates a subscription that starts after the output with the given number and epoch. Nothing is
+   * sent before the first call to {@link #onTime}.
+   *
+   * @param stream the name of a public stream, or empty for the owner's stream.
+   * @param clusterName the cluster to subscribe to, or empty for any cluster.
    */
   public Following(
       long followerId,
@@ -43,7 +48,7 @@ public final class Following {
     merge = new OutputMerge(number, epoch, taker);
   }
 
-  /** Whether a status is about outputs. */
+  /** Returns whether a status is addressed to a subscriber. */
   public static boolean isAbout(AnswerStatus status) {
     return switch (status) {
       case OUTPUT, OUTPUTS_UP_TO, OUTPUTS_GONE, OUTPUTS_REFUSED -> true;
@@ -51,7 +56,7 @@ public final class Following {
     };
   }
 
-  /** A node says something about outputs to this follower. */
+  /** Handles a frame that a node has sent to this subscriber. */
   public void onFrame(
       int nodeId,
       AnswerStatus status,
@@ -74,7 +79,7 @@ public final class Following {
     isSayDue |= merge.ask() != ask;
   }
 
-  /** Says where it is, if it is time. */
+  /** Reports the subscriber's position to the nodes if a report is due. */
   public void onTime(long nowNs) {
     isSayDue |= merge.onTime(nowNs);
     if (merge.isStopped() || (!isSayDue && nowNs - nextSayNs < 0)) {
@@ -97,13 +102,13 @@ public final class Following {
     nextSayNs = nowNs + merge.followIntervalNs();
   }
 
-  /** Goes on behind another output. */
+  /** Restarts the subscription after the given output. */
   public void restart(long number, long epoch) {
     merge.restart(number, epoch);
     isSayDue = true;
   }
 
-  /** How far it is, to be looked at. */
+  /** Returns the merge, which holds the subscriber's position. */
   public OutputMerge merge() {
     return merge;
   }

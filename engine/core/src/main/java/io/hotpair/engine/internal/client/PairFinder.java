@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Finds out which pair a client has found, before it gives it anything: where two answer to one
- * name, a guess would put orders into the wrong market. It knows no network and no clock. One
- * thread.
+ * Identifies the cluster that responds to a client, before the client sends any operation. If two
+ * clusters respond to the same name, guessing could send orders to the wrong market. This class has
+ * no network and no clock. Not thread-safe.
  */
 public final class PairFinder {
   /**
-   * From the first answer on: a pair that is there answers within a few milliseconds, and is asked
-   * again meanwhile.
+   * How long to wait for other clusters after the first response. A running cluster responds within
+   * a few milliseconds, and the request is repeated during the wait.
    */
   static final long LISTEN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final Map<Long, String> found = new TreeMap<>();
   private long answeredAtNs;
 
-  /** A pair has answered. */
+  /** Records a response from a cluster. */
   public void onOpened(long clusterId, String source, long nowNs) {
     if (found.isEmpty()) {
       answeredAtNs = nowNs;
@@ -29,22 +29,22 @@ public final class PairFinder {
     found.put(clusterId, source);
   }
 
-  /** Whether every pair that is there has had the time to answer. */
+  /** Returns whether every running cluster has had time to respond. */
   public boolean isDone(long nowNs) {
     return !found.isEmpty() && nowNs - answeredAtNs >= LISTEN_NS;
   }
 
-  /** Whether there are several. */
+  /** Returns whether more than one cluster has responded. */
   public boolean isAmbiguous() {
     return found.size() > 1;
   }
 
-  /** The pair's id, if there is one and no other. */
+  /** Returns the cluster's id. Call this only if exactly one cluster has responded. */
   public long clusterId() {
     return found.keySet().iterator().next();
   }
 
-  /** What to say if there are several. */
+  /** Returns the error message for the case that several clusters have responded. */
   public String ambiguity() {
     return found.size()
         + " clusters respond at this address, so the client uses none of them: "

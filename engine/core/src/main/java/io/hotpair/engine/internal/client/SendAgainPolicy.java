@@ -1,16 +1,17 @@
 package io.hotpair.engine.internal.client;
 
 /**
- * Decides what a client sends again, and when: once no operation has got its first answer for so
- * long, all that have none, once.
+ * Decides when a client retransmits operations. If no new answer arrives within a timeout, the
+ * client retransmits all unanswered operations once.
  *
- * <p>The primary takes the operations of a session in their order only. So while answers come, what
- * was sent later is on its way too, however late it is, and sending it again would only give the
- * nodes more to do. And once one is missing, whatever comes behind it is dropped: all of it must be
- * sent again, and nothing new before that is done, or the new ones are dropped in their turn.
+ * <p>The primary accepts a session's operations only in order. While answers keep arriving, the
+ * later operations are therefore still in flight, and retransmitting them would only add load. Once
+ * an operation is lost, the primary drops all later ones. The client must then retransmit all of
+ * them before it sends anything new.
  *
- * <p>One thread. Times are in ns, of a monotonic clock. {@code oldest} is the client sequence of
- * the oldest operation without an answer, or of the next one if there is none.
+ * <p>The parameter {@code oldest} is the client sequence of the oldest unanswered operation, or the
+ * next client sequence if there is none. Times are nanoseconds of a monotonic clock. Not
+ * thread-safe.
  */
 public final class SendAgainPolicy {
   private final long afterNs;
@@ -18,46 +19,51 @@ public final class SendAgainPolicy {
   private long from;
   private long end;
 
-  /** Operations are sent again after so long a silence. */
+  /** Creates a policy that retransmits after {@code afterNs} without progress. */
   public SendAgainPolicy(long afterNs) {
     this.afterNs = afterNs;
   }
 
-  /** The oldest operation without an answer got it, or there was none and one was sent. */
+  /**
+   * Restarts the timeout. Call this when the oldest operation is answered, or when an operation is
+   * sent while none is outstanding.
+   */
   public void onProgress(long nowNs) {
     quietSinceNs = nowNs;
   }
 
-  /** Begins to send again, if that is due. */
+  /** Starts a retransmission if the timeout has expired. */
   public void onTime(long oldest, long next, long nowNs) {
     if (oldest < next && nowNs - quietSinceNs > afterNs) {
       begin(oldest, next, nowNs);
     }
   }
 
-  /** Begins to send again at once. */
+  /** Starts a retransmission immediately. */
   public void begin(long oldest, long next, long nowNs) {
     quietSinceNs = nowNs;
     from = oldest;
     end = next;
   }
 
-  /** Whether some are still to be sent again. Nothing new may be sent meanwhile. */
+  /**
+   * Returns whether a retransmission is in progress. No new operation may be sent until it ends.
+   */
   public boolean isUnderWay(long oldest) {
     return from(oldest) < end;
   }
 
-  /** The first operation that is to be sent again; {@link #end} or more if there is none. */
+  /** Returns the next operation to retransmit, or at least {@link #end} if there is none. */
   public long from(long oldest) {
     return Math.max(from, oldest);
   }
 
-  /** Client sequence behind the last one that is to be sent again. */
+  /** Returns the client sequence after the last operation to retransmit. */
   public long end() {
     return end;
   }
 
-  /** All before this one have been sent again. */
+  /** Notes that all operations before the given client sequence have been retransmitted. */
   public void onSentBefore(long clientSequence) {
     from = clientSequence;
   }

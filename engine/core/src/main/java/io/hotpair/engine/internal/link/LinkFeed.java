@@ -9,10 +9,10 @@ import java.util.function.BiConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What another component says on a stream, on its way to being operations of this one (O9). Every
- * hot node follows the stream: the primary has it sequenced, the others remember it as they do what
- * clients offer. What is lost on the way is followed again from the replicated state's position.
- * Sequencing thread.
+ * Turns the outputs on another component's stream into operations of this component (O9). Every
+ * member subscribes to the stream. The primary sequences the outputs, and the standbys queue them
+ * like client operations. If outputs are lost on the way, the feed resubscribes from the position
+ * in the replicated state. Used on the sequencing thread.
  */
 final class LinkFeed implements OutputMerge.Taker {
   private static final int LIMIT = 512;
@@ -32,10 +32,16 @@ final class LinkFeed implements OutputMerge.Taker {
   private boolean isStopped;
   private long taken;
 
-  /** Where the stream begins, if outputs before were gone when this link began. */
+  /**
+   * The last output that was skipped because it had been deleted before this link started, or 0.
+   */
   private long goneTo;
 
-  /** Longest is that of an operation, in bytes. */
+  /**
+   * Creates a feed.
+   *
+   * @param longest the maximum length of an operation, in bytes.
+   */
   LinkFeed(
       String source,
       LinkStream stream,
@@ -55,14 +61,14 @@ final class LinkFeed implements OutputMerge.Taker {
     return position;
   }
 
-  /** This node does not take part now; once it does it begins anew. */
+  /** Stops reading the stream. The next poll resubscribes from the replicated position. */
   void pause() {
     isFollowing = false;
     heldNumber = 0;
     position.forget();
   }
 
-  /** Takes what has come; returns how much. */
+  /** Processes the outputs that have arrived, and returns the amount of work done. */
   int poll(long nowNs) {
     if (isStopped || !ingress.openLink(sessionId, source)) {
       return 0;
@@ -117,7 +123,10 @@ final class LinkFeed implements OutputMerge.Taker {
     held.putLong(output.length(), output.epoch(), ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** Who begins with a stream may do so where its log does; who has begun misses nothing. */
+  /**
+   * Allows a new link to start at the beginning of the source's log. A link that has started must
+   * not skip any output.
+   */
   @Override
   public boolean onGone(long from, long to) {
     goneTo = from == 1 ? to : 0;

@@ -4,14 +4,18 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 
-/** The streams of other components that this one takes operations from. */
+/** The links through which this component receives operations from other components. */
 public final class LinkFeeds {
   private final LinkIngress ingress;
   private final BiConsumer<String, String> stopped;
   private final int maxOperationLength;
   private LinkFeed[] feeds = {};
 
-  /** Of a link that brings nothing more, the source and the reason are told. */
+  /**
+   * Creates an empty set of links.
+   *
+   * @param stopped receives the source and the reason when a link stops.
+   */
   public LinkFeeds(
       LinkIngress ingress, BiConsumer<String, String> stopped, int maxOperationLength) {
     this.ingress = ingress;
@@ -19,14 +23,17 @@ public final class LinkFeeds {
     this.maxOperationLength = maxOperationLength;
   }
 
-  /** Before any thread runs. */
+  /** Adds a link. Call this before the node's threads start. */
   public void add(String source, LinkStream stream) {
     LinkFeed[] more = Arrays.copyOf(feeds, feeds.length + 1);
     more[feeds.length] = new LinkFeed(source, stream, ingress, stopped, maxOperationLength);
     feeds = more;
   }
 
-  /** Takes what has come. Sequencing thread. */
+  /**
+   * Polls all links, or pauses them if {@code isTaking} is false. Call this on the sequencing
+   * thread.
+   */
   public int poll(boolean isTaking, long nowNs) {
     int work = 0;
     for (LinkFeed feed : feeds) {
@@ -39,7 +46,10 @@ public final class LinkFeeds {
     return work;
   }
 
-  /** Says how far the state is, to those that ask. Apply thread. */
+  /**
+   * Reports the replicated position to each link that has requested it. Call this on the apply
+   * thread.
+   */
   public void tellPositions(ReplicatedState state) {
     for (LinkFeed feed : feeds) {
       feed.position().tell(state);

@@ -2,22 +2,28 @@ package io.hotpair.engine.internal.link;
 
 import org.agrona.DirectBuffer;
 
-/** Where the outputs of a link become operations. Sequencing thread. */
+/** Accepts a link's outputs as operations. Used on the sequencing thread. */
 public interface LinkIngress {
   /**
-   * Opens the session of a link (component and stream), where that is this node's business; returns
-   * whether it is open.
+   * Returns whether a link's session is open. If it is not, the primary starts to open it.
+   *
+   * @param source the link's component and stream.
    */
   boolean openLink(long sessionId, String source);
 
   /**
-   * Another component says something on a stream. Links do not wait for the reason that clients
-   * wait for: circles of components would block each other. {@code before} is the output that comes
-   * before it, 0 for none; the buffer has it from index 0 on, with its epoch behind it. Returns
-   * false if there is no room now.
+   * Handles an output from a link. Unlike clients, links continue while intake is paused, because
+   * components that form a cycle would otherwise deadlock.
+   *
+   * @param before the number of the preceding output, or 0 if there is none.
+   * @param buffer holds the output at index 0, followed by its epoch.
+   * @return false if there is no room now.
    */
   boolean onLinked(long sessionId, long before, long number, DirectBuffer buffer, int length);
 
-  /** Whether this node is to sequence outputs up to one, and has none of them at hand. */
+  /**
+   * Returns whether this node has yet to sequence the outputs up to {@code number}, but no longer
+   * has them queued.
+   */
   boolean hasForgotten(long sessionId, long number);
 }

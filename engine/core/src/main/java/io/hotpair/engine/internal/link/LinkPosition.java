@@ -4,8 +4,9 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.session.Session;
 
 /**
- * How far the replicated state has come with a link. The sequencing thread asks, the apply thread
- * answers with its next turn.
+ * Passes a link's position in the replicated state from the apply thread to the sequencing thread.
+ * The sequencing thread requests the position, and the apply thread responds in its next duty
+ * cycle.
  */
 final class LinkPosition {
   private final long sessionId;
@@ -18,7 +19,10 @@ final class LinkPosition {
     this.sessionId = sessionId;
   }
 
-  /** Whether it is known; if not, it is asked for. Sequencing thread. */
+  /**
+   * Returns whether the position is available, and requests it if necessary. Call this on the
+   * sequencing thread.
+   */
   boolean isKnown() {
     if (!isAwaited) {
       isAwaited = true;
@@ -27,12 +31,12 @@ final class LinkPosition {
     return !isAsked;
   }
 
-  /** What was learned is used up. Sequencing thread. */
+  /** Discards the position, so that it is requested again. Call this on the sequencing thread. */
   void forget() {
     isAwaited = false;
   }
 
-  /** Answers, if it was asked. Apply thread. */
+  /** Reads the position from the state if it was requested. Call this on the apply thread. */
   void tell(ReplicatedState state) {
     if (isAsked) {
       Session session = state.session(sessionId);
@@ -42,12 +46,12 @@ final class LinkPosition {
     }
   }
 
-  /** The last output that was applied; 0 for none. */
+  /** Returns the number of the last applied output, or 0 if there is none. */
   long number() {
     return number;
   }
 
-  /** Epoch of that one. */
+  /** Returns the epoch of the last applied output. */
   long epoch() {
     return epoch;
   }

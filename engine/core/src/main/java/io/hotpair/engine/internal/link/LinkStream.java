@@ -2,14 +2,17 @@ package io.hotpair.engine.internal.link;
 
 import io.hotpair.engine.internal.output.OutputMerge;
 
-/** A stream of another component, as a node follows it. Sequencing thread. */
+/** A node's subscription to another component's stream. Used on the sequencing thread. */
 public interface LinkStream {
   /**
-   * Begins, or begins again, behind the last output that was taken; number and epoch are 0 for
-   * none.
+   * Starts or restarts the subscription after the given output. Pass 0 for both number and epoch to
+   * start from the beginning.
    */
   void follow(long number, long epoch, OutputMerge.Taker taker);
 
-  /** Hands over one output at most, and says where this node is. Returns false if nothing came. */
+  /**
+   * Delivers at most one output, and reports this node's position to the source. Returns false if
+   * nothing has arrived.
+   */
   boolean poll(long nowNs);
 }

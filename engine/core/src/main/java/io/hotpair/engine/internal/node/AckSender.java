@@ -5,12 +5,15 @@ import io.hotpair.journal.Journal;
 import java.util.function.LongSupplier;
 
 /**
- * Tells the other nodes what a follower holds (P5). Sequencing thread.
+ * Sends a standby's append position to the other nodes (P5). Runs on the sequencing thread.
  *
- * <p>The hot node of a pair knows by itself what is committed and answers at once; its ack only
- * lets the primary apply, too. So it holds acks back for a moment, and many records share one:
- * fewer datagrams for three processes. None is held where somebody waits for it: with more nodes
- * the others' commits do, and a client in the primary's process, which has its answer from there.
+ * <p>In a two-node view, the hot standby can commit and answer without waiting for anyone. Its ack
+ * only allows the primary to apply the record, too. The standby therefore delays acks briefly, so
+ * that one ack covers many records and all three processes handle fewer datagrams.
+ *
+ * <p>An ack is not delayed if a client waits for it. That is the case with more than two nodes,
+ * where the other nodes need the ack to commit. It is also the case for a client in the primary's
+ * process, which gets its answer from the primary.
  */
 final class AckSender {
   private final Journal journal;
@@ -39,7 +42,10 @@ final class AckSender {
     this.holdNs = holdNs;
   }
 
-  /** Sends an ack if it is time. Only while what the journal holds counts as held (P6). */
+  /**
+   * Sends an ack if one is due. Call this only while the journal is aligned with the current epoch
+   * (P6).
+   */
   void onDuty(long nowNs) {
     long held = journal.lastSequence();
     long epoch = protocol.view().epoch();
@@ -60,7 +66,10 @@ final class AckSender {
     }
   }
 
-  /** Whether nobody waits for it, and the primary of a pair knows this node. */
+  /**
+   * Returns whether the ack may be delayed: the view has two members, the primary already has an
+   * ack for this epoch, and no in-process client is waiting.
+   */
   private boolean isAwaitedByNobody(long epoch) {
     return epoch == ackedEpoch
         && awaited.getAsLong() <= ackedHeld
@@ -68,7 +77,10 @@ final class AckSender {
         && protocol.view().members().size() == 2;
   }
 
-  /** The journal was cut, or begun anew: whatever it comes to hold is news. */
+  /**
+   * Resets the acked position after the journal was truncated or replaced, so that new records are
+   * acked again.
+   */
   void onCut() {
     ackedHeld = 0;
   }

@@ -5,11 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The Admit records in the journal that bind, on every node (P8 b): while one binds, nothing from
- * it on commits without its newcomer's hold. It binds until a view of a higher version is adopted,
- * whether that includes the newcomer or not, or until it is cancelled or cut. A node that is not
- * told views for a while may see several, and each binds it: an Admit does not end the one before
- * it, whose newcomer may be a member by now.
+ * Tracks the Admit records that are in effect. Every node does this (P8 b).
+ *
+ * <p>While an Admit record is in effect, it and all later records commit only after the joining
+ * replica has appended them. An Admit record stays in effect until it is cancelled or truncated, or
+ * until the node installs a newer view. The newer view need not include the joining replica.
+ *
+ * <p>A node that misses some views may have several Admit records in effect. A later one does not
+ * replace an earlier one, because the earlier replica may have become a member in the meantime.
  */
 final class Admission {
   private final List<Admit> admits = new ArrayList<>();
@@ -32,12 +35,12 @@ final class Admission {
     admits.removeIf(admit -> admit.sequence() > lastSequence);
   }
 
-  /** A view is adopted: what was to bind until then is forgotten. */
+  /** Removes the Admit records that were written under an older view. */
   void onView(View view) {
     admits.removeIf(admit -> admit.version() < view.version());
   }
 
-  /** Whether one binds. */
+  /** Returns whether any Admit record is in effect. */
   boolean isBinding(View view) {
     for (int i = 0; i < admits.size(); i++) {
       if (admits.get(i).version() >= view.version()) {
@@ -48,8 +51,9 @@ final class Admission {
   }
 
   /**
-   * How far of what this node holds may commit as far as newcomers are concerned. This node knows
-   * what it holds itself, but not what a later process of it holds that is admitted in its place.
+   * Returns the highest sequence, up to {@code held}, that the joining replicas allow to commit. An
+   * Admit record for this process sets no limit. An Admit record for a later incarnation of this
+   * node does, because that process has its own append position.
    */
   long limit(int nodeId, View view, HoldTable holds, long held) {
     long limit = held;
@@ -64,7 +68,10 @@ final class Admission {
     return limit;
   }
 
-  /** The sequence of the Admit that binds for a newcomer; 0 if there is none. */
+  /**
+   * Returns the sequence of the Admit record in effect for a joining replica, or 0 if there is
+   * none.
+   */
   long sequenceOf(int newcomerId, long newcomerIncarnation, View view) {
     for (int i = admits.size() - 1; i >= 0; i--) {
       Admit admit = admits.get(i);

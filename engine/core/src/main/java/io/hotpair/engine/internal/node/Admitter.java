@@ -6,7 +6,8 @@ import io.hotpair.journal.sbe.RecordKind;
 
 /**
  * Adds a joining replica to the view, on the primary. {@link NewcomerAdmission} decides on the next
- * step, and this class writes the record or sends the request (P8 b and c). Sequencing thread.
+ * step, and this class writes the record or sends the request (P8 b and c). Used on the sequencing
+ * thread.
  */
 final class Admitter {
   private final ReplicaProtocol protocol;

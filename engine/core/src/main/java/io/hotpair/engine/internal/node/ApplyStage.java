@@ -10,7 +10,10 @@ import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.journal.sbe.SessionOpenedDecoder;
 
-/** The last stage: applies what is committed, in order, and lets the answers out. Apply thread. */
+/**
+ * The last pipeline stage. It applies committed records in order and sends the answers. Runs on the
+ * apply thread.
+ */
 final class ApplyStage {
   private final OperationRing ring;
   private final ReplicatedState state;
@@ -27,7 +30,7 @@ final class ApplyStage {
   private volatile StateSnapshot installing;
   private volatile boolean isRestored;
 
-  /** Null unless another thread puts it in the state's place. */
+  /** The snapshot that another thread is restoring, or null. */
   private StateSnapshot restoring;
 
   private long position;
@@ -55,7 +58,7 @@ final class ApplyStage {
     position = ring.applied().get();
   }
 
-  /** Applies what is committed, for as long as this turn may take. */
+  /** Applies committed records until the time limit for this duty cycle is reached. */
   int poll() {
     if (!isWhole()) {
       return 0;
@@ -106,7 +109,7 @@ final class ApplyStage {
         }
       }
       case MOVED -> {
-        // it comes again
+        // The record will be replayed into a later slot.
       }
       case UNSEQUENCED, SEQUENCED, REPLAYED ->
           throw new IllegalStateException(
@@ -114,7 +117,10 @@ final class ApplyStage {
     }
   }
 
-  /** Whether the state is this thread's to use: a large one takes seconds to restore. */
+  /**
+   * Returns false while another thread is restoring a snapshot, which can take seconds. The apply
+   * thread must not use the state during that time.
+   */
   boolean isWhole() {
     if (restoring != null && isRestored) {
       onRestored(restoring);
@@ -124,7 +130,7 @@ final class ApplyStage {
     return restoring == null;
   }
 
-  /** Puts a snapshot's state in place, before any thread runs. */
+  /** Restores the state from a snapshot. Call this before the node's threads start. */
   void restore(StateSnapshot snapshot) {
     snapshot.restore(state);
     onRestored(snapshot);
@@ -136,7 +142,7 @@ final class ApplyStage {
     timestampNs = snapshot.header().timestampNs();
   }
 
-  /** Sets the snapshot that the next slot of that kind stands for; before it is published. */
+  /** Sets the snapshot for the next SNAPSHOT slot. Call this before publishing that slot. */
   void install(StateSnapshot snapshot) {
     installing = snapshot;
   }
@@ -169,17 +175,17 @@ final class ApplyStage {
     egress.onRefused(slot.sessionId(), streamId, sessionOpened.responseChannel());
   }
 
-  /** Time of the last record that was applied. Apply thread only. */
+  /** Returns the timestamp of the last applied record. Call this on the apply thread. */
   long timestampNs() {
     return timestampNs;
   }
 
-  /** Sequence of the last record that was applied; 0 if there is none. Any thread. */
+  /** Returns the sequence of the last applied record, or 0 if there is none. Thread-safe. */
   long applied() {
     return appliedRecord.get();
   }
 
-  /** What a snapshot of the state as it is says of itself. Apply thread only. */
+  /** Returns the header for a snapshot of the current state. Call this on the apply thread. */
   SnapshotHeader header(String cluster, EpochTable epochs) {
     EpochTable upToApplied = epochs.upTo(applied());
     return new SnapshotHeader(
@@ -192,7 +198,7 @@ final class ApplyStage {
         upToApplied);
   }
 
-  /** The state that is applied to. Apply thread only. */
+  /** Returns the replicated state. Call this on the apply thread. */
   ReplicatedState state() {
     return state;
   }

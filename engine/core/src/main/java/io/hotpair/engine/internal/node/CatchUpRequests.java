@@ -1,21 +1,24 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * P8 a: when a follower asks its primary for records out of its journal, and for which. One window
- * after the other, each asked for before the one before it is through. What was asked for is asked
- * for again only when nothing comes any more: every record out of the primary's journal counts,
- * also one that is here already. To ask again while the primary is only slow would have it send
- * everything twice, which makes it slower still, and so on for good.
+ * Decides when a standby requests records from the primary's journal, and which records (P8 a).
+ *
+ * <p>The standby requests one window of records at a time. It requests the next window before the
+ * current window is complete.
+ *
+ * <p>A request is repeated only if no catch-up records arrive at all. Duplicates count as arrivals.
+ * If the standby repeated requests to a slow primary, the primary would send everything twice,
+ * become even slower, and never recover.
  */
 final class CatchUpRequests {
   /**
-   * Records of which nothing more arrives are asked for again after so many request intervals. The
-   * stream that brings them repairs its losses, so they are rarely lost; the primary's thread was
-   * seen to stand still for 20 ms and more.
+   * The number of silent request intervals after which a request is repeated. The value is high
+   * because the catch-up stream retransmits lost packets itself, and because the primary's thread
+   * has been seen to stall for more than 20 ms.
    */
   private static final int SILENT_INTERVALS = 50;
 
-  /** In place of a sequence, where nothing is to be asked for. */
+  /** Returned by {@link #due} if no request is due. */
   static final long NOTHING = 0;
 
   private final long intervalNs;
@@ -29,25 +32,26 @@ final class CatchUpRequests {
     this.intervalNs = intervalNs;
   }
 
-  /** What was asked for does not count any more: the next request goes out at once. */
+  /** Discards the outstanding requests, so that the next request is sent immediately. */
   void startAnew() {
     isDue = true;
     requestedTo = 0;
   }
 
-  /** The live stream has come to the tail: nothing is waited for any more. */
+  /** Discards the outstanding requests because the live stream now continues the journal. */
   void onLive() {
     requestedTo = 0;
   }
 
-  /** A record out of the primary's journal arrived, whether it is of use or not. */
+  /** Notes that a catch-up record has arrived, even if it is a duplicate. */
   void onHeard() {
     isHeard = true;
   }
 
   /**
-   * The first record that is to be asked for now, or {@link #NOTHING}; the given sequence is that
-   * of the last one that is here.
+   * Returns the first sequence to request now, or {@link #NOTHING}.
+   *
+   * @param sequence the last record that this node has received.
    */
   long due(long sequence, long nowNs) {
     if (isHeard) {
@@ -65,7 +69,7 @@ final class CatchUpRequests {
     return isHalfHere ? requestedTo + 1 : NOTHING;
   }
 
-  /** Records were asked for, as many as there was room for; the last is below the first if none. */
+  /** Notes the range that was requested. The range is empty if the ring had no room. */
   void onAsked(long firstSequence, long lastSequence) {
     requestedTo = lastSequence;
     requestedLength = lastSequence - firstSequence + 1;

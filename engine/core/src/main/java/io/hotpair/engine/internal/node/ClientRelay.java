@@ -20,7 +20,7 @@ import org.agrona.collections.Long2LongHashMap;
  * it receives them directly again ({@link RelayInbox}).
  *
  * <p>The relay is only another network path. It may lose or duplicate messages: the client
- * retransmits, and the primary sequences each operation once. Sequencing thread.
+ * retransmits, and the primary sequences each operation once. Used on the sequencing thread.
  */
 public final class ClientRelay {
   /** Far above the time that a record takes to arrive, and far below a client's timeout. */
@@ -106,7 +106,7 @@ public final class ClientRelay {
     }
   }
 
-  /** What is known about one primary's clients says nothing about the next one's. */
+  /** Resets the relay, because a different primary may be able to reach different clients. */
   private void restart(long standbyEpoch) {
     epoch = standbyEpoch;
     if (!forwardedUpTo.isEmpty()) {
@@ -132,7 +132,10 @@ public final class ClientRelay {
     }
   }
 
-  /** A primary that is stalled or dead explains the wait, and the relay could not help. */
+  /**
+   * Returns whether the primary has sent anything since the given time. Relaying cannot help if the
+   * primary is stalled or dead.
+   */
   private boolean isPrimaryAliveAfter(long timeNs) {
     return protocol.peers().silentNs(protocol.view().primaryId(), nowNs) <= nowNs - timeNs;
   }
@@ -163,7 +166,7 @@ public final class ClientRelay {
     };
   }
 
-  /** An operation that is not sequenced yet has arrived, for the first time or again. */
+  /** Handles an operation that is not sequenced yet. The operation may be a retransmission. */
   void onOperation(
       long sessionId,
       long clientSequence,
@@ -174,7 +177,7 @@ public final class ClientRelay {
     if (isRepeat && clientSequence == sequences.last(sessionId) + 1) {
       start(sessionId);
     }
-    // A later one has to follow the backlog, which the cursor forwards in order.
+    // A later operation must not overtake the backlog, which the cursor forwards in order.
     if (isRelayed(sessionId) && clientSequence <= nextToForward(sessionId)) {
       forward(sessionId, clientSequence, buffer, offset, length);
     }
@@ -193,7 +196,7 @@ public final class ClientRelay {
     return true;
   }
 
-  /** A linearizable query has arrived. */
+  /** Handles a linearizable query. */
   void onQuery(
       long sessionId, long number, boolean isRepeat, DirectBuffer buffer, int offset, int length) {
     if (isRepeat) {
@@ -206,7 +209,7 @@ public final class ClientRelay {
     }
   }
 
-  /** A client asks for a session that does not exist. It repeats the request until it has one. */
+  /** Handles a request to open a new session. The client repeats the request until it succeeds. */
   void onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     if (!isStandby()) {
       return;
@@ -222,7 +225,9 @@ public final class ClientRelay {
     }
   }
 
-  /** The client repeats a request about its name until it has a reply. */
+  /**
+   * Handles a request about a session name. The client repeats the request until it has a reply.
+   */
   void onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     if (isRelayed(sessionId)) {
       note(output.relaySessionName(sessionId, buffer, offset, length));
@@ -235,14 +240,14 @@ public final class ClientRelay {
     }
   }
 
-  /** The close is queued, so that it cannot overtake the session's last operations. */
+  /** Queues a session close, so that it cannot overtake the session's last operations. */
   void onSessionClose(long sessionId) {
     if (isStandby()) {
       pending.addClose(sessionId);
     }
   }
 
-  /** A node reports that it needs, or no longer needs, a session's messages. */
+  /** Handles the primary's request to start or stop relaying a session. */
   public void onRequest(int fromId, long sessionId, boolean isWanted) {
     if (fromId != protocol.view().primaryId()) {
       return;
@@ -273,12 +278,15 @@ public final class ClientRelay {
     return !forwardedUpTo.isEmpty() && isStandby() && forwardedUpTo.containsKey(sessionId);
   }
 
-  /** Whether a message was forwarded recently, so that the next one should wake this node. */
+  /**
+   * Returns whether a message was forwarded recently. If so, the next client message should wake
+   * this node.
+   */
   public boolean isActive() {
     return hasForwarded;
   }
 
-  /** The number of entries in the relay's tables. */
+  /** Returns the number of entries in the relay's tables. */
   public int size() {
     return forwardedUpTo.size() + openingSinceNs.size();
   }

@@ -6,12 +6,13 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * For each session the last client sequence that is in the journal, or about to be: what the
- * primary compares ingress with, so that every operation is sequenced once and in the client's
- * order. Follows drops and cuts. Sequencing thread.
+ * Tracks the last client sequence of each session that is in the journal or about to be appended.
+ * The primary checks incoming operations against it, so that each operation is sequenced once and
+ * in the client's order. Dropped and truncated records are rolled back. Used on the sequencing
+ * thread.
  */
 public final class ClientSequences {
-  /** In place of a client sequence, for a session that does not exist. */
+  /** The client sequence that is returned for a session that does not exist. */
   public static final long UNKNOWN = -1;
 
   private final Long2LongHashMap lastOf = new Long2LongHashMap(UNKNOWN);
@@ -20,27 +21,32 @@ public final class ClientSequences {
   private final ClosedSessions closed = new ClosedSessions();
 
   /**
-   * The last client sequence of a session; {@link #UNKNOWN} if there is no such session; 0 if it
-   * has not offered anything.
+   * Returns the last client sequence of a session. The result is 0 if the session has no operations
+   * yet, and {@link #UNKNOWN} if it does not exist.
    */
   public long last(long sessionId) {
     return lastOf.get(sessionId);
   }
 
-  /** The highest number of a session's queries that this node has seen in a record, if any. */
+  /**
+   * Returns the highest query number that this node has seen in a session's records, or {@link
+   * #UNKNOWN}.
+   */
   long lastQuery(long sessionId) {
     return lastQueryOf.get(sessionId);
   }
 
   /**
-   * Whether a session is remembered to be over, so that what its client sent then must not open it
-   * again.
+   * Returns whether a session is known to be closed. A delayed message must not reopen such a
+   * session.
    */
   public boolean isClosed(long sessionId) {
     return closed.contains(sessionId);
   }
 
-  /** How many sessions of remote clients there are. Looks at each: not for the hot path. */
+  /**
+   * Counts the sessions of remote clients. This scans all sessions, so keep it off the hot path.
+   */
   public int remoteSessions() {
     int count = 0;
     Long2LongHashMap.KeyIterator ids = lastOf.keySet().iterator();
@@ -66,19 +72,19 @@ public final class ClientSequences {
     closed.clear();
   }
 
-  /** A session out of a snapshot. */
+  /** Restores an open session from a snapshot. */
   void restore(long sessionId, long lastClientSequence) {
     lastOf.put(sessionId, lastClientSequence);
   }
 
-  /** A session that is over, out of a snapshot. */
+  /** Restores a closed session from a snapshot. */
   void restoreClosed(long sessionId) {
     closed.add(sessionId);
   }
 
   /**
-   * An operation arrived from its client. Returns true if this node saw it arrive before, so that
-   * its client is repeating it.
+   * Notes that an operation has arrived from its client. Returns true if it is a retransmission of
+   * an operation that this node has already received.
    */
   boolean onSeen(long sessionId, long clientSequence) {
     if (clientSequence <= seenOf.get(sessionId)) {
@@ -112,9 +118,9 @@ public final class ClientSequences {
   }
 
   /**
-   * A named session continues after the operations of its predecessors. They are committed, so this
-   * stays true even if the record that says it is truncated. An offer of one of them is a request
-   * for its cached answer.
+   * Advances a named session past the operations of its predecessors. Those operations are
+   * committed, so this needs no rollback if the SESSION_NAME record is truncated. If the client
+   * offers one of them again, it gets the cached answer.
    */
   private void skipTo(long sessionId, long lastApplied) {
     long last = lastOf.get(sessionId);
@@ -125,8 +131,8 @@ public final class ClientSequences {
   }
 
   /**
-   * What was taken is dropped or cut; in any order among drops, from the last to the first in a
-   * cut.
+   * Rolls back a slot that was dropped or truncated. Dropped slots may be passed in any order.
+   * Truncated slots must be passed from last to first.
    */
   void onUndone(RingSlot slot) {
     RecordKind kind = slot.kind();

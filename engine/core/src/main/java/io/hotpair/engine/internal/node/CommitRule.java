@@ -5,9 +5,10 @@ import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
- * P5: n is committed when every member of the view holds n, and, while an Admit record binds (P8
- * b), the newcomer too from that record on. The primary holds whatever anybody else holds, because
- * it journals before it sends (P4).
+ * Computes the commit position. A record is committed when every member of the view has appended it
+ * (P5). From an Admit record on, the joining replica must have appended it, too (P8 b). The
+ * primary's position need not be checked, because the primary appends each record before sending it
+ * (P4).
  */
 final class CommitRule {
   private final int nodeId;
@@ -21,8 +22,10 @@ final class CommitRule {
   }
 
   /**
-   * The highest sequence that this node, a member of the view, knows to be held by all. {@code
-   * held} is what it holds itself, aligned with the epoch of the view.
+   * Returns the highest sequence that all members are known to have appended. This node must be a
+   * member of the view.
+   *
+   * @param held this node's append position, aligned with the view's epoch.
    */
   long committed(View view, long held) {
     long committed = held;

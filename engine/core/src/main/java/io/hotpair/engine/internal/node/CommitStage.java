@@ -4,8 +4,8 @@ import io.hotpair.journal.Journal;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * Lets the apply stage go on to what is committed (P5), and takes back what a cut removed.
- * Sequencing thread.
+ * Releases committed records to the apply stage (P5), and rolls back truncated records. Runs on the
+ * sequencing thread.
  */
 final class CommitStage {
   private final OperationRing ring;
@@ -33,7 +33,7 @@ final class CommitStage {
     position = ring.committed().get();
   }
 
-  /** Moves the commit position over everything that may be applied. */
+  /** Advances the ring's commit position past all slots that may be applied. */
   int poll() {
     long journaled = ring.journaled().get();
     long committed = protocol.committed();
@@ -54,14 +54,16 @@ final class CommitStage {
   }
 
   /**
-   * Cuts the journal and empties the ring of all that is not committed (P6): what was cut must not
-   * take the room of the records that come in its place, because these may be what the records
-   * before it need to commit. What was kept is to be replayed. Everything published by this thread
-   * must be journaled.
+   * Truncates the journal and discards all uncommitted records from the ring (P6). The ring must
+   * have room for the new primary's records, because earlier records may be unable to commit
+   * without them. The caller must replay the uncommitted records that remain in the journal.
    *
-   * @throws OtherHistoryException if a committed record would be cut on a node outside the view:
-   *     application state is never rolled back, so it must begin anew.
-   * @throws IllegalStateException if a committed record of a member would be cut.
+   * <p>Every slot that this thread has published must be journaled before the call.
+   *
+   * @return the first sequence to replay, or {@code lastSequence + 1} if there is none.
+   * @throws OtherHistoryException if a node outside the view would lose a committed record.
+   *     Application state is never rolled back, so the node must re-initialize.
+   * @throws IllegalStateException if a member would lose a committed record.
    */
   long cut(long lastSequence) {
     if (lastSequence < protocol.committed()) {
@@ -81,14 +83,17 @@ final class CommitStage {
   }
 
   /**
-   * Voids what is in the ring and not committed: a snapshot takes its place. The snapshot may
+   * Discards the uncommitted records in the ring before a snapshot replaces them. The snapshot may
    * contain these operations, so they must not be reported as dropped.
    */
   void drop() {
     voidBehind(protocol.committed(), journal.lastSequence());
   }
 
-  /** Voids what is behind one record; what is behind another one as well is gone for good. */
+  /**
+   * Marks the slots after {@code committed} as MOVED, or as DROPPED if they are also after {@code
+   * lastKept}. Returns the first sequence that was moved.
+   */
   private long voidBehind(long committed, long lastKept) {
     long firstMoved = lastKept + 1;
     for (long at = ring.journaled().get(); at > position; at--) {

@@ -3,12 +3,13 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.protocol.NodeRole;
 
 /**
- * Holds other nodes' digests against this node's own at the same sequence. Sequencing thread.
+ * Compares this node's digests with those of its peers at the same sequence. Used on the sequencing
+ * thread.
  *
- * <p>A heartbeat carries its node's last digest only. A node that applies behind its peer would
- * hear each before it has its own, and compare none; so the first that is ahead is kept until this
- * node has applied that record as well. It is dropped with the view in which it was heard: another
- * may have another record there.
+ * <p>A heartbeat carries only the sender's latest digest. A node that lags behind its peer would
+ * receive every digest too early and never compare any. This class therefore saves the first early
+ * digest until this node has applied the same record. The saved digest is discarded if the view
+ * changes, because the record at that sequence may then be different.
  */
 final class DigestComparison {
   private final DigestLog digests;
@@ -28,8 +29,9 @@ final class DigestComparison {
   }
 
   /**
-   * A node's digest, as its heartbeat says it. Returns the sequence at which this node's state
-   * differs from the primary's, so that it must leave the view; 0 if there is none.
+   * Handles the digest in a peer's heartbeat. Returns the sequence at which this node's state
+   * differs from the primary's, or 0 if there is no known difference. A node that differs must
+   * leave the view.
    */
   long onDigest(int fromId, long sequence, long digest) {
     long differsAt = compareAhead();

@@ -3,11 +3,11 @@ package io.hotpair.engine.internal.node;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The last digests of this node's state, one every so many records, to be compared with another
- * node's. The apply thread writes, any thread reads.
+ * Stores the most recent digests of this node's state for comparison with other nodes. Only the
+ * apply thread writes. Any thread may read.
  */
 public final class DigestLog {
-  /** In place of a digest, where there is none for a sequence. */
+  /** Returned if there is no digest for a sequence. */
   public static final long NONE = 0;
 
   private static final int KEPT = 64;
@@ -17,7 +17,7 @@ public final class DigestLog {
   private final long interval;
   private volatile long lastSequence;
 
-  /** With so many records between two digests. */
+  /** Creates a log that has one digest for every {@code interval} records. */
   public DigestLog(long interval) {
     this.interval = interval;
   }
@@ -34,12 +34,12 @@ public final class DigestLog {
     lastSequence = sequence;
   }
 
-  /** Sequence of the last digest; 0 if there is none. */
+  /** Returns the sequence of the latest digest, or 0 if there is none. */
   public long lastSequence() {
     return lastSequence;
   }
 
-  /** The digest that was taken after a record. */
+  /** Returns the digest that was computed after the given record, or {@link #NONE}. */
   public long digest(long sequence) {
     int index = (int) ((sequence / interval) % KEPT);
     if (sequences.get(index) != sequence) {

@@ -2,19 +2,22 @@ package io.hotpair.engine.internal.node;
 
 import io.hotpair.engine.protocol.View;
 
-/** When the journal is forced to the disk before a record counts as held. */
+/** Determines whether the journal is fsynced before a record counts as appended. */
 public enum Durability {
   /**
-   * Never on the way: memory-mapped, it survives the process, and the host as long as the other
-   * stays up.
+   * Never wait for fsync. The memory-mapped journal survives a process crash. Records survive the
+   * loss of a host as long as the other host stays up.
    */
   MAPPED,
-  /** While this node is alone in its view; so a survivor that loses its power loses no answer. */
+  /**
+   * Wait for fsync while this node is the only member of its view. A survivor that loses power then
+   * loses no acknowledged operations.
+   */
   FORCED_WHEN_ALONE,
-  /** Always. */
+  /** Always wait for fsync. */
   FORCED;
 
-  /** Whether what was appended must be forced before it counts as held. */
+  /** Returns whether a record must be fsynced before it counts as appended. */
   public boolean isForceDue(View view, boolean isPrimary) {
     return switch (this) {
       case MAPPED -> false;

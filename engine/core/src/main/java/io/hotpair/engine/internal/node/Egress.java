@@ -15,8 +15,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Lets answers out: to remote clients over their channels, to in-process clients by their
- * callbacks. Apply thread.
+ * Sends answers to remote clients over their channels, and to in-process clients through their
+ * callbacks. Runs on the apply thread.
  */
 public final class Egress implements AnswerOutput, QueryDesk.Clients {
   private final AnswerChannel.Opener opener;
@@ -33,7 +33,9 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   private boolean hasBacklog;
   private Iterable<Session> sessions;
 
-  /** Clients are told what concerns them of the settings. */
+  /**
+   * Creates the egress. Each client receives the settings that affect it when its session opens.
+   */
   public Egress(
       AnswerChannel.Opener opener,
       SharedRole sharedRole,
@@ -57,19 +59,22 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   }
 
   /**
-   * Ties it to the live sessions of the replicated state, to which it opens ways when it becomes
-   * active.
+   * Sets the open sessions of the replicated state. The egress opens a channel for each of them
+   * when it becomes active.
    */
   public void sessions(Iterable<Session> liveSessions) {
     sessions = liveSessions;
   }
 
-  /** Where goes what the service says unasked; before anything is applied. */
+  /** Sets the sender for the service's outputs. Call this before any record is applied. */
   void outputs(OutputSender sender) {
     outputs = sender;
   }
 
-  /** Opens the ways to all clients once this node is connected, before it has to answer. */
+  /**
+   * Returns whether this node sends answers. Also opens the channels to all clients as soon as the
+   * node is connected, so that they are ready for the first answer.
+   */
   private boolean isAnswering() {
     boolean isConnected = sharedRole.isConnected();
     if (isConnected && !isActive) {
@@ -186,7 +191,10 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     }
   }
 
-  /** A client repeats an operation, or the opening of its session (0). */
+  /**
+   * Handles a retransmitted operation, or a retransmitted session open if {@code clientSequence} is
+   * 0.
+   */
   void onRepeatRequest(Session session, long clientSequence) {
     if (session == null) {
       return;
@@ -219,7 +227,10 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     }
   }
 
-  /** An observer opens the way to a client once that has asked it; the answer may find it shut. */
+  /**
+   * Returns the egress for a query's answer, or null. An observer opens a client's channel only on
+   * the first query, so the channel may not be connected in time for that answer.
+   */
   private SessionEgress asking(long sessionId) {
     if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
       return egresses.get(sessionId);
@@ -232,12 +243,15 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     return null;
   }
 
-  /** A client has answers. Sequencing thread. */
+  /** Handles a client's acknowledgement of its answers. Call this on the sequencing thread. */
   void onAnswered(long sessionId, long clientSequence, boolean isOwn) {
     secondAnswers.onAnswered(sessionId, clientSequence, isOwn);
   }
 
-  /** All sessions are others now: the ways to their clients are opened anew. */
+  /**
+   * Closes all client channels after a snapshot has replaced the sessions. The channels are
+   * reopened on the next poll.
+   */
   void onStateReplaced() {
     close();
     inProcess.onStateReplaced();
@@ -246,7 +260,10 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     hasBacklog = false;
   }
 
-  /** An operation was truncated from the journal, or, with epoch 0, has had no effect at all. */
+  /**
+   * Handles an operation that was truncated from the journal. An epoch of 0 means that the
+   * operation has had no effect at all.
+   */
   void onDropped(long sessionId, long clientSequence, long epoch) {
     InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
     if (client != null && epoch == 0) {
@@ -256,12 +273,15 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     }
   }
 
-  /** The first record of an epoch was applied. */
+  /** Handles the first applied record of an epoch. */
   void onEpochCommitted(long epoch) {
     inProcess.onEpochCommitted(epoch);
   }
 
-  /** A remote client repeats its request by itself; one in this process has to be told. */
+  /**
+   * Notifies an in-process client that its name request was dropped. A remote client retries
+   * without notification.
+   */
   void onNameRequestDropped(long sessionId) {
     InProcessClient client = sessionId < 0 ? inProcess.client(sessionId) : null;
     if (client != null) {
@@ -269,12 +289,12 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     }
   }
 
-  /** A client gets no session. */
+  /** Notifies a client that its request for a session is refused. */
   void onRefused(long sessionId, int responseStreamId, String responseChannel) {
     refused.refuse(sessionId, responseStreamId, responseChannel);
   }
 
-  /** Sends what found no room before. */
+  /** Sends pending messages, including answers that were back-pressured earlier. */
   public int poll() {
     boolean isHeard = isAnswering();
     if (outputs != null) {
@@ -297,7 +317,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     return count;
   }
 
-  /** Tells clients why nothing is taken from them. */
+  /** Returns the notifier that explains paused intake to clients. */
   Standstill standstill() {
     return standstill;
   }
@@ -309,14 +329,14 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     refused.close();
   }
 
-  /** The state begins with a snapshot, or another one takes its place. */
+  /** Notifies the output sender that the state was restored from a snapshot. */
   void onStateRestored() {
     if (outputs != null) {
       outputs.onStateReplaced();
     }
   }
 
-  /** Closes everything, at the end. */
+  /** Closes all channels and the output sender at shutdown. */
   void closeAll() {
     close();
     if (outputs != null) {

@@ -3,22 +3,27 @@ package io.hotpair.engine.internal.node;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Which register a node takes views from (I8): only from the one that it follows. It goes over to
- * one with a greater id, which an operator has put in that one's place, once it has stored that.
- * The sequencing thread listens, another one may store.
+ * Tracks the one register from which a node accepts views (I8). The node switches to a register
+ * with a higher id only after it has stored that id on disk. The sequencing thread receives the
+ * ids, and another thread may store them.
  */
 public final class FollowedRegister {
   // Both ids only rise: going back would break a promise to a newer watchdog (W2).
   private final AtomicLong followed;
   private final AtomicLong wanted;
 
-  /** With the id of the register that the node follows, 0 for none. */
+  /**
+   * Creates an instance from the stored register id, which is 0 if the node follows no register
+   * yet.
+   */
   public FollowedRegister(long stored) {
     followed = new AtomicLong(stored);
     wanted = new AtomicLong(stored);
   }
 
-  /** A register speaks; returns whether the node listens to it. */
+  /**
+   * Notes the register id in a received message. Returns whether the node follows that register.
+   */
   public boolean hears(long registerId) {
     if (registerId > wanted.get()) {
       wanted.accumulateAndGet(registerId, Math::max);
@@ -26,7 +31,10 @@ public final class FollowedRegister {
     return registerId == followed.get();
   }
 
-  /** The register to be stored as the followed one; the same as {@link #id} if nothing changed. */
+  /**
+   * Returns the register id that should be stored next. It equals {@link #id} if nothing has
+   * changed.
+   */
   public long wanted() {
     return wanted.get();
   }
@@ -37,7 +45,7 @@ public final class FollowedRegister {
     followed.accumulateAndGet(registerId, Math::max);
   }
 
-  /** The register that the node follows. */
+  /** Returns the id of the register that the node follows. */
   public long id() {
     return followed.get();
   }

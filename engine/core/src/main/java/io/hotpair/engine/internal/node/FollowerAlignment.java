@@ -4,23 +4,29 @@ import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.journal.EpochTable;
 
 /**
- * P6: finds the prefix that a follower's journal shares with its primary's, cuts the rest, and has
- * the missing records sent. The prefix is found by epochs, never by length, as in KIP-101 of Apache
- * Kafka.
+ * Decides how a standby aligns its journal with the primary's (P6). It finds the common prefix,
+ * which is where the journal is truncated, and determines which records to request. The prefix is
+ * found by comparing epochs and never by length, as in Apache Kafka's KIP-101.
  */
 final class FollowerAlignment {
-  /** So many times the lag at which it may be admitted behind, a newcomer gets ready for it. */
+  /**
+   * A joining replica prepares for membership when its lag is within this multiple of the admission
+   * lag.
+   */
   private static final int NEAR = 4;
 
-  /** And so many times behind it gives that up again: all its time is needed to catch up. */
+  /**
+   * A joining replica stops preparing when its lag exceeds this multiple, because it needs all its
+   * time to catch up.
+   */
   private static final int FAR = 64;
 
-  /** What a follower asks its primary for. */
+  /** The next request that a standby sends to the primary. */
   enum Wanted {
     NOTHING,
-    /** Where its journal ends in the primary's. */
+    /** The end of the common prefix of the two journals. */
     PREFIX,
-    /** The primary's journal begins too late for it. */
+    /** A snapshot, because the primary's journal no longer has the next record. */
     SNAPSHOT,
     RECORDS
   }
@@ -47,7 +53,7 @@ final class FollowerAlignment {
     catchUp = new CatchUpRequests(settings.requestIntervalNs());
   }
 
-  /** Starts anew with a primary: nothing is known of how its journal relates to this one. */
+  /** Restarts alignment for a new primary. */
   void reset() {
     isPrefix = false;
     heldByPrimary = 0;
@@ -56,12 +62,15 @@ final class FollowerAlignment {
     startCatchUp();
   }
 
-  /** Whether this journal is known to be a prefix of the primary's. */
+  /** Returns whether this journal is known to be a prefix of the primary's. */
   boolean isPrefix() {
     return isPrefix;
   }
 
-  /** Whether a record of the live stream follows the tail, and so is to be taken in. */
+  /**
+   * Checks a record from the live stream. Returns true if it is the next record and should be
+   * accepted.
+   */
   boolean onLive(long epoch, long sequence, long previousEpoch) {
     LogTail.Verdict verdict = judge(epoch, sequence, previousEpoch);
     if (verdict == LogTail.Verdict.NEXT) {
@@ -74,13 +83,13 @@ final class FollowerAlignment {
     return verdict == LogTail.Verdict.NEXT;
   }
 
-  /** The same of a record out of the primary's journal. */
+  /** Checks a catch-up record. Returns true if it is the next record and should be accepted. */
   boolean onCatchUp(long epoch, long sequence, long previousEpoch) {
     catchUp.onHeard();
     return isPrefix && judge(epoch, sequence, previousEpoch) == LogTail.Verdict.NEXT;
   }
 
-  /** A record that continues another history than this journal's has it aligned again. */
+  /** Classifies a record, and restarts alignment if the record belongs to a different history. */
   private LogTail.Verdict judge(long epoch, long sequence, long previousEpoch) {
     LogTail.Verdict verdict = tail.judge(epoch, sequence, previousEpoch);
     if (verdict == LogTail.Verdict.UNALIGNED && isPrefix) {
@@ -90,9 +99,7 @@ final class FollowerAlignment {
     return verdict;
   }
 
-  /**
-   * The primary says how far its journal reaches: shows what is missing when no live record does.
-   */
+  /** Handles the primary's append position. This reveals a gap even if no live records arrive. */
   void onPrimaryHeld(long held, long nowNs) {
     heldByPrimary = held;
     long lag = held - tail.sequence();
@@ -108,25 +115,25 @@ final class FollowerAlignment {
     }
   }
 
-  /** The last record that the primary was heard to have; 0 if it has not been heard yet. */
+  /** Returns the primary's last reported append position, or 0 if there was no report yet. */
   long heldByPrimary() {
     return heldByPrimary;
   }
 
-  /** Whether little is missing, as of the primary's last heartbeat. */
+  /** Returns whether this node was nearly caught up at the primary's last heartbeat. */
   boolean isNear() {
     return isNear;
   }
 
-  /** Records are missing, and what was asked for does not count any more. */
+  /** Notes that records are missing, and discards the outstanding requests. */
   void startCatchUp() {
     isBehind = true;
     catchUp.startAnew();
   }
 
   /**
-   * The primary of the present epoch says how its journal relates to this one. Returns the last
-   * record that both share, as far as is known: this journal is to be cut behind it.
+   * Handles the current primary's reply to an alignment request. Returns the last record that both
+   * journals may share. The caller must truncate the journal after that record.
    */
   long onReply(PeerMessage.AlignReply reply) {
     primaryFirst = reply.firstSequence();
@@ -145,7 +152,7 @@ final class FollowerAlignment {
     return end;
   }
 
-  /** What the primary is to be asked for now. */
+  /** Returns the request to send to the primary now. */
   Wanted wanted(long nowNs) {
     if (!isPrefix) {
       return isAlignDue(nowNs) ? Wanted.PREFIX : Wanted.NOTHING;
@@ -157,12 +164,15 @@ final class FollowerAlignment {
     return firstWanted == CatchUpRequests.NOTHING ? Wanted.NOTHING : Wanted.RECORDS;
   }
 
-  /** The first of the {@link Wanted#RECORDS}. */
+  /**
+   * Returns the first sequence to request after {@link #wanted} has returned {@link
+   * Wanted#RECORDS}.
+   */
   long firstWanted() {
     return firstWanted;
   }
 
-  /** They were asked for, up to one. */
+  /** Notes that the records up to {@code lastSequence} were requested. */
   void onAsked(long lastSequence) {
     catchUp.onAsked(firstWanted, lastSequence);
   }

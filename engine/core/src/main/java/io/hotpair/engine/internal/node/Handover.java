@@ -5,24 +5,33 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * The moment in which the primary's role goes from one living member to another (P11). The new
- * primary says that it has the view. The old one goes on for a moment more, takes the view up,
- * stops, and says its last sequence; the new one takes it up as soon as it holds that. So clients
- * wait for two messages and for nobody's attention, nothing is cut, and both journals go on as they
- * are. A view may always be taken up late, so without a word both go on after a moment, and nothing
- * rests on this.
+ * Coordinates a switchover between two running members (P11).
+ *
+ * <ol>
+ *   <li>The new primary receives the view and sends a Ready message.
+ *   <li>The old primary continues briefly. It then installs the view and sends its last sequence in
+ *       a Stopped message.
+ *   <li>The new primary installs the view as soon as it has appended that sequence.
+ * </ol>
+ *
+ * <p>Clients wait only for two messages, and neither journal is truncated. If a message is lost,
+ * each node installs the view after a timeout. Safety does not depend on this class, because
+ * installing a view late is always allowed.
  */
 public final class Handover {
-  /** For how long the old primary goes on without a word. */
+  /** How long the old primary waits for the Ready message. */
   private static final long READY_PATIENCE_NS = 5_000_000;
 
   /**
-   * And for how long after the new one's word. To hear of the view has held both up, and clients
-   * are to have their answers before they wait again.
+   * How long the old primary continues after the Ready message. Receiving the view has delayed both
+   * nodes, and clients should get their pending answers before the next pause.
    */
   private static final long SETTLE_NS = 1_000_000;
 
-  /** The new one begins after the old one, or there is something to cut. */
+  /**
+   * How long the new primary waits for the Stopped message. It must start after the old primary
+   * stops, or records would have to be truncated.
+   */
   private static final long STOP_PATIENCE_NS = 2 * READY_PATIENCE_NS;
 
   private View next;
@@ -34,8 +43,8 @@ public final class Handover {
   private long last;
 
   /**
-   * Whether a view that is news is to wait, because it gives the primary's role to another member
-   * while both live, and this node is one of the two. Then {@link #due} gives it back.
+   * Returns true if a new view is a switchover from or to this node, and must therefore be delayed.
+   * {@link #due} returns the view later.
    */
   public boolean isToWait(View view, View present, Member self, long nowNs) {
     int from = present.primaryId();
@@ -59,23 +68,27 @@ public final class Handover {
     return true;
   }
 
-  /** The new primary has the view. */
+  /** Handles the new primary's message that it has received the view. */
   public void onReady(PeerMessage.Ready message) {
     readyEpoch = message.epoch();
   }
 
-  /** The old primary has stopped. */
+  /** Handles the old primary's message that it has stopped sequencing. */
   public void onStopped(PeerMessage.Stopped message) {
     epoch = message.epoch();
     last = message.lastSequence();
   }
 
-  /** Whether a view waits for the other one's word; {@link #due} gives it back. */
+  /** Returns whether a delayed view is waiting to be returned by {@link #due}. */
   public boolean isWaiting() {
     return next != null;
   }
 
-  /** The view that has waited for long enough, given the journal's last sequence; null for none. */
+  /**
+   * Returns the delayed view if it should be installed now, or null.
+   *
+   * @param held the last sequence in this node's journal.
+   */
   public View due(long held, long nowNs) {
     if (next == null) {
       return null;

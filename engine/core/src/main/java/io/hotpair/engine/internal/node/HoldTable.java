@@ -3,8 +3,8 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.protocol.NodeIds;
 
 /**
- * What every node has said that it holds (P5). A hold counts only for the incarnation and the epoch
- * in which it was said: a newer incarnation, or a newer epoch, starts from nothing.
+ * Stores the append position that each node has acked (P5). A position is valid only for the
+ * incarnation and epoch in which it was acked. A newer incarnation or epoch starts from 0.
  */
 final class HoldTable {
   private final long[] incarnations = new long[NodeIds.MAX];

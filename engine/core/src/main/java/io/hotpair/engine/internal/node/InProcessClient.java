@@ -43,7 +43,10 @@ final class InProcessClient {
     name = value;
   }
 
-  /** The name was opened; nothing has been accepted yet. */
+  /**
+   * Continues numbering after the name's last applied operation. Call this before any operation is
+   * accepted.
+   */
   void continueAfter(long lastApplied) {
     highestSettled = lastApplied;
     settledCount.set(lastApplied);
@@ -55,17 +58,20 @@ final class InProcessClient {
     return accepted.compareAndSet(clientSequence - 1, clientSequence);
   }
 
-  /** Reports an operation that {@link #accept} refused. Producer thread. */
+  /** Reports an operation that {@link #accept} refused. Call this on the producer thread. */
   void onRefused(long clientSequence) {
     answers.onDropped(clientSequence);
   }
 
-  /** Whether an accepted operation still waits for its callback. Any thread. */
+  /** Returns whether an accepted operation is still waiting for its callback. Thread-safe. */
   boolean hasPending() {
     return pending() > 0;
   }
 
-  /** How many accepted operations wait for their callback; 0 or less if none does. Any thread. */
+  /**
+   * Returns how many accepted operations are waiting for their callback, or 0 or less if there are
+   * none. Thread-safe.
+   */
   long pending() {
     return accepted.get() - settledCount.get();
   }

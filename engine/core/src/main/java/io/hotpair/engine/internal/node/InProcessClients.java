@@ -13,17 +13,21 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
 /**
- * The clients in this process, and where their answers go. Any thread, but for what says otherwise.
+ * The registry of in-process clients and their callbacks. Methods are thread-safe unless they state
+ * otherwise.
  */
 final class InProcessClients {
   private final Map<Long, WeakReference<InProcessIngress>> ingresses = new ConcurrentHashMap<>();
   private final Map<Long, InProcessClient> registered = new ConcurrentHashMap<>();
   private final AtomicBoolean isEnded = new AtomicBoolean();
 
-  /** Apply thread only: a look at the others would allocate. */
+  /** A cache for the apply thread, because a lookup in the concurrent maps allocates. */
   private final Long2ObjectHashMap<InProcessClient> cached = new Long2ObjectHashMap<>();
 
-  /** Apply thread only. At most as many as the ring has slots, for each epoch without a commit. */
+  /**
+   * Used only by the apply thread. Each epoch without a commit adds at most one entry per ring
+   * slot.
+   */
   private final Queue<Truncated> truncated = new ArrayDeque<>();
 
   private volatile boolean areNamesSupported;
@@ -37,15 +41,17 @@ final class InProcessClients {
     return client;
   }
 
-  /** A client offers nothing any more; what it has offered is still answered. */
+  /**
+   * Notes that a client has closed its ingress. Its pending operations still get their callbacks.
+   */
   void onDone(long sessionId) {
     ingresses.remove(sessionId);
     forgetIfSettled(sessionId);
   }
 
   /**
-   * Whether a session is that of a client of this process that may still offer something: one that
-   * was forgotten without being closed may not.
+   * Returns whether a session belongs to a client in this process that can still offer operations.
+   * A client that was garbage-collected without being closed is not live.
    */
   boolean isLive(long sessionId) {
     WeakReference<InProcessIngress> ingress = ingresses.get(sessionId);
@@ -56,12 +62,15 @@ final class InProcessClients {
     return !ingresses.isEmpty();
   }
 
-  /** Whether any accepted operation still waits for its callback. */
+  /** Returns whether any accepted operation is still waiting for its callback. */
   boolean hasPending() {
     return registered.values().stream().anyMatch(InProcessClient::hasPending);
   }
 
-  /** The client of a session, or null if it is not in this process. Apply thread. */
+  /**
+   * Returns the client of a session, or null if it is not in this process. Call this on the apply
+   * thread.
+   */
   InProcessClient client(long sessionId) {
     InProcessClient client = cached.get(sessionId);
     if (client == null && !registered.isEmpty()) {
@@ -73,7 +82,7 @@ final class InProcessClients {
     return client;
   }
 
-  /** Whether the rules in force allow named sessions. */
+  /** Returns whether the current rules version allows named sessions. */
   boolean areNamesSupported() {
     return areNamesSupported;
   }
@@ -83,14 +92,18 @@ final class InProcessClients {
   }
 
   /**
-   * An operation was truncated from this node's journal. That does not yet make it "not applied"
-   * (C1): a third node may still have it, and become the primary. Apply thread.
+   * Notes that an operation was truncated from this node's journal. It cannot be reported as not
+   * applied yet, because a third node may still have it and become primary (C1). Call this on the
+   * apply thread.
    */
   void onTruncated(InProcessClient client, long clientSequence, long epoch) {
     truncated.add(new Truncated(client, clientSequence, epoch));
   }
 
-  /** No operation of an earlier epoch can be applied after this point. Apply thread. */
+  /**
+   * Reports the truncated operations of earlier epochs as dropped, because they can no longer be
+   * applied. Call this on the apply thread.
+   */
   void onEpochCommitted(long epoch) {
     for (int left = truncated.size(); left > 0; left--) {
       Truncated next = truncated.remove();
@@ -102,7 +115,10 @@ final class InProcessClients {
     }
   }
 
-  /** A session ended; a live anonymous one begins again with its next operation. Apply thread. */
+  /**
+   * Handles the end of a session. A live anonymous client reopens its session with its next
+   * operation. Call this on the apply thread.
+   */
   void onClosed(long sessionId) {
     InProcessClient client = client(sessionId);
     if (client != null) {
@@ -119,7 +135,10 @@ final class InProcessClients {
     registered.computeIfPresent(sessionId, (id, client) -> client.hasPending() ? client : null);
   }
 
-  /** A snapshot replaced the records of all pending operations, and may contain them. */
+  /**
+   * Abandons all pending operations after a snapshot has replaced their records. The snapshot may
+   * contain them.
+   */
   void onStateReplaced() {
     truncated.clear();
     registered.values().forEach(InProcessClient::abandonPending);
@@ -140,7 +159,10 @@ final class InProcessClients {
     }
   }
 
-  /** The operations in the ring that no journal has, here or on another node. */
+  /**
+   * Returns the session's operations in the ring that were never sequenced, and so are in no node's
+   * journal.
+   */
   private static LongHashSet withoutEffect(OperationRing ring, long sessionId) {
     LongHashSet found = new LongHashSet();
     long last = ring.lastClaimed();

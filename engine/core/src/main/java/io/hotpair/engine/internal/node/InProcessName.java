@@ -24,7 +24,7 @@ final class InProcessName {
   private boolean isRequestUnderWay;
   private boolean hasSentRequest;
 
-  /** The call to the application that the claim's last transition has made due. */
+  /** The application callback to run after the claim's latest transition, or null. */
   private Runnable dueCall;
 
   private ReplyCache replies;
@@ -47,7 +47,7 @@ final class InProcessName {
     claim = new NameClaim(name, sessionId, window, new Transitions());
   }
 
-  /** The request to publish now, or null if none is due. */
+  /** Returns the request to publish now, or null if none is due. */
   synchronized NameRequest takeRequest() {
     if (isRequestUnderWay || !areNamesSupported.getAsBoolean()) {
       return null;
@@ -58,7 +58,7 @@ final class InProcessName {
     return request;
   }
 
-  /** The request will get no reply, and has to be published again. */
+  /** Notes that the request will get no reply and has to be published again. */
   synchronized void onRequestDropped() {
     isRequestUnderWay = false;
   }
@@ -69,7 +69,7 @@ final class InProcessName {
     return isReleasing;
   }
 
-  /** The cache is that of the session. Apply thread. */
+  /** Handles a reply, given the session's reply cache. Call this on the apply thread. */
   void onReply(NameReply reply, ReplyCache cache) {
     replies = cache;
     transition(
@@ -79,7 +79,7 @@ final class InProcessName {
         });
   }
 
-  /** Ends the session. Before its first request there is nothing to lose. */
+  /** Ends the session. Has no effect before the first request is sent. */
   void lose(String reason) {
     transition(
         () -> {
@@ -114,17 +114,20 @@ final class InProcessName {
     }
   }
 
-  /** The window guarantees that the cache has the answer to every operation in flight. */
+  /**
+   * Returns whether another operation may be offered. The window guarantees that the cache can hold
+   * the answer to every operation in flight.
+   */
   boolean acceptsOperation() {
     return !isReleasing && client.pending() < window;
   }
 
-  /** The application has ended the session itself, and needs no notice of that. */
+  /** Suppresses further callbacks, because the application has closed the session itself. */
   void onIngressClosed() {
     isIngressClosed = true;
   }
 
-  /** Null until the name is open and the cached answers are delivered. */
+  /** Returns the session, or null until the name is open and the cached answers are delivered. */
   NamedSession session() {
     return session;
   }

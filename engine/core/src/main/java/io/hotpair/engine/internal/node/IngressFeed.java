@@ -12,22 +12,23 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * What clients send, on every node. The primary has it sequenced, each session's operations once
- * and in order; the others remember it until a record carries it. Methods that return false have
- * done nothing: the caller is to come again with the same, as there is no room now. Buffers are
- * valid only during a call. Sequencing thread.
+ * Handles client messages on every node. The primary sequences each session's operations once and
+ * in order. A standby keeps each operation until the corresponding record arrives.
+ *
+ * <p>A handler that returns false has done nothing because of back pressure. The caller must retry
+ * with the same message. Buffers are valid only during a call. Used on the sequencing thread.
  */
 public final class IngressFeed implements LinkIngress {
   private static final long NEVER = Long.MIN_VALUE;
 
   /**
-   * Operations in one go that were remembered. Their answers go out before the next are sequenced:
-   * all at once would be the first time that this node runs the code of a primary, slowly, while
-   * hundreds of clients wait for the first.
+   * The most pending operations that a new primary sequences in one batch. Their answers are sent
+   * before the next batch. The primary's code path is still cold at this point, so one large batch
+   * would make hundreds of clients wait for the first answer.
    */
   private static final int DRAIN_LIMIT = 32;
 
-  /** More than arrive in a turn. */
+  /** Larger than the number of messages that arrive in one duty cycle. */
   private static final int TRIM_LIMIT = 4096;
 
   private final ReplicaProtocol protocol;
@@ -48,10 +49,15 @@ public final class IngressFeed implements LinkIngress {
   private long nowNs;
   private Standstill standstill;
 
-  /** True while the message in hand comes from a standby instead of its client. */
+  /** True while the current message comes from a standby instead of directly from its client. */
   private boolean isRelayed;
 
-  /** The predicate says whether a session's client is in this process, and may still offer. */
+  /**
+   * Creates the feed.
+   *
+   * @param isLive tests whether a session's client is in this process and can still offer
+   *     operations.
+   */
   public IngressFeed(
       OperationRing ring,
       ReplicaProtocol protocol,
@@ -74,11 +80,12 @@ public final class IngressFeed implements LinkIngress {
     maxOperationLength = ring.maxPayloadLength();
     hear = sessionId -> heardAtNs.put(sessionId, nowNs);
     hearInProcess = this::hearInProcess;
-    // There is no session yet. What a promotion uses is loaded here, and not while clients wait.
+    // There are no sessions yet. This call loads the promotion code now, instead of during a
+    // failover.
     onPromoted();
   }
 
-  /** A client offers an operation. */
+  /** Handles an operation from a client. */
   public boolean onOffer(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     long last = clientSequences.last(sessionId);
@@ -134,7 +141,8 @@ public final class IngressFeed implements LinkIngress {
       pending.add(sessionId, number, buffer, 0, length);
       return true;
     }
-    // If it is not the next one, what is missing between them was forgotten: it is followed again.
+    // If there is a gap before this operation, the missing ones were discarded. The link will
+    // subscribe to them again.
     return before != last || publish(sessionId, number, buffer, 0, length);
   }
 
@@ -146,8 +154,8 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Sequences an operation if it is the next of its session; one out of turn its client will
-   * repeat.
+   * Sequences an operation if it is the next in its session. An out-of-order operation is ignored,
+   * and its client retransmits it.
    */
   private boolean sequence(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
@@ -164,7 +172,10 @@ public final class IngressFeed implements LinkIngress {
     return true;
   }
 
-  /** A client opens a session, whose id it has chosen above 0, or repeats that. */
+  /**
+   * Handles a request to open a session, which may be a retransmission. The client chooses the
+   * session id, which must be positive.
+   */
   public boolean onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     if (noteAlive(sessionId)) {
       publisher.repeatRequest(sessionId, 0);
@@ -196,9 +207,11 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * A client asks something that changes nothing. If there is no room the question is forgotten,
-   * and comes again. The state must have reached {@code atLeast}; it is asked again if nobody has
-   * answered in time.
+   * Handles a query that this node answers from its own state. If the ring is full, the query is
+   * dropped and the client retransmits it.
+   *
+   * @param atLeast the sequence that the state must have reached.
+   * @param isAgain whether the client repeats the query because no node answered in time.
    */
   public void onQuery(
       long sessionId,
@@ -215,7 +228,7 @@ public final class IngressFeed implements LinkIngress {
     }
   }
 
-  /** A client sends a linearizable query, which the primary sequences like an operation. */
+  /** Handles a linearizable query, which the primary sequences like an operation. */
   public boolean onSequencedQuery(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
     if (!hearQuery(sessionId, length)) {
@@ -230,14 +243,14 @@ public final class IngressFeed implements LinkIngress {
             SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length);
   }
 
-  /** Whether there is a session for it, and room in a record. */
+  /** Returns whether the query's session exists and the query fits in a record. */
   private boolean hearQuery(long sessionId, int queryLength) {
     return noteAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
   }
 
   /**
-   * A client opens, resumes or releases the name of its session. Only the primary acts on that, and
-   * the client repeats the request until it gets a reply.
+   * Handles a request to open, resume or release a session name. Only the primary acts on it. The
+   * client repeats the request until it gets a reply.
    */
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
     if (!noteAlive(sessionId) || standstill != null) {
@@ -251,13 +264,13 @@ public final class IngressFeed implements LinkIngress {
     return request == null || publisher.sessionName(sessionId, request);
   }
 
-  /** A client sends a keep-alive message; returns whether it has a session. */
+  /** Handles a keep-alive message. Returns whether the session exists. */
   public boolean onKeepAlive(long sessionId) {
     relay.onKeepAlive(sessionId);
     return noteAlive(sessionId);
   }
 
-  /** Any message of a client has arrived; returns whether it has a session. */
+  /** Notes that a message has arrived from a client. Returns whether the session exists. */
   boolean noteAlive(long sessionId) {
     boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
     if (isKnown) {
@@ -266,7 +279,7 @@ public final class IngressFeed implements LinkIngress {
     return isKnown;
   }
 
-  /** A client closes its session. */
+  /** Handles a request to close a session. */
   public boolean onSessionClose(long sessionId) {
     long last = clientSequences.last(sessionId);
     if (last == ClientSequences.UNKNOWN) {
@@ -288,7 +301,10 @@ public final class IngressFeed implements LinkIngress {
     return relay;
   }
 
-  /** A new primary sequences its pending operations before it takes relayed ones. */
+  /**
+   * Returns whether relayed messages are accepted. A new primary sequences its own pending
+   * operations first.
+   */
   boolean isReadyForRelayed() {
     return protocol.isSequencing() && pending.isEmpty();
   }
@@ -303,19 +319,22 @@ public final class IngressFeed implements LinkIngress {
     }
   }
 
-  /** When the last message of a session arrived, directly or relayed. */
+  /** Returns when the last message of a session arrived, directly or relayed. */
   long receivedAtNs(long sessionId) {
     return heardAtNs.get(sessionId);
   }
 
-  /** Nothing is to be sequenced for clients now, and this tells them why; null if all is. */
+  /**
+   * Pauses intake and sets the notifier that explains the pause to clients. Null resumes intake.
+   */
   void standStill(Standstill now) {
     standstill = now;
   }
 
   /**
-   * Sequences what was remembered, if this node is the primary; forgets what records have carried,
-   * if not. Returns true if new ingress may be polled: what was remembered goes first.
+   * Sequences pending operations on the primary. On a standby, discards the pending operations
+   * whose records have arrived. Returns true if new client messages may be polled, which is only
+   * after a primary has sequenced all pending operations.
    */
   public boolean onDuty() {
     if (pending.isEmpty()) {
@@ -328,19 +347,19 @@ public final class IngressFeed implements LinkIngress {
     return true;
   }
 
-  /** Time passes: cheap, to be called in every duty cycle. */
+  /** Sets the current time. Call this in every duty cycle. */
   public void onTime(long timeNs) {
     nowNs = timeNs;
   }
 
-  /** On a new primary: every session counts as heard just now. */
+  /** Restarts the timeout of every session on a new primary. */
   public void onPromoted() {
     clientSequences.forEachSession(hear);
   }
 
   /**
-   * Now and then while nothing is taken: signs of life wait behind operations, so everybody's
-   * silence begins anew.
+   * Restarts all session timeouts and reminds clients of the pause. Call this periodically while
+   * intake is paused, because keep-alives are then stuck behind unread operations.
    */
   void onStandstill() {
     onPromoted();
@@ -350,8 +369,8 @@ public final class IngressFeed implements LinkIngress {
   }
 
   /**
-   * Links are always there; clients in this process are as long as they can be used. Those of
-   * another one, or of one that died, cannot go on while this node is the primary: they are silent.
+   * Restarts the timeout of a link, or of an in-process client that is still usable. Sessions of
+   * other or dead processes are left to expire, because their clients cannot reach this primary.
    */
   private void hearInProcess(long sessionId) {
     if (LinkSession.isLink(sessionId)
@@ -360,7 +379,7 @@ public final class IngressFeed implements LinkIngress {
     }
   }
 
-  /** Ends the sessions of clients that were silent for too long, on the primary; now and then. */
+  /** On the primary, closes the sessions that have timed out. Call this periodically. */
   public void expireSessions() {
     if (!protocol.isSequencing()) {
       forgetClosedSessions();
@@ -381,7 +400,10 @@ public final class IngressFeed implements LinkIngress {
     }
   }
 
-  /** A standby does not expire sessions, so its table would otherwise grow with each of them. */
+  /**
+   * Removes the entries of closed sessions. A standby does not expire sessions, so its table would
+   * otherwise keep growing.
+   */
   private void forgetClosedSessions() {
     Long2LongHashMap.KeyIterator ids = heardAtNs.keySet().iterator();
     while (ids.hasNext()) {

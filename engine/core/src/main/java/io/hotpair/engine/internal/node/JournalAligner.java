@@ -7,8 +7,8 @@ import io.hotpair.journal.Journal;
 
 /**
  * Makes a standby's journal match the primary's: finds the common prefix, truncates the rest, and
- * requests what is missing (P6, P8 a). {@link FollowerAlignment} decides on the next step.
- * Sequencing thread.
+ * requests what is missing (P6, P8 a). {@link FollowerAlignment} decides on the next step. Used on
+ * the sequencing thread.
  */
 final class JournalAligner {
   private final Journal journal;

@@ -7,9 +7,10 @@ import io.hotpair.journal.sbe.AdmitDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 
 /**
- * The first stage. On the primary it gives each slot its epoch, sequence and time, in the order of
- * the ring; on every node it appends the record to the journal before anything else sees it (P4).
- * What is not to be sequenced here is dropped. Sequencing thread.
+ * The first pipeline stage. On the primary, it assigns each slot an epoch, a sequence and a
+ * timestamp, in ring order. On every node, it appends the record to the journal before any other
+ * stage sees it (P4). It drops unsequenced slots that this node may not sequence. Runs on the
+ * sequencing thread.
  */
 final class JournalStage {
   private final OperationRing ring;
@@ -46,17 +47,20 @@ final class JournalStage {
     position = ring.journaled().get();
   }
 
-  /** Works on what is published, for as long as this turn may take. */
+  /** Processes published slots until the time limit for this duty cycle is reached. */
   int poll() {
     return poll(false);
   }
 
-  /** Works on everything that is published: only where what comes next rests on that. */
+  /**
+   * Processes all published slots, ignoring the time limit. Use this only if the next step depends
+   * on it.
+   */
   int pollAll() {
     return poll(true);
   }
 
-  /** Whether something that is published waits for the next turn. */
+  /** Returns whether the last poll left published slots for the next duty cycle. */
   boolean isBehind() {
     return isBehind;
   }
@@ -92,14 +96,14 @@ final class JournalStage {
         onJournaled(slot);
       }
       case LOCAL, SNAPSHOT, JOURNALED, DROPPED, MOVED -> {
-        // nothing of it belongs into the journal
+        // These slots need no journaling.
       }
     }
   }
 
   private boolean isWanted(RingSlot slot) {
     if (slot.kind() == RecordKind.EPOCH_START) {
-      // One that an overtaking view made void is dropped: its view is not the one in force.
+      // Drop an EpochStart whose view has been replaced by a newer view.
       return protocol.awaitsEpochStart() && slot.clientSequence() == protocol.view().version();
     }
     if (slot.kind() == RecordKind.QUERY && !rules.areQueriesSequenced()) {
@@ -108,8 +112,8 @@ final class JournalStage {
     if (slot.kind() == RecordKind.SESSION_NAME && !rules.areNamesSupported()) {
       return false;
     }
-    // An in-process client may offer while its session ends, as another node is the primary for a
-    // moment: it is told, and offers again.
+    // An in-process client can offer an operation after its session has ended, if another node was
+    // briefly the primary. The client is notified and offers it again.
     boolean isLate =
         (slot.kind() == RecordKind.OPERATION || slot.kind() == RecordKind.SESSION_NAME)
             && slot.sessionId() < 0

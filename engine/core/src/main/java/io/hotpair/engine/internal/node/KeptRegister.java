@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node keeps of the register, so that another watchdog can take over (W2 to W4): the last
- * view that it was told, with all that the register has beside it, and whom it has asked to admit.
- * Sequencing thread.
+ * A node's copy of the register, which lets another watchdog take over (W2 to W4). It holds the
+ * latest view, the cluster metadata, and the joining replica that this node has asked the watchdog
+ * to admit. Used on the sequencing thread.
  */
 public final class KeptRegister implements AutoCloseable {
-  /** So that the next word of the register counts as news of what it has beside the view. */
+  /**
+   * Matches no real edition, so that the metadata in the watchdog's next message counts as changed.
+   */
   private static final int UNKNOWN_EDITION = -1;
 
   private final FollowedRegister followed;
@@ -25,18 +27,22 @@ public final class KeptRegister implements AutoCloseable {
   private int edition;
   private Question question;
 
-  /** Keeps it in the node's directory. */
+  /** Stores the copy in the node's directory. */
   public interface Store extends AutoCloseable {
     /**
-     * Hands it to the system: from then on it survives the process. Waits for no disk. With whom
-     * this node has asked to admit to that view, null for nobody.
+     * Writes the copy without fsync. After the call, the data survives a process crash.
+     *
+     * @param asked the replica that this node has asked to add to the view, or null.
      */
     void write(KeptView view, Member asked);
 
-    /** Has it on the disk when this returns. */
+    /** Fsyncs the copy, and blocks until that is done. */
     void force();
 
-    /** Whether the last that was written is on the disk: another thread sees to that, soon. */
+    /**
+     * Returns whether the latest write is fsynced. A background thread fsyncs soon after each
+     * write.
+     */
     boolean isForced();
 
     @Override
@@ -44,16 +50,18 @@ public final class KeptRegister implements AutoCloseable {
   }
 
   /**
-   * A watchdog wants to know what is kept here.
+   * A watchdog's request for this node's copy of the register.
    *
-   * @param registerId that this node is to follow alone from now on; 0 if it only asks.
-   * @param clusterId of the pair, 0 if the watchdog does not know that.
-   * @param speakerId of the watchdog, which speaks {@code wire}.
+   * @param registerId the only register that this node should follow from now on, or 0 if the
+   *     watchdog asks for no promise.
+   * @param clusterId the cluster's id, or 0 if the watchdog does not know it.
+   * @param speakerId the watchdog's id.
+   * @param wire the wire versions that the watchdog supports.
    */
   public record Question(
       long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
 
-  /** With what was found in the directory. */
+  /** Creates the copy from the state that was found in the node's directory. */
   public KeptRegister(FollowedRegister followed, Store store, KeptView kept, Member newcomer) {
     this.followed = followed;
     this.store = store;
@@ -61,7 +69,7 @@ public final class KeptRegister implements AutoCloseable {
     this.newcomer = newcomer;
   }
 
-  /** The followed register says what is in force; before anything is done under it. */
+  /** Stores a view from the followed register. Call this before acting on the view. */
   public void onTold(KeptView told) {
     boolean isNews = told.view().version() > kept.view().version();
     if (isNews || told.view().version() == kept.view().version()) {
@@ -74,7 +82,10 @@ public final class KeptRegister implements AutoCloseable {
     }
   }
 
-  /** The register forgets a dead newcomer's home; whoever takes over needs it all the more. */
+  /**
+   * Keeps the joining replica's storage identity in the view. The register forgets it when that
+   * replica dies, but a watchdog that takes over still needs it.
+   */
   private KeptView withNewcomer(KeptView told) {
     if (newcomer == null || told.home(newcomer) != null || !isHomeKnown(newcomer)) {
       return told;
@@ -84,18 +95,22 @@ public final class KeptRegister implements AutoCloseable {
     return told.with(seats);
   }
 
-  /** Whether what the register has beside the view has changed since it was told last. */
+  /**
+   * Returns whether the cluster metadata of the stored view has changed since it was last received.
+   */
   public boolean isOutdated(long version, int toldEdition) {
     return version == kept.view().version() && toldEdition != edition;
   }
 
-  /** The same, of which the register says that it is this edition. */
+  /** Stores a view from the followed register, together with the edition of its metadata. */
   public void onTold(KeptView told, int toldEdition) {
     onTold(told);
     edition = toldEdition;
   }
 
-  /** Keeps what another member has passed on, if it is a newer view; returns whether it is. */
+  /**
+   * Stores a view that another member has relayed, if it is newer. Returns whether it was newer.
+   */
   boolean onPassedOn(KeptView passed) {
     boolean isNews = passed.view().version() > kept.view().version();
     if (isNews) {
@@ -104,35 +119,37 @@ public final class KeptRegister implements AutoCloseable {
     return isNews;
   }
 
-  /** To be answered soon, by whoever can say more of this process. */
+  /** Saves a watchdog's request until {@link #takeQuestion} is called. */
   public void onQuestion(Question asked) {
     question = asked;
   }
 
-  /** The question that is to be answered now; null for none. */
+  /** Returns and clears the request that needs a response, or returns null if there is none. */
   public Question takeQuestion() {
     Question taken = question;
     question = null;
     return taken;
   }
 
-  /** Has on the disk what was written; for a thread that may wait. */
+  /** Fsyncs any pending write. Call this only on a thread that may block. */
   public void flush() {
     if (!store.isForced()) {
       store.force();
     }
   }
 
-  /** Whether the register has said where a process is. */
+  /** Returns whether the register has reported the storage identity of a process. */
   boolean isHomeKnown(Member process) {
     return kept.home(process) != null;
   }
 
   /**
-   * This node, the primary, is about to ask for a newcomer's admission. Whoever takes over must
-   * know of it, as the register may have admitted it without anybody hearing so. Returns whether it
-   * may ask; false as long as this is not on the disk, and for good once the node has promised to
-   * follow another register.
+   * Stores the replica that this primary is about to ask the watchdog to admit. A watchdog that
+   * takes over must know about the request, because the old register may have granted it without
+   * any node finding out.
+   *
+   * @return whether the request may be sent. The result is false until the write is fsynced, and
+   *     stays false once this node has promised to follow another register.
    */
   boolean note(Member asked) {
     if (followed.id() != kept.registerId() || !isHomeKnown(asked)) {
@@ -145,7 +162,7 @@ public final class KeptRegister implements AutoCloseable {
     return store.isForced();
   }
 
-  /** It does not ask after all. */
+  /** Clears the stored replica, because its admission will not be requested. */
   void forget() {
     if (newcomer != null) {
       newcomer = null;
@@ -153,19 +170,21 @@ public final class KeptRegister implements AutoCloseable {
     }
   }
 
-  /** The view is on the disk when this returns: this node is about to answer alone under it. */
+  /** Fsyncs the view. Call this before the node answers as the only member of that view. */
   void force() {
     store.force();
   }
 
-  /** The last view that was told. */
+  /** Returns the latest view that was received. */
   public KeptView kept() {
     return kept;
   }
 
   /**
-   * The answer to a watchdog that may have to decide, with this process's claim as what it was let
-   * in, and for how long it has not heard the register that it follows.
+   * Builds the response to a watchdog that may take over.
+   *
+   * @param claim the claim with which this process was registered.
+   * @param silentNs how long the followed register has been silent.
    */
   public Promise promise(Claim claim, long silentNs) {
     return new Promise(claim, followed.id(), silentNs, kept, newcomer);

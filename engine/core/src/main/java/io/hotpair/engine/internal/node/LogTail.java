@@ -1,21 +1,22 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * Where the records that this node has taken in end, and which record may follow. Two logs that
- * carry the same (epoch, sequence) are equal up to it, because an epoch has one sequencer (P3) and
- * its first record names the epoch before it; so this check alone keeps a follower's journal a
- * prefix of its primary's.
+ * Tracks the last record that this node has accepted, and checks which record may follow.
+ *
+ * <p>Two logs that contain the same (epoch, sequence) are identical up to that record. This holds
+ * because each epoch has one primary (P3), and the first record of an epoch names the previous
+ * epoch. The check is therefore sufficient to keep a standby's journal a prefix of the primary's.
  */
 public final class LogTail {
-  /** What to do with a record. */
+  /** How a received record relates to the tail. */
   public enum Verdict {
-    /** It is the next one. */
+    /** The record directly follows the tail. */
     NEXT,
-    /** It is there already. */
+    /** The record is a duplicate. */
     KNOWN,
-    /** Records before it are missing. */
+    /** Earlier records are missing. */
     GAP,
-    /** It continues another history: the tail must be aligned first. */
+    /** The record belongs to a different history. The journal must be aligned first. */
     UNALIGNED
   }
 
@@ -23,8 +24,10 @@ public final class LogTail {
   private long sequence;
 
   /**
-   * Judges a record. {@code previousEpoch} is what an EpochStart record names as the epoch before
-   * it, -1 for another record.
+   * Classifies a received record.
+   *
+   * @param previousEpoch the previous epoch that an EpochStart record names, or -1 for any other
+   *     record.
    */
   public Verdict judge(long recordEpoch, long recordSequence, long previousEpoch) {
     if (recordSequence <= sequence) {
@@ -38,13 +41,13 @@ public final class LogTail {
     return follows ? Verdict.NEXT : Verdict.UNALIGNED;
   }
 
-  /** Moves the tail to a record that was taken in, or back to where the log was cut. */
+  /** Moves the tail forward to an accepted record, or back to a truncation point. */
   public void moveTo(long lastEpoch, long lastSequence) {
     epoch = lastEpoch;
     sequence = lastSequence;
   }
 
-  /** Sequence of the last record; 0 if there is none. */
+  /** Returns the sequence of the last record, or 0 if there is none. */
   public long sequence() {
     return sequence;
   }

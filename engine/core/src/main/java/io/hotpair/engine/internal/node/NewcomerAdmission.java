@@ -5,27 +5,33 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * P8 b and c on the primary: has an Admit record sequenced for a node that has come close and kept
- * close for a while, waits until it holds it, and has the watchdog asked until a view of a higher
- * version answers. Before the first asking it may take the Admit back; from then on it may not.
+ * The primary's state machine for adding a joining replica to the view (P8 b and c).
+ *
+ * <ol>
+ *   <li>Wait until a replica has been nearly caught up for a while.
+ *   <li>Sequence an Admit record, and wait until the replica has appended it.
+ *   <li>Ask the watchdog to add the replica, and repeat the request until a newer view arrives.
+ * </ol>
+ *
+ * <p>The primary may cancel the Admit record only before its first request to the watchdog.
  */
 final class NewcomerAdmission {
   private static final int NOBODY = -1;
 
   /**
-   * So many times the lag at which it may be admitted a newcomer may fall behind in between, or a
-   * stall now and then would keep it out for good where there are many records a second.
+   * While a joining replica settles, its lag may grow to this multiple of the admission lag.
+   * Otherwise, occasional stalls would keep it out of the view forever at high throughput.
    */
   private static final int SLACK = 16;
 
-  /** What the primary is to do for the newcomer. */
+  /** The primary's next action for the joining replica. */
   enum Step {
     NOTHING,
     /** Sequence an Admit record. */
     ADMIT,
-    /** Ask the watchdog for a view with it. */
+    /** Ask the watchdog for a view that includes the replica. */
     ASK,
-    /** Sequence a record that takes the Admit back. */
+    /** Sequence a record that cancels the Admit record. */
     CANCEL
   }
 
@@ -61,35 +67,41 @@ final class NewcomerAdmission {
     this.settings = settings;
   }
 
-  /** Has it noted for other watchdogs whom this one is asked to admit; else that is not done. */
+  /**
+   * Sets where admission requests are stored for standby watchdogs. Without this call, they are not
+   * stored.
+   */
   void noteIn(KeptRegister kept) {
     register = kept;
   }
 
-  /** Nothing is under way any more: an adopted view answers whatever was. */
+  /** Returns to the idle state. Installing a view ends any admission in progress. */
   void startAnew() {
     state = State.IDLE;
     newcomerId = NOBODY;
   }
 
-  /** Whether a node that is no member keeps up already, so that it is to be sent what is new. */
+  /**
+   * Returns whether a joining replica is nearly caught up, and should therefore receive live
+   * records.
+   */
   boolean isExpecting() {
     return newcomerId != NOBODY;
   }
 
-  /** Whether an Admit was sequenced that no view has answered yet. */
+  /** Returns whether an Admit record was sequenced and no newer view has arrived yet. */
   boolean isUnderWay() {
     return state != State.IDLE;
   }
 
-  /** The Admit or its cancellation is in the journal of this primary. */
+  /** Completes a cancellation after its record was appended to the journal. */
   void onCancelJournaled() {
     if (state == State.CANCELLING) {
       startAnew();
     }
   }
 
-  /** What is to be done now. */
+  /** Returns the action to take now. */
   Step next(View view, long held, long watchdogSilentNs, long nowNs) {
     return switch (state) {
       case IDLE -> {
@@ -99,23 +111,23 @@ final class NewcomerAdmission {
       }
       case WAITING_FOR_HOLD -> awaitHold(view, nowNs);
       case ASKING -> nowNs - deadlineNs >= 0 ? ask(nowNs) : Step.NOTHING;
-      // Until the cancellation is in the journal nothing else may be sequenced for a newcomer.
+      // No other admission may start until the cancellation is in the journal.
       case CANCELLING -> Step.NOTHING;
     };
   }
 
-  /** Whom all this is about. */
+  /** Returns the joining replica. */
   Member newcomer() {
     return new Member(newcomerId, newcomerIncarnation);
   }
 
-  /** The Admit record has its place in the ring. */
+  /** Notes that the Admit record was published to the ring. */
   void onAdmitted(long nowNs) {
     deadlineNs = nowNs + settings.admitTimeoutNs();
     state = State.WAITING_FOR_HOLD;
   }
 
-  /** The record that takes it back has its place in the ring. */
+  /** Notes that the cancellation record was published to the ring. */
   void onCancelled() {
     state = State.CANCELLING;
   }
@@ -153,8 +165,9 @@ final class NewcomerAdmission {
       return false;
     }
     long candidateHeld = holds.held(candidate, incarnation, view.epoch());
-    // One that was just dropped is close, and was heard a moment ago, also if it is dead. Nothing
-    // would commit until its Admit is taken back: so it must have spoken since.
+    // A replica that was just removed from the view looks caught up and alive, even if it is dead.
+    // Admitting it would block commits until the Admit is cancelled. So it must have reported the
+    // current view.
     boolean knowsView = peers.version(candidate) >= view.version();
     return candidateHeld > 0
         && (register == null || register.isHomeKnown(new Member(candidate, incarnation)))
@@ -174,7 +187,7 @@ final class NewcomerAdmission {
         state = State.ASKING;
         return ask(nowNs);
       }
-      // It waits for the disk, or for another watchdog's first view.
+      // The request is waiting for fsync, or for a new watchdog's first view.
       isLost = peers.silentNs(newcomerId, nowNs) >= settings.admitTimeoutNs();
     }
     if (!isSequenced || !isLost) {

@@ -69,7 +69,11 @@ public final class Node implements AutoCloseable {
   private boolean isTimeKnown;
   private int sessions;
 
-  /** The depot has the node's snapshots; {@link SnapshotDepot#NONE} if there are none. */
+  /**
+   * Creates a node.
+   *
+   * @param depot the node's snapshot store, or {@link SnapshotDepot#NONE} if it has none.
+   */
   public Node(
       NodeSettings settings,
       Journal journal,
@@ -99,9 +103,11 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Has what the service says unasked kept in a log, and sent to those who follow: those that are
-   * behind on a thread of their own. The log is null if the service says nothing. Before anything
-   * else, as all that is said of how the node begins.
+   * Sets up the logging of outputs and their delivery to subscribers. Like all setup methods, this
+   * must be called before the node starts.
+   *
+   * @param log the output log, or null if the service publishes no outputs.
+   * @param late serves lagging subscribers on a separate thread.
    */
   public void keepOutputs(Journal log, LateFeeds late, LinkHolds holds) {
     OutputLog kept = log == null ? null : new OutputLog(log);
@@ -119,17 +125,24 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /** Takes operations from another component, too; the source is such as {@code risk.orders}. */
+  /**
+   * Adds a link that feeds another component's outputs to this node as operations.
+   *
+   * @param source the component and stream, for example {@code risk.orders}.
+   */
   public void linkTo(String source, LinkStream stream) {
     parts.links.add(source, stream);
   }
 
-  /** Only watches the others (P12), and answers who asks it. */
+  /**
+   * Makes this node an observer, which replicates and answers queries but never joins the view
+   * (P12).
+   */
   public void observe() {
     protocol.observe();
   }
 
-  /** Keeps what another watchdog needs to take over. */
+  /** Sets the node's copy of the register, which a standby watchdog needs to take over. */
   public void keep(KeptRegister kept) {
     register = kept;
     views.syncWith(kept);
@@ -138,7 +151,7 @@ public final class Node implements AutoCloseable {
     protocol.peers().letIn(kept::isHomeKnown);
   }
 
-  /** What it keeps for another watchdog; null in a rehearsal. */
+  /** Returns the node's copy of the register, or null during warm-up. */
   public KeptRegister keptRegister() {
     return register;
   }
@@ -148,15 +161,18 @@ public final class Node implements AutoCloseable {
     snapshots.startFrom(snapshot);
   }
 
-  /** The watchdog has let this process in: it takes part from now on. */
+  /**
+   * Sets the incarnation that the watchdog has assigned. The process takes part in the cluster from
+   * now on.
+   */
   public void letIn(long incarnation) {
     protocol.letIn(incarnation);
     sharedRole.letIn(incarnation);
   }
 
   /**
-   * One duty cycle: moves everything on as far as it goes in some hundred microseconds. Returns 0
-   * if the caller may rest.
+   * Runs one duty cycle of the sequencing thread, which is limited to a few hundred microseconds.
+   * Returns 0 if the caller may idle.
    */
   public int onDuty(long nowNs) {
     ingress.onTime(nowNs);
@@ -219,7 +235,7 @@ public final class Node implements AutoCloseable {
     return count;
   }
 
-  /** One duty cycle of the apply thread. */
+  /** Runs one duty cycle of the apply thread. */
   public int apply() {
     int work = applyStage.poll();
     if (applyStage.isWhole()) {
@@ -230,18 +246,22 @@ public final class Node implements AutoCloseable {
     return work;
   }
 
-  /** Whether a view that the watchdog tells an incarnation of a node is news to this one. */
+  /**
+   * Returns whether a view from the watchdog is addressed to this process and is newer than the
+   * installed view.
+   */
   public boolean isViewNews(int targetId, long targetIncarnation, long version, long nowNs) {
     return protocol.isNews(targetId, targetIncarnation, version, nowNs);
   }
 
-  /** A view for which {@link #isViewNews} said true. */
+  /** Handles a view for which {@link #isViewNews} returned true. */
   public void onView(View view) {
     views.onView(view);
   }
 
   /**
-   * Another member passes on a view of the register that this node follows: no sign of its life.
+   * Handles a view that another member has relayed from the followed register. It does not count as
+   * a heartbeat of the watchdog.
    */
   public void onViewPassedOn(KeptView passed) {
     if (register.onPassedOn(passed)) {
@@ -254,7 +274,7 @@ public final class Node implements AutoCloseable {
     return admitter.cancel(version, newcomer);
   }
 
-  /** A node, in an incarnation, holds in an epoch what it says. */
+  /** Handles a peer's ack, which carries its append position and its commit position. */
   public void onAck(
       int fromId, long fromIncarnation, long epoch, long held, long committed, long nowNs) {
     if (NodeIds.isValid(fromId)) {
@@ -263,14 +283,17 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /** A node is alive; it does not say what it holds in the current epoch. */
+  /**
+   * Notes that a peer is alive, although it has not reported an append position for the current
+   * epoch.
+   */
   public void onHeard(int fromId, long fromIncarnation, long nowNs) {
     if (NodeIds.isValid(fromId)) {
       protocol.peers().onHeard(fromId, fromIncarnation, nowNs);
     }
   }
 
-  /** What was heard of a node was a heartbeat, with the version of the view that it has adopted. */
+  /** Handles a peer's heartbeat, which carries the version of the peer's installed view. */
   public void onBeat(int fromId, long fromIncarnation, long beat, long version, long nowNs) {
     protocol.peers().onBeat(fromId, fromIncarnation, beat, version);
     catchUp.onHeartbeat(fromId);
@@ -280,8 +303,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * A node's digest at a sequence. Returns where this node was found to differ from its primary, so
-   * that it must not carry on; 0 if nowhere.
+   * Handles a peer's digest. Returns the sequence at which this node differs from the primary, or 0
+   * if there is no known difference. A node that differs must stop serving.
    */
   public long onDigest(int fromId, long sequence, long digest) {
     return parts.comparison.onDigest(fromId, sequence, digest);
@@ -302,22 +325,31 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /** A piece of the primary's snapshot, for this node. */
+  /** Handles a chunk of the snapshot that the primary is sending to this node. */
   public void onSnapshotPiece(long epoch, SnapshotPiece piece) {
     catchUp.onSnapshotPiece(epoch, piece);
   }
 
-  /** A record of the live stream; false if there is no room now, and it is to be given again. */
+  /**
+   * Handles a record from the live stream. Returns false if there is no room, in which case the
+   * caller must retry with the same record.
+   */
   public boolean onLiveRecord(DirectBuffer buffer, int offset, int length) {
     return !replay.isDone() || (isTaking() && parts.records.onLive(buffer, offset, length));
   }
 
-  /** What was taken in comes into the journal first: what the others say may rest on that. */
+  /**
+   * Returns whether all accepted records are journaled. They must be journaled first, because later
+   * messages from peers may depend on them.
+   */
   private boolean isTaking() {
     return !journalStage.isBehind();
   }
 
-  /** A record out of the primary's journal, or of its output log; false as above. */
+  /**
+   * Handles a record from the primary's journal or output log. Returns false if there is no room,
+   * in which case the caller must retry with the same record.
+   */
   public boolean onCatchUpRecord(long epoch, DirectBuffer buffer, int offset, int length) {
     if (RecordFlyweight.isOutput(buffer, offset, length)) {
       return catchUp.onOutput(buffer, offset, length);
@@ -327,8 +359,10 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Polls clients, unless older ingress waits: they are given how many operations they may pass to
-   * {@link #ingress} at most, and return how many there were.
+   * Polls links and clients, unless older operations are still pending.
+   *
+   * @param clients takes the maximum number of operations to pass to {@link #ingress}, and returns
+   *     how many it passed.
    */
   public int pollIngress(IntUnaryOperator clients, int limit) {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
@@ -340,24 +374,26 @@ public final class Node implements AutoCloseable {
         : 0;
   }
 
-  /** What clients send; only to be used within {@link #pollIngress}. */
+  /** Returns the handler for client messages. Use it only within {@link #pollIngress}. */
   public IngressFeed ingress() {
     return ingress;
   }
 
-  /** The hot standby's side of the client relay (L4). */
+  /** Returns the hot standby's side of the client relay (L4). */
   public ClientRelay relay() {
     return ingress.relay();
   }
 
-  /** The primary's side of the client relay. */
+  /** Returns the primary's side of the client relay. */
   public RelayInbox relayInbox() {
     return relayInbox;
   }
 
   /**
-   * A client has all answers up to one, and had the last of them from a node first; only to be
-   * called within {@link #pollIngress}.
+   * Handles a client's acknowledgement of all answers up to {@code clientSequence}. Call this only
+   * within {@link #pollIngress}.
+   *
+   * @param byNodeId the node whose copy of the latest answer arrived first.
    */
   public void onAnswered(long sessionId, long clientSequence, int byNodeId) {
     ingress.noteAlive(sessionId);
@@ -365,9 +401,11 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * A way in for a client in this process, whose session id is a negative number that no other
-   * client has. The apply thread calls it back; the duty thread, which may wait for datagrams, is
-   * woken for it.
+   * Creates an ingress for a client in this process.
+   *
+   * @param sessionId a negative number that no other client uses.
+   * @param answers called on the apply thread.
+   * @param wake wakes the sequencing thread, which may be blocked waiting for datagrams.
    */
   public InProcessIngress inProcessIngress(
       long sessionId, InProcessAnswers answers, Runnable wake) {
@@ -381,7 +419,7 @@ public final class Node implements AutoCloseable {
         .named(name, parts.settings.terms().sessionWindow(), answers);
   }
 
-  /** Whether an in-process operation still waits for its callback. Any thread. */
+  /** Returns whether an in-process operation is still waiting for its callback. Thread-safe. */
   public boolean hasInProcessPending() {
     return parts.inProcess.hasPending();
   }
@@ -392,20 +430,20 @@ public final class Node implements AutoCloseable {
     parts.inProcess.end(parts.ring);
   }
 
-  /** Where this node is on its way. */
+  /** Returns the node's current lifecycle state. */
   public NodeState state() {
     return NodeState.of(protocol, replay.isDone());
   }
 
-  /** Whether what the journal holds counts as held in the view's epoch (P6). */
+  /** Returns whether this node's append position is valid in the view's epoch (P6). */
   public boolean isHolding() {
     return replay.isDone() && protocol.isAligned();
   }
 
   /**
-   * Whether anybody waits for what other nodes say by control messages. In a pair that is level
-   * nobody does: a record that arrives is committed, and the hot node answers it. The primary hears
-   * a moment later that it may apply it, too, unless a client in its process waits for that.
+   * Returns whether progress depends on control messages from peers. It does not in a caught-up
+   * two-node view, where the hot standby commits and answers each record on arrival. The primary
+   * can then process acks a little later, unless it has an in-process client.
    */
   public boolean isAwaitingPeers() {
     boolean isLevelPair = isHolding() && protocol.view().members().size() == 2;
@@ -413,8 +451,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Whether all there is to do comes with a message: everything is applied, nobody is being
-   * admitted, and the service has set no timer.
+   * Returns whether the node has no work until the next message arrives. That requires that all
+   * records are applied, no admission or switchover is in progress, and the service has no timers.
    */
   public boolean isIdle() {
     return sharedRole.isAnswering()
@@ -425,62 +463,70 @@ public final class Node implements AutoCloseable {
         && replicated().timers().size() == 0;
   }
 
-  /** The rules that this node goes by, to be looked at. */
+  /** Returns the node's protocol state, for inspection. */
   public ReplicaProtocol protocol() {
     return protocol;
   }
 
-  /** How many clients have a session, counted each second. */
+  /** Returns the number of remote sessions. The count is updated once a second. */
   public int sessions() {
     return sessions;
   }
 
-  /** The rules by which what is in the journal is applied. */
+  /** Returns the rules version in effect at the end of the journal. */
   public RuleVersions rulesInForce() {
     return parts.rules.inForce();
   }
 
-  /** The highest versions of rules that this node can apply. */
+  /** Returns the highest rules version that this node supports. */
   public RuleVersions applicable() {
     return parts.applicable;
   }
 
-  /** This node's role, for any thread. */
+  /** Returns a thread-safe view of this node's role. */
   public SharedRole sharedRole() {
     return sharedRole;
   }
 
-  /** Digests of the replicated state. Any thread. */
+  /** Returns the digests of the replicated state. Thread-safe. */
   public DigestLog digests() {
     return parts.digests;
   }
 
-  /** What the service says unasked, on its way out; null before {@link #keepOutputs}. */
+  /** Returns the sender of the service's outputs, or null before {@link #keepOutputs} is called. */
   public OutputSender outputs() {
     return outputs;
   }
 
-  /** Sequence of the last record that was applied. Any thread. */
+  /** Returns the sequence of the last applied record. Thread-safe. */
   public long applied() {
     return applyStage.applied();
   }
 
-  /** The first record that a joining replica still needs, or {@link Long#MAX_VALUE}. Any thread. */
+  /**
+   * Returns the first record that a joining replica still needs, or {@link Long#MAX_VALUE}.
+   * Thread-safe.
+   */
   public long heldFrom() {
     return catchUp.heldFrom();
   }
 
-  /** The replicated state. Apply thread only. */
+  /** Returns the replicated state. Call this on the apply thread. */
   public ReplicatedState replicated() {
     return applyStage.state();
   }
 
-  /** What a snapshot of the state says of itself. Once no thread touches this any more. */
+  /**
+   * Returns the header for a snapshot of the current state. Call this only after the node's threads
+   * have stopped.
+   */
   public SnapshotHeader snapshotHeader(String cluster) {
     return applyStage.header(cluster, journal.epochs());
   }
 
-  /** Closes cursors and channels to clients; the journal is closed by whoever opened it. */
+  /**
+   * Closes the cursors and the client channels. The journal stays open, because the caller owns it.
+   */
   @Override
   public void close() {
     replay.close();

@@ -3,5 +3,8 @@ package io.hotpair.engine.internal.node;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
 
-/** The host's clocks: the wall clock gives records their time, the monotonic one measures. */
+/**
+ * The host's clocks. The wall clock provides record timestamps, and the monotonic clock measures
+ * intervals.
+ */
 public record NodeClocks(EpochNanoClock wall, NanoClock monotonic) {}

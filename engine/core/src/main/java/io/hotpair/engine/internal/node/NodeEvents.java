@@ -5,71 +5,85 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.protocol.View;
 import java.util.function.LongConsumer;
 
-/** What happened to a node, rarely: for logs and tests. Sequencing thread; must not block. */
+/**
+ * A listener for infrequent node events, used for logging and in tests. Methods are called on the
+ * sequencing thread unless they state otherwise, and must not block.
+ */
 public interface NodeEvents {
-  /** Who is told when operations pass the stages. Asked once. */
+  /** Returns the observer of the pipeline stages. The node calls this once. */
   default StageObserver stages() {
     return StageObserver.NONE;
   }
 
-  /** Who is told how long each operation took, in ns. Apply thread; asked once. */
+  /**
+   * Returns the consumer of operation latencies, in nanoseconds. The node calls this once, and
+   * calls the consumer on the apply thread.
+   */
   default LongConsumer waits() {
     return ns -> {};
   }
 
-  /** The service threw from {@code onQuery}, and the query was refused. Apply thread. */
+  /**
+   * Called on the apply thread when the service has thrown from {@code onQuery} and the query was
+   * refused.
+   */
   default void onQueryFailed(Throwable error) {}
 
-  /** A view was adopted. */
+  /** Called when the node has installed a view. */
   default void onView(View view, NodeRole role) {}
 
-  /** It is further on its way, or was sent back. */
+  /** Called when the node's lifecycle state changes. */
   default void onState(NodeState state) {}
 
-  /** This node, a new primary, gives out sequences from now on. */
+  /** Called when this node starts sequencing as the new primary. */
   default void onSequencing(long epoch, long firstSequence) {}
 
-  /** This node, a new primary, has applied the first record that is not its own. */
+  /**
+   * Called when this node, as the new primary, has applied the first record after the start of its
+   * epoch.
+   */
   default void onAnswering(long epoch) {}
 
-  /** What the journal held at the start is in the pipeline. */
+  /** Called when all records that were in the journal at startup have entered the pipeline. */
   default void onReplayed(long lastSequence) {}
 
-  /** A journal's tail that another primary never had was cut. */
+  /** Called when records that the new primary does not have were truncated from the journal. */
   default void onCut(long lastSequence, long formerLastSequence) {}
 
-  /** A snapshot from the primary took the place of this node's state and journal. */
+  /** Called when a snapshot from the primary has replaced this node's state and journal. */
   default void onSnapshotInstalled(long sequence) {}
 
-  /** The primary could not read a record that a joining replica had requested. */
+  /** Called when the primary cannot read a record that a joining replica has requested. */
   default void onUnreadableRecord(String reason) {}
 
-  /** Other rules are in force from a record on, which is in the journal. */
+  /** Called when a journaled record has changed the rules version. */
   default void onRules(RuleVersions inForce) {}
 
-  /** Newer rules wait for other nodes than before. */
+  /** Called when the set of nodes that block a rules upgrade changes. */
   default void onRulesAwaited(RulesAwaited awaited) {}
 
-  /** A stream of another component brings nothing more, for a reason that names the way out. */
+  /** Called when a link has stopped delivering operations. The reason includes the remedy. */
   default void onLinkStopped(String source, String reason) {}
 
   /**
-   * The primary receives some clients only through a standby's relay. Apply thread.
+   * Called on the apply thread when the primary receives some clients only through a standby's
+   * relay.
    *
-   * @param responseChannel of one of those clients.
+   * @param responseChannel the response channel of one of those clients.
    * @param standbyId the node that relays for that client.
-   * @param clients how many there are.
+   * @param clients the number of affected clients.
    */
   default void onClientPathBroken(
       String responseChannel, int primaryId, int standbyId, int clients) {}
 
-  /** No client depends on the relay any more. Apply thread. */
+  /** Called on the apply thread when no client depends on the relay any more. */
   default void onClientPathsRestored() {}
 
   /**
-   * Two nodes have different digests at one sequence. The operation that made the difference came
-   * after {@code agreedSequence}, the last at which another node's digest was the same; 0 if none
-   * was in this life.
+   * Called when this node and a peer have different digests at the same sequence.
+   *
+   * @param agreedSequence the last sequence at which a peer's digest matched, or 0 if none has
+   *     matched since this process started. The divergence began after this sequence.
    */
   void onDivergence(
       long agreedSequence, long sequence, long ownDigest, int peerId, long peerDigest);

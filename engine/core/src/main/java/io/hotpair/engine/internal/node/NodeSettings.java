@@ -1,4 +1,4 @@
 package io.hotpair.engine.internal.node;
 
-/** Who a node is, and by which intervals and sizes it runs. */
+/** A node's id, protocol intervals and pipeline sizes. */
 public record NodeSettings(int nodeId, ProtocolSettings protocol, PipelineSettings pipeline) {}

@@ -3,34 +3,34 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.protocol.NodeRole;
 
 /**
- * Where a node is on its way. {@link #of} has all transitions: what it looks at is changed by
- * views, by what the journal comes to hold, and by the primary's word on where both journals part.
+ * The lifecycle state of a node. {@link #of} derives the state from the installed view, the
+ * journal's contents and the result of alignment with the primary.
  *
  * <pre>
- *                 ┌─▶ PROMOTED ─▶ SEQUENCING            the view names it primary
+ *                 ┌─▶ PROMOTED ─▶ SEQUENCING            as the primary
  *   RECOVERING ─▶ REPLAYING
- *                 └─▶ ALIGNING ─▶ CATCHING_UP ─▶ JOINING ─▶ HOT     it follows another one
+ *                 └─▶ ALIGNING ─▶ CATCHING_UP ─▶ JOINING ─▶ HOT     as a standby
  *                                      └─▶ OBSERVING
  * </pre>
  */
 public enum NodeState {
-  /** Not told its role in this incarnation yet. */
+  /** The process has not received its first view yet. */
   RECOVERING,
-  /** What its own journal holds goes through the ring. */
+  /** The node is replaying its own journal through the ring. */
   REPLAYING,
-  /** Asks the primary where its journal ends in the primary's (P6). */
+  /** The node is finding the common prefix of its journal and the primary's (P6). */
   ALIGNING,
-  /** Gets what it misses of the primary's journal (P8 a). */
+  /** The node is fetching missing records from the primary's journal (P8 a). */
   CATCHING_UP,
-  /** Keeps level with the primary, and may be admitted (P8 b). */
+  /** The node is keeping up with the primary, and may be added to the view (P8 b). */
   JOINING,
-  /** A member that is level: it applies and answers. */
+  /** The node is a caught-up hot standby. It applies records and answers clients. */
   HOT,
-  /** Primary, and its EpochStart record is not journaled yet. */
+  /** The node is the primary, but has not journaled its EpochStart record yet. */
   PROMOTED,
-  /** Primary: gives out sequences. */
+  /** The node is the primary, and assigns sequence numbers. */
   SEQUENCING,
-  /** Follows the pair without ever being a member (P12). */
+  /** The node replicates the cluster without ever being a member (P12). */
   OBSERVING;
 
   static NodeState of(ReplicaProtocol protocol, boolean isReplayed) {

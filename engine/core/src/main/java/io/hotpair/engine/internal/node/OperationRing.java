@@ -12,16 +12,20 @@ import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The Disruptor ring of a node, with the positions of its stages. Any thread may claim and publish;
- * nobody ever waits: what finds no room is told so.
+ * A node's Disruptor ring, together with the positions of its stages. Any thread may claim and
+ * publish slots. A claim never blocks: it fails if the ring is full. Every claimed slot must be
+ * published, or the ring stalls.
  *
- * <p>Positions are the ring's own, one for each slot; the sequence of a record is in its slot.
+ * <p>A position identifies a slot in the ring. It is not the sequence of the record in that slot.
  */
 public final class OperationRing {
-  /** In place of a position, where the ring is full. */
+  /** Returned instead of a position if the ring is full. */
   public static final long FULL = -1;
 
-  /** What a slot has room for until a longer record comes: so the ring stays in the cache. */
+  /**
+   * The initial size of a slot, which is small so that the ring stays in the CPU cache. Slots grow
+   * on demand.
+   */
   private static final int USUAL_RECORD_LENGTH = 256;
 
   private final RingBuffer<RingSlot> ring;
@@ -65,52 +69,51 @@ public final class OperationRing {
   }
 
   /**
-   * Claims the next slot for something that a client, or the service, wants; it must be published,
-   * or the ring stands still. A quarter of the ring is kept free of that: while an Admit record, or
-   * a new epoch, waits for another node, nothing commits, and the record that ends the waiting must
-   * still find room, on this node and on those that follow it. Returns its position, or {@link
+   * Claims a slot for a client's message or a service timer. Returns its position, or {@link
    * #FULL}.
+   *
+   * <p>These claims leave a quarter of the ring free. Nothing commits while an Admit record or a
+   * new epoch waits for another node. The record that ends that wait must still fit in the ring,
+   * both here and on the standbys.
    */
   public long tryClaimForClient() {
     return ring.hasAvailableCapacity(keptFree) ? tryClaim() : FULL;
   }
 
-  /** How often {@link #tryClaimForClient} would succeed now. */
+  /** Returns how many calls to {@link #tryClaimForClient} would succeed now. */
   long freeForClients() {
     return Math.max(0, ring.remainingCapacity() - keptFree + 1);
   }
 
   /**
-   * Claims the next slot for a request that concerns this node only; it must be published, or the
-   * ring stands still. Such requests get an eighth of the ring at most, because the records of
-   * another node's ring must find room beside them. Returns its position, or {@link #FULL}.
+   * Claims a slot for a request that is local to this node. Returns its position, or {@link #FULL}.
+   * Local requests may fill at most an eighth of the ring, because the records from the primary's
+   * ring must fit as well.
    */
   long tryClaimForRequest() {
     return ring.hasAvailableCapacity(keptFreeOfRequests) ? tryClaim() : FULL;
   }
 
   /**
-   * Claims the next slot for a record of another node, or out of this node's own journal; it must
-   * be published, or the ring stands still. There must be {@link #freeForRecords room for it}.
-   * Returns its position, or {@link #FULL}.
+   * Claims a slot for a replicated or replayed record. Returns its position, or {@link #FULL} if
+   * {@link #freeForRecords} is 0.
    */
   long tryClaimForRecord() {
     return freeForRecords() > 0 ? tryClaim() : FULL;
   }
 
   /**
-   * How many slots records may take. A few are kept free of them: where nobody tells this node that
-   * a member is gone, it takes records of which none commits, and if it is promoted then, its
-   * EpochStart, without which none ever will, must still find room.
+   * Returns how many slots are available for replicated or replayed records.
+   *
+   * <p>A few slots are held in reserve. A node that has not learned of a member's failure keeps
+   * accepting records that cannot commit. If that node is then promoted, it needs a slot for its
+   * EpochStart record, or nothing will ever commit.
    */
   long freeForRecords() {
     return Math.max(0, ring.remainingCapacity() - keptFreeOfRecords);
   }
 
-  /**
-   * Claims the next slot; it must be published, or the ring stands still. Returns its position, or
-   * {@link #FULL}.
-   */
+  /** Claims any free slot, including a reserved one. Returns its position, or {@link #FULL}. */
   public long tryClaim() {
     try {
       return ring.tryNext();
@@ -123,7 +126,10 @@ public final class OperationRing {
     return ring.get(position);
   }
 
-  /** A claimed slot with room for a record; it keeps what the longest one needed. */
+  /**
+   * Returns a claimed slot, after growing it to fit a record of the given length. A slot never
+   * shrinks.
+   */
   RingSlot slot(long position, int recordLength) {
     RingSlot slot = ring.get(position);
     if (slot.buffer().capacity() < recordLength) {
@@ -137,7 +143,7 @@ public final class OperationRing {
     ring.publish(position);
   }
 
-  /** The highest position that was claimed; it may not be published yet. */
+  /** Returns the highest claimed position, which may not be published yet. */
   long lastClaimed() {
     return ring.getCursor();
   }
@@ -146,7 +152,7 @@ public final class OperationRing {
     return ring.isAvailable(position);
   }
 
-  /** Longest payload of a record. */
+  /** Returns the maximum payload length of a record. */
   public int maxPayloadLength() {
     return maxPayloadLength;
   }

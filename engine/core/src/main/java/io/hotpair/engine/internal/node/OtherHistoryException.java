@@ -1,10 +1,12 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * A node outside the view has applied records that its primary's history does not contain: an
- * operator forced the primary, or all hosts lost their power. State is never rolled back, so the
- * replica is to be closed and launched again with a new service: it begins from what the primary
- * has. What it had is kept on its disk.
+ * Thrown when a node outside the view has applied records that the primary's history does not
+ * contain. The cause is a forced promotion, or a power failure of all hosts.
+ *
+ * <p>Application state is never rolled back. Close the replica and launch it again with a new
+ * service instance. The replica then re-initializes from the primary, and keeps its old files on
+ * disk.
  */
 public final class OtherHistoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -25,12 +27,12 @@ public final class OtherHistoryException extends RuntimeException {
     this.appliedTo = appliedTo;
   }
 
-  /** The last record that both histories have. */
+  /** Returns the last sequence that both histories share. */
   public long sharedTo() {
     return sharedTo;
   }
 
-  /** The last record that the node's state may have. */
+  /** Returns the last sequence that this node may have applied. */
   public long appliedTo() {
     return appliedTo;
   }

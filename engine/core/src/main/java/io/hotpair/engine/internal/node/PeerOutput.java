@@ -7,32 +7,32 @@ import io.hotpair.engine.protocol.Member;
 import org.agrona.DirectBuffer;
 
 /**
- * What a node says to the other nodes and the watchdog. Sending never blocks; a message that finds
- * no room is lost unless it says otherwise, because the protocol repeats what matters. Sequencing
- * thread.
+ * Sends a node's messages to its peers and to the watchdog. Sending never blocks. Unless a method
+ * states otherwise, a back-pressured message is dropped, because the protocol repeats important
+ * messages. Used on the sequencing thread.
  */
 public interface PeerOutput extends CatchUpOutput, RelayOutput {
-  /** Says what this node holds. Returns false if there was no room. */
+  /** Sends this node's append and commit positions. Returns false on back pressure. */
   boolean ack(long epoch, long held, long committed);
 
   /**
-   * Sends a record to all followers. Returns false if there was no room; true if it is on its way,
-   * or nobody listens.
+   * Sends a record to all standbys. Returns false on back pressure, and true if the record was sent
+   * or no standby is connected.
    */
   boolean record(DirectBuffer buffer, int offset, int length);
 
-  /** Tells a member the view that the watchdog has told this node. */
+  /** Relays the watchdog's view to another member. */
   default void passOn(KeptView view, Member to) {}
 
-  /** Puts what was said on its way at once, as somebody waits for it. */
+  /** Transmits buffered messages immediately. */
   default void flush() {}
 
-  /** Opens the way to a client, which said where it hears answers. */
+  /** Opens a channel for answers to a client's response address. */
   AnswerChannel openAnswers(int responseStreamId, String responseChannel);
 
   /**
-   * Hands over, through {@link Node#onLiveRecord}, what has already arrived on the live stream: a
-   * node that is being promoted takes it before the stream is closed (P7).
+   * Passes all records that have already arrived on the live stream to {@link Node#onLiveRecord}. A
+   * node that is being promoted calls this before the stream is closed (P7).
    */
   void drainRecords();
 }

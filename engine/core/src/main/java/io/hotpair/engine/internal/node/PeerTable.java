@@ -9,7 +9,10 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.Predicate;
 
-/** When each node was last heard, in which incarnation, and what its last heartbeat said. */
+/**
+ * Tracks each peer's incarnation, the time of its last message, and the contents of its last
+ * heartbeat.
+ */
 public final class PeerTable {
   private final long[] incarnations = new long[NodeIds.MAX];
   private final long[] named = new long[NodeIds.MAX];
@@ -21,7 +24,7 @@ public final class PeerTable {
   private volatile long nodes = -1;
   private volatile GivenUp givenUp = new GivenUp(RuleVersions.FIRST, 0);
 
-  /** Nodes that certain rules need not wait for, one bit for each id. */
+  /** The nodes that an upgrade to a rules version need not wait for, with one bit per node id. */
   private record GivenUp(RuleVersions rules, long nodes) {}
 
   public PeerTable() {
@@ -29,8 +32,8 @@ public final class PeerTable {
   }
 
   /**
-   * Which nodes the pair has, whether they are there or not. Until that is said there may be any.
-   * Any thread.
+   * Sets the ids of all configured nodes, running or not. Until this is called, every id is assumed
+   * to exist. Thread-safe.
    */
   public void expect(Collection<Integer> ids) {
     long all = 0;
@@ -41,28 +44,30 @@ public final class PeerTable {
   }
 
   /**
-   * An operator says that nodes, one bit for each id, are gone for good: these rules need not wait
-   * for them, others do. Any thread.
+   * Records an operator's statement that some nodes are permanently lost. The upgrade to {@code
+   * forRules} then does not wait for them, but other upgrades still do. Thread-safe.
+   *
+   * @param gone one bit per node id.
    */
   public void giveUp(RuleVersions forRules, long gone) {
     givenUp = new GivenUp(forRules, gone);
   }
 
-  /** The nodes that an operator has given up, one bit for each id. */
+  /** Returns the nodes that an operator has declared lost, with one bit per node id. */
   public long givenUp(RuleVersions forRules) {
     GivenUp known = givenUp;
     return known.rules().equals(forRules) ? known.nodes() : 0;
   }
 
-  /** Whether the pair has a node, though it may be away. */
+  /** Returns whether a node is configured, even if it is not running. */
   boolean isExpected(int nodeId) {
     return (nodes >>> nodeId & 1) != 0;
   }
 
   /**
-   * A view was adopted. Of a member only the process counts that the view names, also where a later
-   * one was heard: that may have ended before the watchdog knew of it, and commits rest on this
-   * one.
+   * Handles a newly installed view. For a member, only the incarnation in the view counts from now
+   * on, because commits depend on that process. A later incarnation that was seen may have exited
+   * before the watchdog knew of it.
    */
   void onView(View view) {
     Arrays.fill(named, 0);
@@ -71,14 +76,15 @@ public final class PeerTable {
     }
   }
 
-  /** How it is known whom the followed register has let in. */
+  /** Sets the test for whether the followed register has registered a process. */
   void letIn(Predicate<Member> processes) {
     isLetIn = processes;
   }
 
   /**
-   * A node was heard. Returns false if it is ignored: an incarnation that is not the member's, or,
-   * of a node that is none, an older one than heard before.
+   * Notes a message from a peer. Returns false if the message must be ignored. That is the case if
+   * a member's incarnation differs from the view, or if a non-member's incarnation is older than
+   * one seen before.
    */
   public boolean onHeard(int nodeId, long incarnation, long nowNs) {
     boolean isMember = named[nodeId] != 0;
@@ -96,8 +102,9 @@ public final class PeerTable {
   }
 
   /**
-   * A register that was given up may have counted from a higher ballot than the followed one: a
-   * process of that one does not keep out whom this one has let in.
+   * Returns whether an incarnation is older than the latest one seen. An abandoned register may
+   * have used a higher ballot than the followed register. Its incarnations must not shut out a
+   * process that the followed register has registered.
    */
   private boolean isOlder(int nodeId, long incarnation) {
     long heard = incarnations[nodeId];
@@ -108,8 +115,8 @@ public final class PeerTable {
   }
 
   /**
-   * What was heard was a heartbeat, with the version of the view that the node has adopted. One of
-   * another incarnation than heard last is ignored, and so is an earlier beat.
+   * Records a heartbeat's number and view version. Ignores a heartbeat that is out of date, or that
+   * is not from the latest incarnation.
    */
   public void onBeat(int nodeId, long incarnation, long beat, long version) {
     if (incarnation == incarnations[nodeId]) {
@@ -119,8 +126,8 @@ public final class PeerTable {
   }
 
   /**
-   * A heartbeat says the highest versions of rules that a node can apply. One of another
-   * incarnation than heard last is ignored.
+   * Records the highest rules version that a node supports. Ignores a heartbeat that is not from
+   * the latest incarnation.
    */
   public void onRules(int nodeId, long incarnation, int hotpair, int service) {
     RuleVersions known = rules[nodeId];
@@ -131,28 +138,29 @@ public final class PeerTable {
   }
 
   /**
-   * The highest rules that a node can apply; the first ones if that incarnation has not said it.
+   * Returns the highest rules version that a process supports, or the first version if the process
+   * has not reported one.
    */
   public RuleVersions rules(int nodeId, long incarnation) {
     return incarnation == incarnations[nodeId] ? rules[nodeId] : RuleVersions.FIRST;
   }
 
-  /** Version of the view that a node's latest incarnation was heard to have adopted; 0 for none. */
+  /** Returns the view version that a node's latest incarnation has reported, or 0. */
   public long version(int nodeId) {
     return versions[nodeId];
   }
 
-  /** The last heartbeat that was heard of a node's latest incarnation; 0 for none. */
+  /** Returns the number of the last heartbeat from a node's latest incarnation, or 0. */
   public long beat(int nodeId) {
     return beats[nodeId];
   }
 
-  /** The latest incarnation heard of a node; 0 if it was never heard. */
+  /** Returns a node's latest known incarnation, or 0 if the node has never sent a message. */
   public long incarnation(int nodeId) {
     return incarnations[nodeId];
   }
 
-  /** For how long a node was not heard; {@link Long#MAX_VALUE} if it never was. */
+  /** Returns the time since a node's last message, or {@link Long#MAX_VALUE} if there was none. */
   public long silentNs(int nodeId, long nowNs) {
     return incarnations[nodeId] == 0 ? Long.MAX_VALUE : Math.max(0, nowNs - heardAtNs[nodeId]);
   }

@@ -13,10 +13,12 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * Client messages that have arrived at a standby and that no record has carried yet, in order of
- * arrival. The standby sequences the operations at once if it is promoted, and {@link ClientRelay}
- * forwards the messages that stay here. The queue is bounded: a message that finds no room is
- * dropped, and its client retransmits it. Sequencing thread.
+ * Queues the client messages that a standby has received but has not yet seen in a record. If the
+ * standby is promoted, it sequences the queued operations immediately. {@link ClientRelay} forwards
+ * messages that stay queued for too long.
+ *
+ * <p>The queue is bounded. A message that does not fit is dropped, and its client retransmits it.
+ * Used on the sequencing thread.
  */
 public final class PendingOperations {
   private static final Kind[] KINDS = Kind.values();
@@ -81,7 +83,10 @@ public final class PendingOperations {
   }
 
   /**
-   * The capacity is in bytes, a power of two; the client sequences say what records have carried.
+   * Creates an empty queue.
+   *
+   * @param capacity the size in bytes, a power of two.
+   * @param clientSequences shows which messages have been sequenced.
    */
   public PendingOperations(int capacity, ClientSequences clientSequences) {
     this.clientSequences = clientSequences;
@@ -91,7 +96,7 @@ public final class PendingOperations {
                 ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
   }
 
-  /** Remembers a copy of an operation. */
+  /** Queues a copy of an operation. */
   public void add(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     add(Kind.OPERATION, sessionId, clientSequence, buffer, offset, length);
@@ -111,7 +116,7 @@ public final class PendingOperations {
     }
   }
 
-  /** Forgets what records have carried by now. */
+  /** Removes sequenced messages from the head of the queue. */
   public int trim(int limit) {
     return queue.controlledRead(trimmer, limit);
   }
@@ -120,7 +125,9 @@ public final class PendingOperations {
     return isSequenced(Kind.of(type), buffer, index) ? Action.CONTINUE : Action.ABORT;
   }
 
-  /** Also true if the session is over, so that the message never will be. */
+  /**
+   * Returns whether a message has been sequenced, or never will be because its session is closed.
+   */
   private boolean isSequenced(Kind kind, DirectBuffer buffer, int index) {
     long sessionId = buffer.getLong(index + SESSION_OFFSET);
     long number = buffer.getLong(index + CLIENT_SEQUENCE_OFFSET);
@@ -166,20 +173,18 @@ public final class PendingOperations {
     return position;
   }
 
-  /** The position after the last message. Positions only grow. */
+  /** Returns the position after the last message. Positions only grow. */
   long end() {
     return queue.producerPosition();
   }
 
-  /**
-   * Hands operations over, in order of arrival, to be sequenced. Returns true if nothing is left.
-   */
+  /** Passes operations to the taker in order of arrival. Returns true if the queue is now empty. */
   public boolean drain(Taker next, int limit) {
     taker = next;
     isRefused = false;
     int left = limit;
     while (queue.size() > 0 && !isRefused && left > 0) {
-      // One call ends where the buffer does.
+      // A single read stops where the buffer wraps.
       left -= queue.controlledRead(drainer, left);
     }
     return queue.size() == 0;

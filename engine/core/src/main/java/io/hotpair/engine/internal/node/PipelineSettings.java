@@ -4,15 +4,15 @@ import io.hotpair.engine.internal.protocol.identity.Terms;
 import org.agrona.BitUtil;
 
 /**
- * Sizes and bounds of a node's pipeline.
+ * The sizes and limits of a node's pipeline.
  *
- * @param ringSize slots; a power of two.
- * @param pendingCapacity bytes of client operations remembered on a node that does not sequence; a
- *     power of two.
- * @param terms part of the replicated behaviour, so the same on all nodes; the window is a power of
- *     two.
- * @param sessionTimeoutNs after which a silent client loses its session.
- * @param durability when the journal is forced.
+ * @param ringSize the number of slots, a power of two.
+ * @param pendingCapacity the size in bytes of a standby's queue of unsequenced operations, a power
+ *     of two.
+ * @param terms the cluster configuration, which must be the same on all nodes. Its session window
+ *     must be a power of two.
+ * @param sessionTimeoutNs the time after which a silent client loses its session.
+ * @param durability when the journal is fsynced.
  */
 public record PipelineSettings(
     int ringSize,
@@ -22,7 +22,7 @@ public record PipelineSettings(
     long sessionTimeoutNs,
     Durability durability,
     Waits waits) {
-  /** What suits tests and small set-ups. */
+  /** Defaults for tests and small deployments. */
   public static final PipelineSettings DEFAULT =
       new PipelineSettings(
           8192,
@@ -34,13 +34,14 @@ public record PipelineSettings(
           new Waits(50_000_000, 100_000, 10_000_000, 100_000));
 
   /**
-   * How long stages wait, and work.
+   * The delays and time limits of the stages.
    *
-   * @param sendPatienceNs for how long a record may find no room in the live stream.
-   * @param ackHoldNs for how long the hot node of a pair holds an ack back.
-   * @param secondAnswerNs after which a node gives answers that another one gives at once, unless
-   *     the client has them; 0: all give them at once.
-   * @param turnNs what each stage may take of a duty cycle, where there is more to do.
+   * @param sendPatienceNs how long the primary retries a back-pressured record on the live stream.
+   * @param ackHoldNs how long the hot standby in a two-node view delays an ack.
+   * @param secondAnswerNs how long a node delays an answer that another node sends first. The
+   *     answer is skipped if the client acknowledges it in that time. With 0, all nodes answer
+   *     immediately.
+   * @param turnNs how much of a duty cycle each busy stage may use.
    */
   public record Waits(long sendPatienceNs, long ackHoldNs, long secondAnswerNs, long turnNs) {
     public Waits {
@@ -54,7 +55,7 @@ public record PipelineSettings(
     }
   }
 
-  /** Checks ranges and relations. */
+  /** Validates the settings. */
   public PipelineSettings {
     requirePowerOfTwo("ringSize", ringSize, 64);
     requirePowerOfTwo("sessionWindow", terms.sessionWindow(), 1);
@@ -70,7 +71,7 @@ public record PipelineSettings(
     }
   }
 
-  /** The same with another hold of acks; 0 for none. */
+  /** Returns a copy with a different ack delay. Use 0 for no delay. */
   public PipelineSettings withAckHoldNs(long value) {
     Waits other = new Waits(waits.sendPatienceNs(), value, waits.secondAnswerNs(), waits.turnNs());
     return new PipelineSettings(

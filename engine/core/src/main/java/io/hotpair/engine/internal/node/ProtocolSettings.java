@@ -1,18 +1,19 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * Intervals of the replica's protocol. None matters for safety.
+ * The intervals of the replication protocol. None of them affects safety.
  *
- * @param requestIntervalNs after which an unanswered request to the primary is repeated, in ns.
- * @param askIntervalNs after which the watchdog is asked again to admit a newcomer, in ns.
- * @param admitTimeoutNs for how long commits may wait for a newcomer to hold its Admit record
- *     before it is cancelled, in ns.
- * @param admitLag by how many records a newcomer may be behind when its Admit is sequenced.
- * @param settleNs for how long it must have kept so close before that, in ns: commits wait for it
- *     from then on, so the time in which its code is cold and it opens the ways to clients is to be
- *     over.
- * @param watchdogSilenceNs with a watchdog silent for longer than this no newcomer is admitted, in
- *     ns.
+ * @param requestIntervalNs how long to wait before repeating a request to the primary.
+ * @param askIntervalNs how long to wait before repeating an admission request to the watchdog.
+ * @param admitTimeoutNs how long commits may wait for a joining replica to append its Admit record.
+ *     After that, the admission is cancelled.
+ * @param admitLag the most records by which a joining replica may lag when its Admit record is
+ *     sequenced.
+ * @param settleNs how long a joining replica must keep up before its Admit record is sequenced.
+ *     Commits wait for the replica from then on, so it must first warm up and open its client
+ *     channels.
+ * @param watchdogSilenceNs how long the watchdog may be silent before the primary stops admitting
+ *     replicas.
  */
 public record ProtocolSettings(
     long requestIntervalNs,
@@ -21,11 +22,11 @@ public record ProtocolSettings(
     long admitLag,
     long settleNs,
     long watchdogSilenceNs) {
-  /** What suits two hosts on one network. */
+  /** Defaults for two hosts on the same network. */
   public static final ProtocolSettings DEFAULT =
       new ProtocolSettings(2_000_000, 2_000_000, 100_000_000, 1024, 250_000_000, 1_000_000_000);
 
-  /** Checks the ranges. */
+  /** Validates the settings. */
   public ProtocolSettings {
     if (requestIntervalNs <= 0
         || askIntervalNs <= 0
@@ -40,8 +41,8 @@ public record ProtocolSettings(
   }
 
   /**
-   * The same for nodes whose code is warm and whose clients are in the same process: a newcomer is
-   * admitted once it is close.
+   * Returns a copy that admits a replica as soon as it is nearly caught up. This suits nodes that
+   * are already warm and have only in-process clients.
    */
   public ProtocolSettings withoutSettling() {
     return new ProtocolSettings(

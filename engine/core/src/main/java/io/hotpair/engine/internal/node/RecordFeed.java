@@ -7,9 +7,9 @@ import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.DirectBuffer;
 
 /**
- * Records from the primary, live or out of its journal, on the other nodes. Takes in what follows
- * its own journal and nothing else; a damaged record is refused, and the gap it leaves is filled
- * from the primary's journal. Sequencing thread.
+ * Feeds the primary's live and catch-up records into a standby's ring. It accepts only a record
+ * that directly follows the standby's journal. A corrupt record is ignored, and catch-up fills the
+ * resulting gap. Used on the sequencing thread.
  */
 public final class RecordFeed {
   private static final long NOT_AN_EPOCH_START = -1;
@@ -30,8 +30,8 @@ public final class RecordFeed {
   }
 
   /**
-   * A record of the live stream, valid only during the call. Returns false if there is no room now,
-   * and the same record is to be given again.
+   * Handles a record from the live stream. The buffer is valid only during the call. Returns false
+   * if the ring is full, in which case the caller must retry with the same record.
    */
   public boolean onLive(DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
@@ -44,7 +44,7 @@ public final class RecordFeed {
     return true;
   }
 
-  /** The same of a record out of the primary's journal. */
+  /** Like {@link #onLive}, for a record from the primary's journal. */
   public boolean onCatchUp(long viewEpoch, DirectBuffer buffer, int offset, int length) {
     if (ring.freeForRecords() == 0) {
       return false;
@@ -81,9 +81,8 @@ public final class RecordFeed {
   }
 
   private void take() {
-    // Only this thread and in-process clients put slots in, and there was room: but a client may
-    // just have taken the last slot. Then the record is left out, like one that was lost, and
-    // catch-up brings it.
+    // The ring had room a moment ago, but an in-process client may have claimed the last slot
+    // since. The record is then treated as lost, and catch-up fetches it again.
     if (publisher.record(record, false)) {
       observer.on(
           StageObserver.Stage.RECEIVED,
@@ -97,7 +96,10 @@ public final class RecordFeed {
     }
   }
 
-  /** The last record of a client in the primary's own process: it has its answer from there. */
+  /**
+   * Returns the sequence of the last record from a client in the primary's process. Such a client
+   * gets its answer from the primary.
+   */
   long inProcessSequence() {
     return inProcessSequence;
   }

@@ -9,14 +9,17 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells clients that they get no session. Each needs a channel for that, so there are a few at a
- * time: the next one takes the place of the oldest, who asks again if it was not told yet. Apply
- * thread.
+ * Notifies clients that their request for a session is refused. Each notification needs a channel,
+ * so only a few are in progress at a time. A new refusal evicts the oldest one, whose client then
+ * repeats its request. Runs on the apply thread.
  */
 final class RefusedClients {
   private static final int MOST = 4;
 
-  /** After that a client is gone, or asks again. */
+  /**
+   * How long to try to deliver a refusal. After this time, the client has either gone or will ask
+   * again.
+   */
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
   private static final String ALL_TAKEN =
@@ -30,7 +33,7 @@ final class RefusedClients {
   private int count;
 
   private record Refusal(long sessionId, long untilNs, AnswerChannel channel, UnsafeBuffer why) {
-    /** Returns whether there is nothing more to try. */
+    /** Tries to send the refusal. Returns true if no further attempt is needed. */
     boolean tell() {
       Result result = channel.send(Status.SESSION_REFUSED, sessionId, 0, 0, why, 0, why.capacity());
       return result == Result.SENT || result == Result.CLOSED;
@@ -60,7 +63,7 @@ final class RefusedClients {
     next = (next + 1) % MOST;
   }
 
-  /** Tells those whose channels are connected by now. */
+  /** Sends the refusals whose channels have connected, and discards expired ones. */
   void poll() {
     for (int i = 0; i < MOST && count > 0; i++) {
       Refusal refusal = refusals[i];

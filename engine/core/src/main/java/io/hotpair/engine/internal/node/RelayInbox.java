@@ -12,8 +12,8 @@ import org.agrona.collections.Long2ObjectHashMap;
  * tells the standbys when to start and to stop, and reports the clients that it cannot receive.
  *
  * <p>Direct messages do not pass through this class. It detects them by a change in the time at
- * which {@link IngressFeed} last received from the session. Sequencing thread, except {@link
- * #report}.
+ * which {@link IngressFeed} last received from the session. Used on the sequencing thread, except
+ * {@link #report}.
  */
 public final class RelayInbox {
   /** A path is reported as broken after only relayed messages have arrived for this long. */
@@ -22,7 +22,7 @@ public final class RelayInbox {
   /** Three keep-alive intervals of a client. */
   private static final long MAX_SILENCE_NS = 1_500_000_000;
 
-  /** The same as for direct messages. */
+  /** The same limit as for direct messages. */
   private static final int MAX_PER_CYCLE = 512;
 
   private final int nodeId;
@@ -45,7 +45,7 @@ public final class RelayInbox {
   private int takenInCycle;
   private volatile Broken broken = Broken.NONE;
 
-  /** Apply thread. */
+  /** Used only by the apply thread. */
   private Broken reported = Broken.NONE;
 
   private static final class Route {
@@ -54,7 +54,7 @@ public final class RelayInbox {
     /** {@link IngressFeed#receivedAtNs} after the last relayed message. */
     private long relayedAtNs;
 
-    /** Since when no direct message has arrived. */
+    /** The time since which only relayed messages have arrived. */
     private long onlyRelayedSinceNs;
   }
 
@@ -77,11 +77,11 @@ public final class RelayInbox {
   }
 
   /**
-   * Takes a message that a standby has relayed.
+   * Handles a message that a standby has relayed.
    *
    * @param delivery passes the message to {@link IngressFeed}, and returns false if there is no
    *     room.
-   * @return false if the caller must come again with the same message.
+   * @return false if the caller must retry with the same message.
    */
   public boolean onRelayed(int standbyId, long sessionId, BooleanSupplier delivery) {
     if (protocol.role() != NodeRole.PRIMARY || sharedRole.isIntakeStopped()) {
@@ -139,7 +139,10 @@ public final class RelayInbox {
     checkRoutes();
   }
 
-  /** An idle client leaves nothing pending on the standby, so only the primary can miss it. */
+  /**
+   * Asks the standbys to relay a silent session. An idle client has no pending messages on a
+   * standby, so only the primary can detect the broken path.
+   */
   private void requestIfSilent(long sessionId) {
     if (sessionId > 0 && nowNs - ingress.receivedAtNs(sessionId) >= silenceNs) {
       output.requestRelay(sessionId, true);
@@ -172,7 +175,10 @@ public final class RelayInbox {
         && nowNs - route.relayedAtNs < MAX_SILENCE_NS;
   }
 
-  /** Reports a change. Apply thread, because the clients' addresses are in the replicated state. */
+  /**
+   * Reports a change in the broken paths. Call this on the apply thread, because the clients'
+   * addresses are in the replicated state.
+   */
   @SuppressWarnings("ReferenceEquality") // each change is a new object
   void report(ReplicatedState state) {
     Broken current = broken;
@@ -191,7 +197,7 @@ public final class RelayInbox {
     reported = current;
   }
 
-  /** The number of entries in this class's table. */
+  /** Returns the number of relayed sessions that are being tracked. */
   public int size() {
     return routes.size();
   }

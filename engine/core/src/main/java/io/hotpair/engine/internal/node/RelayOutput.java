@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 /**
  * The messages of the client relay (L4). A hot standby sends client messages to the primary of its
  * view, and the primary tells the standbys which sessions need that. Sending never blocks. A method
- * that returns false has sent nothing. Sequencing thread.
+ * that returns false has sent nothing. Used on the sequencing thread.
  */
 public interface RelayOutput {
   default boolean relayOperation(
@@ -19,7 +19,10 @@ public interface RelayOutput {
     return false;
   }
 
-  /** The channel includes the name of the client's key, which the standby has checked. */
+  /**
+   * Relays a request to open a session. The channel includes the name of the client's key, which
+   * the standby has checked.
+   */
   default boolean relaySessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     return false;
   }

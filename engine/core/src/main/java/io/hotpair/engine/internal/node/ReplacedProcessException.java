@@ -1,9 +1,9 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * A later process of this node was let in while this one was not heard, or was no member: this one
- * takes part in nothing any more. Launched again it asks anew, and is let in if the other one is
- * gone.
+ * Thrown when the watchdog has registered a later process for this node. That can happen while this
+ * process is unreachable or outside the view. This process can no longer take part in the cluster.
+ * If the replica is launched again, it is registered once the other process is gone.
  */
 public final class ReplacedProcessException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -5,9 +5,9 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
 
 /**
- * Puts records out of the node's own journal into the ring, to be applied once they are known to be
- * committed: all that a restarted node found, and after a cut those that were emptied out with the
- * rest. Until it is through, nothing else may enter the ring. Sequencing thread.
+ * Feeds records from the node's own journal into the ring, where they are applied once they are
+ * known to be committed. Replay happens after a restart, and after a truncation has emptied the
+ * ring. Nothing else may enter the ring until replay is done. Used on the sequencing thread.
  */
 public final class ReplayFeed {
   private final Journal journal;
@@ -20,7 +20,11 @@ public final class ReplayFeed {
   private long end;
   private boolean isCaughtUp;
 
-  /** The journal's records as they are now are to be replayed; the turn bounds {@link #poll}. */
+  /**
+   * Prepares to replay all records that are in the journal now.
+   *
+   * @param turn limits the duration of each {@link #poll}.
+   */
   ReplayFeed(OperationRing ring, Journal journal, TurnLimit turn) {
     this.journal = journal;
     this.turn = turn;
@@ -30,7 +34,7 @@ public final class ReplayFeed {
     isCaughtUp = isDone();
   }
 
-  /** A snapshot is in place of the records up to one: only those behind it are to be replayed. */
+  /** Restarts replay after the given sequence, which is the last record that a snapshot covers. */
   void startBehind(long sequence) {
     close();
     next = sequence + 1;
@@ -39,19 +43,19 @@ public final class ReplayFeed {
   }
 
   /**
-   * Whether all that the process found at its start was in the ring once, so that what is applied
-   * now is news to clients.
+   * Returns whether the startup replay has finished. Records that are applied after that are new to
+   * clients.
    */
   boolean isCaughtUp() {
     return isCaughtUp;
   }
 
-  /** Whether everything is in the ring. */
+  /** Returns whether no records are left to replay. */
   public boolean isDone() {
     return next > end;
   }
 
-  /** Puts records into the ring, for as long as this turn may take. */
+  /** Publishes records to the ring until the time limit for this duty cycle is reached. */
   public int poll() {
     if (cursor == null) {
       cursor = journal.cursor(next);
@@ -81,8 +85,10 @@ public final class ReplayFeed {
   }
 
   /**
-   * The journal was cut behind a record, and the ring emptied. {@code firstMoved} is the first that
-   * the ring held and that is left; behind the last if none is.
+   * Schedules a replay after the journal was truncated and the ring emptied.
+   *
+   * @param firstMoved the first record that was removed from the ring but remains in the journal,
+   *     or {@code lastSequence + 1} if there is none.
    */
   public void onCut(long lastSequence, long firstMoved) {
     close();
@@ -91,7 +97,7 @@ public final class ReplayFeed {
     isCaughtUp |= isDone();
   }
 
-  /** Gives up what it holds. */
+  /** Closes the journal cursor. */
   public void close() {
     if (cursor != null) {
       cursor.close();

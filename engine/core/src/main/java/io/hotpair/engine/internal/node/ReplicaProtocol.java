@@ -8,13 +8,13 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.EpochTable;
 
 /**
- * A replica's side of rules P2 to P8: which view it goes by, its role, what is committed, and what
- * is to be done next for that. It does nothing by itself: {@link Node} tells it what happens, and
- * does what it says. Sequencing thread.
+ * A replica's protocol state: its view, its role and its commit position (P2 to P8). This class
+ * performs no I/O. {@link Node} reports events to it and acts on its decisions. Used on the
+ * sequencing thread.
  *
- * <p>{@link #judge} is asked for each record that arrives, {@link #onTaken} told of each that was
- * taken in, {@link #onJournaled} of each that is in the journal; all that was taken in is journaled
- * before anything else is said.
+ * <p>For each received record, the node calls {@link #judge}. It calls {@link #onTaken} when the
+ * record is in the ring, and {@link #onJournaled} when it is in the journal. All accepted records
+ * must be journaled before any other event is reported.
  */
 public final class ReplicaProtocol implements AdoptedView {
   private final EpochTable epochs;
@@ -46,14 +46,14 @@ public final class ReplicaProtocol implements AdoptedView {
     tail.moveTo(epochs.lastEpoch(), epochs.lastSequence());
   }
 
-  /** This process only watches (P12), whatever a view says. Before anything else. */
+  /** Makes this process an observer, regardless of any view (P12). Call this first. */
   void observe() {
     role = NodeRole.OBSERVER;
   }
 
   /**
-   * The watchdog has let this process in; once more if another one decides now, to whom it is no
-   * member.
+   * Sets the incarnation that the watchdog has assigned. A process outside the view is registered
+   * again when another watchdog takes over.
    */
   public void letIn(long given) {
     if (given <= self.incarnation() || isMember()) {
@@ -63,7 +63,10 @@ public final class ReplicaProtocol implements AdoptedView {
     self = new Member(self.nodeId(), given);
   }
 
-  /** Whether a view is news (P2): addressed to this incarnation, and of a higher version. */
+  /**
+   * Returns whether a view is addressed to this incarnation and has a higher version than the
+   * installed view (P2).
+   */
   boolean isNews(int targetId, long targetIncarnation, long version, long nowNs) {
     if (targetId != self.nodeId() || targetIncarnation != self.incarnation()) {
       return false;
@@ -73,12 +76,15 @@ public final class ReplicaProtocol implements AdoptedView {
     return version > view.version();
   }
 
-  /** The watchdog ends in order: another one need not wait for its silence. */
+  /**
+   * Handles a clean shutdown of the watchdog, so that a standby watchdog need not wait for the
+   * timeout.
+   */
   public void onWatchdogEnd() {
     isWatchdogHeard = false;
   }
 
-  /** Adopts a view that is news. Everything taken in so far must be in the journal. */
+  /** Installs a newer view. All accepted records must be in the journal. */
   public void adopt(View next) {
     if (next.version() <= view.version()) {
       throw new IllegalArgumentException("view " + next + " is not above " + view);
@@ -111,17 +117,19 @@ public final class ReplicaProtocol implements AdoptedView {
     return next.primaryId() == self.nodeId() ? NodeRole.PRIMARY : NodeRole.HOT;
   }
 
-  /** Whether an EpochStart record is to be sequenced, which was not yet. */
+  /** Returns whether this node still has to publish an EpochStart record. */
   boolean isEpochStartDue() {
     return isEpochStartDue;
   }
 
-  /** It has its place in the ring. */
+  /** Notes that the EpochStart record was published to the ring. */
   public void onEpochStarted() {
     isEpochStartDue = false;
   }
 
-  /** A node says that it holds, aligned with an epoch, all records up to a sequence. */
+  /**
+   * Handles a peer's ack, which carries its append position in an epoch and its commit position.
+   */
   public void onAck(
       int fromId, long fromIncarnation, long epoch, long held, long itsCommitted, long nowNs) {
     if (!peers.onHeard(fromId, fromIncarnation, nowNs)) {
@@ -137,7 +145,10 @@ public final class ReplicaProtocol implements AdoptedView {
     updateCommitted();
   }
 
-  /** The answer to a follower that asks where its journal ends in this one (P6); null for none. */
+  /**
+   * Returns the reply that shows a standby where the common prefix ends (P6). Returns null if this
+   * node is not sequencing in the request's epoch.
+   */
   PeerMessage.AlignReply answer(PeerMessage.AlignRequest request, long firstSequence) {
     if (!isSequencing() || request.epoch() != view.epoch()) {
       return null;
@@ -154,21 +165,24 @@ public final class ReplicaProtocol implements AdoptedView {
         firstSequence);
   }
 
-  /** The primary's answer (P6): this journal is to be cut behind the record that is returned. */
+  /**
+   * Handles the primary's alignment reply (P6). Returns the sequence after which the journal must
+   * be truncated.
+   */
   long onAlignReply(PeerMessage.AlignReply reply) {
     boolean isOfNow =
         isFollowing() && reply.fromId() == view.primaryId() && reply.epoch() == view.epoch();
     return isOfNow ? alignment.onReply(reply) : epochs.lastSequence();
   }
 
-  /** The node starts from a snapshot that its journal continues, and which is committed. */
+  /** Notes that the node starts from a local snapshot. All records in a snapshot are committed. */
   void onStart(long sequence) {
     committed = Math.max(committed, sequence);
   }
 
   /**
-   * A snapshot took the place of all records; the journal goes on behind it. Only on a node that is
-   * not in the view, because nobody's commits rest on what that holds.
+   * Notes that a snapshot has replaced the journal. This is allowed only outside the view, where no
+   * commit depends on this node's records.
    */
   void onReset(long sequence) {
     if (!isOutside()) {
@@ -180,8 +194,10 @@ public final class ReplicaProtocol implements AdoptedView {
   }
 
   /**
-   * Whether a record of the live stream, which carries the present epoch only, is to be taken in.
-   * An EpochStart names the epoch before it; in its place others have -1.
+   * Returns whether to accept a record from the live stream, which carries only the current epoch.
+   *
+   * @param previousEpoch the previous epoch that an EpochStart record names, or -1 for any other
+   *     record.
    */
   boolean judge(long epoch, long sequence, long previousEpoch) {
     return isFollowing()
@@ -189,23 +205,23 @@ public final class ReplicaProtocol implements AdoptedView {
         && alignment.onLive(epoch, sequence, previousEpoch);
   }
 
-  /** The same for a record that the primary sent out of its journal, in a view of an epoch. */
+  /** Like {@link #judge}, for a catch-up record that the primary of {@code viewEpoch} has sent. */
   boolean judgeCatchUp(long viewEpoch, long epoch, long sequence, long previousEpoch) {
     boolean isOfNow = isFollowing() && viewEpoch == view.epoch() && epoch <= viewEpoch;
     return isOfNow && alignment.onCatchUp(epoch, sequence, previousEpoch);
   }
 
-  /** A record was taken into the ring; the next one must follow it. */
+  /** Notes that a record was published to the ring. The next record must follow it. */
   void onTaken(long epoch, long sequence) {
     tail.moveTo(epoch, sequence);
   }
 
-  /** Everything taken in is in the journal, so the commit position may have moved. */
+  /** Updates the commit position after accepted records were appended to the journal. */
   public void onJournaled() {
     updateCommitted();
   }
 
-  /** An Admit record, sequenced in a version of the view, is in the journal (P8 b). */
+  /** Handles a journaled Admit record, which was sequenced under the given view version (P8 b). */
   void onAdmitJournaled(
       int newcomerId, long newcomerIncarnation, long version, long recordSequence) {
     // A replay passes every old Admit record, and only the next view would remove them again.
@@ -214,19 +230,19 @@ public final class ReplicaProtocol implements AdoptedView {
     }
   }
 
-  /** A record that takes an Admit back is in the journal. */
+  /** Handles a journaled record that cancels an Admit record. */
   void onCancelAdmitJournaled(int newcomerId, long newcomerIncarnation) {
     admission.onCancel(newcomerId, newcomerIncarnation);
     newcomers.onCancelJournaled();
   }
 
-  /** The journal was cut behind a record. */
+  /** Handles a truncation of the journal after the given sequence. */
   void onCut(long lastSequence) {
     tail.moveTo(epochs.lastEpoch(), lastSequence);
     admission.onCut(lastSequence);
   }
 
-  /** On the primary: what is to be done now for a newcomer. */
+  /** Returns the primary's next action for a joining replica. */
   NewcomerAdmission.Step nextForNewcomer(long nowNs) {
     return newcomers.next(view, epochs.lastSequence(), watchdogSilentNs(nowNs), nowNs);
   }
@@ -235,17 +251,21 @@ public final class ReplicaProtocol implements AdoptedView {
     return newcomers;
   }
 
-  /** On a follower: how its journal relates to the primary's, and what to ask that one for. */
+  /** Returns the state of this standby's alignment with the primary. */
   FollowerAlignment alignment() {
     return alignment;
   }
 
   /**
-   * A member's hold counts behind the EpochStart record of its view (P6), the primary's own too:
-   * what it committed before that would have no trace by which its journal is told from that of
-   * another epoch. Only a primary that starts anew (P9) may commit what it found before it, because
-   * all others were known to have less; it has to, so that its journal, which may be longer than
-   * the ring, is applied.
+   * Advances the commit position.
+   *
+   * <p>A member's append position counts only once its journal has the EpochStart record of the
+   * current view (P6). This applies to the primary, too. Without that record, its journal could not
+   * be distinguished from a journal of another epoch.
+   *
+   * <p>The exception is a primary after a cold start (P9). It may commit the records that it found,
+   * because all other members are known to have fewer. It must do so, because its journal may be
+   * longer than the ring and could not be replayed otherwise.
    */
   private void updateCommitted() {
     long held = epochs.lastSequence();
@@ -259,7 +279,10 @@ public final class ReplicaProtocol implements AdoptedView {
     committed = Math.max(committed, known);
   }
 
-  /** The highest sequence that this node knows to be committed (P5). It never falls. */
+  /**
+   * Returns the highest sequence that this node knows to be committed (P5). The value never
+   * decreases.
+   */
   public long committed() {
     return committed;
   }
@@ -269,7 +292,10 @@ public final class ReplicaProtocol implements AdoptedView {
     return self;
   }
 
-  /** The number of this process's start, 0 until it is let in: it takes part in nothing before. */
+  /**
+   * Returns this process's incarnation, or 0 until it is registered. An unregistered process takes
+   * no part in the cluster.
+   */
   public long incarnation() {
     return self.incarnation();
   }
@@ -279,12 +305,12 @@ public final class ReplicaProtocol implements AdoptedView {
     return view;
   }
 
-  /** The role that follows from the view. */
+  /** Returns this node's role in the installed view. */
   public NodeRole role() {
     return role;
   }
 
-  /** The nodes that were heard. */
+  /** Returns what is known about the other nodes. */
   public PeerTable peers() {
     return peers;
   }
@@ -298,20 +324,20 @@ public final class ReplicaProtocol implements AdoptedView {
     return role == NodeRole.CATCHING_UP || (role == NodeRole.OBSERVER && view.version() > 0);
   }
 
-  /** Whether this node takes records from a primary. */
+  /** Returns whether this node replicates records from a primary. */
   public boolean isFollowing() {
     return (role == NodeRole.HOT || isOutside()) && view.primaryId() != self.nodeId();
   }
 
   /**
-   * Whether the journal carries the EpochStart record of the view's epoch, so that its hold counts
-   * (P6). That of an observer never does (P12): it is not even said.
+   * Returns whether the journal has the EpochStart record of the view's epoch, which makes its
+   * append position valid (P6). An observer is never aligned, and sends no acks (P12).
    */
   public boolean isAligned() {
     return role != NodeRole.OBSERVER && view.epoch() > 0 && epochs.lastEpoch() == view.epoch();
   }
 
-  /** Whether this node's journal is known to be a prefix of its primary's. */
+  /** Returns whether this node's journal is known to be a prefix of the primary's. */
   boolean isPrefix() {
     return isFollowing() && alignment.isPrefix();
   }
@@ -321,35 +347,47 @@ public final class ReplicaProtocol implements AdoptedView {
     return role == NodeRole.PRIMARY && isAligned();
   }
 
-  /** Whether the EpochStart record is the only one that this node may sequence. */
+  /**
+   * Returns whether this node is a primary that must sequence its EpochStart record before anything
+   * else.
+   */
   boolean awaitsEpochStart() {
     return role == NodeRole.PRIMARY && !isAligned();
   }
 
-  /** Whether somebody is to be sent new records at once: members, or a newcomer that is close. */
+  /**
+   * Returns whether new records should be sent live. They should if there is another member, or a
+   * joining replica that is nearly caught up.
+   */
   boolean hasListener() {
     return isSequencing() && (view.members().size() > 1 || newcomers.isExpecting());
   }
 
-  /** Whether an Admit was sequenced that no view has answered yet. */
+  /** Returns whether an Admit record was sequenced and no newer view has arrived yet. */
   boolean isAdmitting() {
     return newcomers.isUnderWay() || admission.isBinding(view);
   }
 
-  /** Whether this node is a member, or will soon be: time to open what only members need. */
+  /**
+   * Returns whether this node is a member or will be one soon, and should therefore open its client
+   * channels.
+   */
   boolean isNear() {
     return isMember() || (isFollowing() && alignment.isNear());
   }
 
   /**
-   * Whether all is as it should be: a member that hears its watchdog. Whoever is not says now and
-   * then who it is.
+   * Returns whether this node is a member that receives the watchdog's heartbeats. Any other node
+   * announces itself periodically.
    */
   public boolean isWatchedMember(long nowNs) {
     return isMember() && watchdogSilentNs(nowNs) < watchdogSilenceNs;
   }
 
-  /** For how long the watchdog was not heard; {@link Long#MAX_VALUE} if it never was. */
+  /**
+   * Returns the time since the watchdog's last message, or {@link Long#MAX_VALUE} if there was
+   * none.
+   */
   public long watchdogSilentNs(long nowNs) {
     return isWatchdogHeard ? Math.max(0, nowNs - watchdogHeardAtNs) : Long.MAX_VALUE;
   }

@@ -3,12 +3,14 @@ package io.hotpair.engine.internal.node;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * On the primary: sends every record that is in the journal to the other members of the view, and
- * to a newcomer that has come close. While there is none, nothing is sent live: a newcomer gets all
- * records out of the journal, up to the newest, and would only have to receive and drop those that
- * are far ahead of it. What cannot be sent within a bound is skipped, so that a network that takes
- * nothing holds nothing up for good; followers see the gap and have it filled from the journal.
- * Sequencing thread.
+ * Sends the primary's journaled records to the other members, and to a joining replica that is
+ * nearly caught up. Runs on the sequencing thread.
+ *
+ * <p>Nothing is sent if there is no such receiver. A replica that is far behind gets all its
+ * records through catch-up, and would only have to discard the live ones.
+ *
+ * <p>A record that stays back-pressured for too long is skipped, so that a blocked network cannot
+ * stall the ring forever. Standbys detect the gap and fill it through catch-up.
  */
 final class ReplicateStage {
   private final OperationRing ring;
@@ -22,7 +24,7 @@ final class ReplicateStage {
   private boolean isStalled;
   private long stalledSinceNs;
 
-  /** A record that finds no room for longer than the bound is skipped. */
+  /** Creates a stage that skips a record after {@code skipAfterNs} of back pressure. */
   ReplicateStage(
       StageTools tools,
       ReplicaProtocol protocol,
@@ -40,14 +42,14 @@ final class ReplicateStage {
   }
 
   /**
-   * Sends what is in the journal and not sent yet, for as long as this turn may take. Returns how
-   * many slots it went over.
+   * Sends journaled records until the time limit for this duty cycle is reached. Returns the number
+   * of slots processed.
    */
   int poll() {
     return poll(false);
   }
 
-  /** Sends all that is in the journal and not sent yet. */
+  /** Sends all journaled records, ignoring the time limit. */
   int pollAll() {
     return poll(true);
   }

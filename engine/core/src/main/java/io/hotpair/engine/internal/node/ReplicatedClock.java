@@ -3,10 +3,12 @@ package io.hotpair.engine.internal.node;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
- * Replicated time as one thread of a node continues it. It is what the hosts' clocks show, and
- * never less than that of the record before. Where they are behind that, after a time in which
- * nobody knew that the only clock was ahead, it goes on all the same, a sixteenth slower than time
- * does, until they have caught up. So timers fire, and an hour too much is gone after sixteen.
+ * Generates replicated time for one thread of a node. The time normally equals the host's clock,
+ * but is never earlier than the previous record's timestamp.
+ *
+ * <p>The host's clock can be behind the records if an earlier primary's clock was fast and nothing
+ * detected it. Replicated time then advances at 15/16 of real time until the host's clock catches
+ * up. Timers therefore still fire, and an error of one hour disappears after 16 hours.
  */
 final class ReplicatedClock {
   private static final int SLOWER_SHIFT = 4;
@@ -16,25 +18,29 @@ final class ReplicatedClock {
   private long latestNs;
   private long latestAtNs;
 
-  /** The time is monotonic. */
+  /**
+   * Creates a clock.
+   *
+   * @param nowNs the current monotonic time.
+   */
   ReplicatedClock(EpochNanoClock hostClock, long nowNs) {
     this.hostClock = hostClock;
     this.nowNs = nowNs;
     latestAtNs = nowNs;
   }
 
-  /** Time passes, monotonic: cheap, to be called in every duty cycle. */
+  /** Sets the current monotonic time. Call this in every duty cycle. */
   void onTime(long timeNs) {
     nowNs = timeNs;
   }
 
-  /** A record has this time; what comes has no less. */
+  /** Notes a record's timestamp. Later times will not be earlier than it. */
   void onRecord(long timestampNs) {
     latestNs = timestampNs;
     latestAtNs = nowNs;
   }
 
-  /** Replicated time now, nanoseconds since 1970-01-01T00:00Z. */
+  /** Returns the current replicated time, in nanoseconds since 1970-01-01T00:00Z. */
   long time() {
     long elapsedNs = Math.max(0, nowNs - latestAtNs);
     long continuedNs = latestNs + elapsedNs - (elapsedNs >> SLOWER_SHIFT);

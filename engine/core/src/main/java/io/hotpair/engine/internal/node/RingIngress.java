@@ -9,7 +9,7 @@ import io.hotpair.journal.RecordLayout;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.MutableDirectBuffer;
 
-/** Puts what the engine that embeds a replica offers into the ring. */
+/** Publishes an in-process client's operations directly to the ring. */
 final class RingIngress implements InProcessIngress {
   private static final long NOTHING = OperationRing.FULL;
 
@@ -27,7 +27,12 @@ final class RingIngress implements InProcessIngress {
   private boolean isClosed;
   private boolean isNameOpen;
 
-  /** The session id is a negative number that no other client has; the apply thread answers. */
+  /**
+   * Creates an ingress.
+   *
+   * @param sessionId a negative number that no other client uses.
+   * @param answers called on the apply thread.
+   */
   RingIngress(
       OperationRing ring,
       SharedRole sharedRole,
@@ -52,20 +57,20 @@ final class RingIngress implements InProcessIngress {
     return new NamedRingIngress(this, state);
   }
 
-  /** A named session is open, and its next operation gets the next number. */
+  /** Marks the session's name as open, and continues numbering after {@code lastApplied}. */
   void continueAfter(long lastApplied) {
     clientSequence = lastApplied;
     isNameOpen = true;
   }
 
-  /** Returns false if the ring is full. */
+  /** Publishes a name request. Returns false if the ring is full. */
   boolean publish(NameRequest request) {
     boolean isPublished = publisher.sessionName(sessionId, request);
     wake.run();
     return isPublished;
   }
 
-  /** Whether this node is the primary, and no operation is claimed or unanswered. */
+  /** Returns whether this node is the primary, and no operation is claimed or unanswered. */
   boolean isIdlePrimary() {
     return position == NOTHING
         && !client.hasPending()
@@ -99,8 +104,9 @@ final class RingIngress implements InProcessIngress {
     if (sharedRole.isIntakeStopped()) {
       return BACK_PRESSURED;
     }
-    // Opened again in each epoch: the record of an earlier opening may have been cut.
-    // Not so an open name: its opening is committed, and it must not come back as anonymous.
+    // Reopen the session in each epoch, because the earlier SESSION_OPEN record may have been
+    // truncated. Skip this for an open name: its record is committed, and the session must not come
+    // back as anonymous.
     if (openedInEpoch != epoch) {
       if (!isNameOpen && !publisher.sessionOpen(sessionId, 0, "")) {
         return BACK_PRESSURED;
@@ -181,12 +187,15 @@ final class RingIngress implements InProcessIngress {
     isClosed = true;
     clients.onDone(sessionId);
     if (openedInEpoch != 0 && openedInEpoch == sharedRole.sequencingEpoch()) {
-      // If there is no room now, the primary ends it as that of a silent client.
+      // If the ring is full, the primary closes the session later, when it times out.
       publisher.sessionClose(sessionId, clientSequence);
     }
   }
 
-  /** Without a claim, the position would name a slot that another producer or stage owns. */
+  /**
+   * Throws if there is no claim, because the position would then refer to a slot that another
+   * producer or stage owns.
+   */
   private void requireClaim(String method) {
     if (position == NOTHING) {
       throw new IllegalStateException(

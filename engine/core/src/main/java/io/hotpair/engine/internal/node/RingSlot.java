@@ -8,9 +8,9 @@ import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One slot of the ring: an encoded record, with the fields that the stages look at beside it.
- * Written by a producer until it is published, then by the sequencing thread until it is committed,
- * then read only.
+ * One slot of the ring. It holds an encoded record, and a copy of the fields that the stages read.
+ * The producer owns the slot until it is published. The sequencing thread then owns it until it is
+ * committed. After that, the slot is read-only.
  */
 public final class RingSlot implements Operation {
   private final UnsafeBuffer buffer;
@@ -28,7 +28,10 @@ public final class RingSlot implements Operation {
     this.buffer = buffer;
   }
 
-  /** Something that the primary is to sequence; its payload is to be put at {@link #offset}. */
+  /**
+   * Prepares the slot for a record that the primary will sequence. The caller writes the payload at
+   * {@link #offset}.
+   */
   void unsequenced(RecordKind recordKind, long session, long clientNumber, int recordLength) {
     state = SlotState.UNSEQUENCED;
     kind = recordKind;
@@ -41,12 +44,12 @@ public final class RingSlot implements Operation {
     isPossibleRepeat = false;
   }
 
-  /** The primary is to give it no less time than this. */
+  /** Sets the earliest timestamp that the primary may assign to the record. */
   void leastTime(long leastTimeNs) {
     timestampNs = leastTimeNs;
   }
 
-  /** A record as it came. */
+  /** Copies a sequenced record into the slot. */
   void record(RecordFlyweight record, boolean isReplayed) {
     state = isReplayed ? SlotState.REPLAYED : SlotState.SEQUENCED;
     kind = record.kind();
@@ -60,27 +63,27 @@ public final class RingSlot implements Operation {
     buffer.putBytes(0, record.buffer(), record.offset(), length);
   }
 
-  /** A request to this node only: to give the answer to an operation again. */
+  /** Makes the slot a local request to resend an operation's answer. */
   void repeatRequest(long session, long clientNumber) {
     unsequenced(RecordKind.NULL_VAL, session, clientNumber, 0);
     state = SlotState.LOCAL;
   }
 
-  /** A snapshot that takes the place of the state. */
+  /** Makes the slot a marker at which a snapshot replaces the state. */
   void snapshot(long lastSequence) {
     unsequenced(RecordKind.NULL_VAL, 0, 0, 0);
     state = SlotState.SNAPSHOT;
     sequence = lastSequence;
   }
 
-  /** The primary has given it its place. */
+  /** Sets the epoch, sequence and timestamp that the primary has assigned. */
   void sequenced(long recordEpoch, long recordSequence, long recordTimestampNs) {
     epoch = recordEpoch;
     sequence = recordSequence;
     timestampNs = recordTimestampNs;
   }
 
-  /** Nothing is in it. */
+  /** Marks the slot as empty. */
   void drop() {
     state = SlotState.DROPPED;
     kind = RecordKind.NULL_VAL;
@@ -135,7 +138,7 @@ public final class RingSlot implements Operation {
     return isPossibleRepeat;
   }
 
-  /** Holds the whole record, from index 0 on. */
+  /** Returns the buffer that holds the entire record, starting at index 0. */
   @Override
   public UnsafeBuffer buffer() {
     return buffer;

@@ -5,7 +5,7 @@ import io.hotpair.journal.Journal;
 
 /**
  * Publishes the node's role to other threads ({@link SharedRole}) and reports its changes as
- * events. Sequencing thread.
+ * events. Used on the sequencing thread.
  */
 final class RolePublisher {
   private final Journal journal;
@@ -63,7 +63,10 @@ final class RolePublisher {
     }
   }
 
-  /** An observer keeps answering queries while it aligns its journal with a new primary. */
+  /**
+   * Returns whether an observer should answer queries. It keeps answering while it aligns its
+   * journal with a new primary.
+   */
   private boolean isObserving() {
     return protocol.isNear() || (sharedRole.isAnswering() && !protocol.isPrefix());
   }

@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What keeps newer rules from being in force. Sets of nodes have one bit for each id.
+ * Describes the nodes that block an upgrade of the rules version. Each set of nodes has one bit per
+ * node id.
  *
- * @param next rules that this primary can apply.
- * @param inForce rules that are in force meanwhile.
- * @param away nodes that are no members.
- * @param older members that run an older build.
+ * @param next the version that this primary supports.
+ * @param inForce the version that stays in effect until the upgrade.
+ * @param away the blocking nodes that are not members.
+ * @param older the members that run an older build.
  */
 public record RulesAwaited(RuleVersions next, RuleVersions inForce, long away, long older) {
-  /** Nothing is waited for. */
+  /** No upgrade is blocked. */
   public static final RulesAwaited NOTHING =
       new RulesAwaited(RuleVersions.FIRST, RuleVersions.FIRST, 0, 0);
 
-  /** What is waited for, and what goes on, in one sentence. */
+  /** Returns a message for the operator with the blocking nodes and the remedy. */
   public String text() {
     List<String> nodes = new ArrayList<>();
     ids(away).forEach(id -> nodes.add("node " + id + " (missing)"));

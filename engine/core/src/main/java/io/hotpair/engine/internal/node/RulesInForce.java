@@ -6,10 +6,13 @@ import io.hotpair.engine.internal.session.RulesRecord;
 import io.hotpair.engine.protocol.View;
 
 /**
- * The rules by which what is in the journal is applied. A new pair begins with the newest that its
- * first primary can apply. Later ones wait until every node of the pair can, but for those that an
- * operator gives up: so nodes are upgraded one by one, and there is a way back until the last one
- * is. Who cannot apply those in force is not admitted. Sequencing thread.
+ * Tracks and upgrades the rules version under which records are applied. Used on the sequencing
+ * thread.
+ *
+ * <p>A new cluster starts with the newest version that its first primary supports. A later version
+ * takes effect only when every node supports it, except nodes that an operator has declared lost.
+ * Nodes can therefore be upgraded one at a time, and rollback is possible until the last node is
+ * upgraded. A replica that does not support the current version is not admitted.
  */
 final class RulesInForce {
   private static final long ALL = -1;
@@ -24,7 +27,11 @@ final class RulesInForce {
   private RuleVersions underWay = RuleVersions.FIRST;
   private long underWayInEpoch;
 
-  /** Applicable is what this node can apply. */
+  /**
+   * Creates the tracker.
+   *
+   * @param applicable the highest version that this node supports.
+   */
   RulesInForce(
       int nodeId,
       RuleVersions applicable,
@@ -38,12 +45,18 @@ final class RulesInForce {
     upgrade = new UpgradeRule(nodeId, applicable, protocol.peers());
   }
 
-  /** The first record of a new pair is on its way; this one is the next. */
+  /**
+   * Publishes the initial rules version of a new cluster, directly after its first EpochStart
+   * record.
+   */
   void begin(View view) {
     raise(upgrade.highest(view, journaled, ALL), view);
   }
 
-  /** Raises them if it is time. While somebody is admitted it waits for that to end. */
+  /**
+   * Upgrades the rules version if all nodes support a newer one. Waits while a replica is being
+   * admitted.
+   */
   void onTick() {
     if (journaled.equals(applicable) || !protocol.isSequencing()) {
       tell(RulesAwaited.NOTHING);
@@ -84,7 +97,10 @@ final class RulesInForce {
     }
   }
 
-  /** Whether a node may be admitted: it can apply what is in force, or about to be. */
+  /**
+   * Returns whether a joining replica supports the current version, or the next version if an
+   * upgrade is in progress.
+   */
   boolean isApplicableTo(int newcomerId, long newcomerIncarnation) {
     return protocol
         .peers()
@@ -96,32 +112,32 @@ final class RulesInForce {
     return journaled;
   }
 
-  /** Whether all nodes know what a link is. */
+  /** Returns whether the current version supports links. */
   boolean areLinksCarried() {
     return journaled.hotpair() >= ReplicatedState.LINKS_ARE_CARRIED;
   }
 
-  /** Whether all nodes know what a sequenced question is. */
+  /** Returns whether the current version supports linearizable queries. */
   boolean areQueriesSequenced() {
     return journaled.hotpair() >= ReplicatedState.QUERIES_ARE_SEQUENCED;
   }
 
-  /** Whether every node can apply a SESSION_NAME record. */
+  /** Returns whether every node can apply a SESSION_NAME record. */
   boolean areNamesSupported() {
     return journaled.hotpair() >= ReplicatedState.SESSIONS_HAVE_NAMES;
   }
 
-  /** A RULES record is in the journal. */
+  /** Handles a RULES record that was appended to the journal. */
   void onJournaled(RingSlot slot) {
     set(RulesRecord.next(slot.buffer(), slot.offset()));
   }
 
-  /** A RULES record was cut. */
+  /** Rolls back a RULES record that was truncated. */
   void onUndone(RingSlot slot) {
     set(RulesRecord.former(slot.buffer(), slot.offset()));
   }
 
-  /** A snapshot is in place of the records before. */
+  /** Sets the current version, for example from a snapshot. */
   void set(RuleVersions versions) {
     underWayInEpoch = 0;
     if (!versions.equals(journaled)) {

@@ -12,12 +12,15 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * One node's answer is enough. So a node leaves it to the one that is first by the view, if a
- * client says that another node's answers reach it before this one's, and gives only what the
- * client has not said to have after a while. All of it at once if this node is the first now.
+ * Delays duplicate answers, because a client needs each answer from only one node.
  *
- * <p>What clients say is a hint, no part of the replicated state: where it is lost, or nobody says
- * it, they get two answers. Apply thread, but for {@link #onAnswered}.
+ * <p>The view designates one member to answer first. Any other member delays its answers if the
+ * client reports that another node's answers arrive first. After the delay, the member sends only
+ * the answers that the client has not acknowledged. If the member becomes the first to answer, it
+ * sends all delayed answers immediately.
+ *
+ * <p>Client acknowledgements are hints, and are not part of the replicated state. Without them, a
+ * client simply gets two answers. All methods except {@link #onAnswered} run on the apply thread.
  */
 final class SecondAnswers {
   private static final int ANSWERED = 1;
@@ -50,12 +53,17 @@ final class SecondAnswers {
     this.afterNs = afterNs;
   }
 
-  /** A client has all answers up to one, and last of all this node's first. Sequencing thread. */
+  /**
+   * Handles a client's acknowledgement of all answers up to {@code clientSequence}. Call this on
+   * the sequencing thread.
+   *
+   * @param isOwn whether this node's copy of the latest answer arrived first.
+   */
   void onAnswered(long sessionId, long clientSequence, boolean isOwn) {
     message.putLong(0, sessionId);
     message.putLong(CLIENT_SEQUENCE, clientSequence);
     message.putByte(IS_OWN, (byte) (isOwn ? 1 : 0));
-    said.write(ANSWERED, message, 0, LENGTH); // forgotten if there is no room
+    said.write(ANSWERED, message, 0, LENGTH); // dropped if the queue is full
   }
 
   private void onAnswered(int type, MutableDirectBuffer buffer, int index, int length) {
@@ -66,12 +74,12 @@ final class SecondAnswers {
     }
   }
 
-  /** Whether another node's answer to a client will do for now. */
+  /** Returns whether this node should delay its answers to a client. */
   boolean isLeftToAnother(SessionEgress egress) {
     return afterNs > 0 && egress.isHearingAnother() && !sharedRole.isFirstToAnswer();
   }
 
-  /** An answer is left to another node. */
+  /** Delays an answer. */
   void keepBack(SessionEgress egress, long clientSequence) {
     if (egress.keepBack(clientSequence)) {
       waiting.add(egress);
@@ -79,7 +87,7 @@ final class SecondAnswers {
     }
   }
 
-  /** Gives what clients have not got in time; returns whether some of it found no room. */
+  /** Sends the delayed answers that are due. Returns true if any of them was back-pressured. */
   boolean poll() {
     said.read(handler);
     boolean hasBacklog = false;
@@ -98,7 +106,7 @@ final class SecondAnswers {
     return hasBacklog;
   }
 
-  /** All sessions are others now. */
+  /** Discards all delayed answers after a snapshot has replaced the sessions. */
   void clear() {
     waiting.clear();
   }

@@ -12,9 +12,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The answers to one client. What finds no room is not lost: it is in the session's reply cache,
- * and is sent from there. What a client that does not listen misses it asks for again. Apply
- * thread.
+ * Sends the answers for one session. A back-pressured answer is sent later from the session's reply
+ * cache. A client that misses answers while it is disconnected requests them again. Runs on the
+ * apply thread.
  */
 final class SessionEgress {
   private static final UnsafeBuffer NO_LONGER_KEPT =
@@ -29,13 +29,13 @@ final class SessionEgress {
   /** The latest reply about the session's name, until it is sent; else null. */
   private DirectBuffer nameReplyDue;
 
-  /** From here on nothing was sent; 0: all was. */
+  /** The first client sequence whose answer is unsent, or 0 if all answers were sent. */
   private long firstUnsent;
 
-  /** Up to here what was not sent is to be sent as soon as there is room. */
+  /** Unsent answers up to this client sequence are sent as soon as there is room. */
   private long lastDue;
 
-  /** Up to here it is once time is up. */
+  /** The value that {@link #lastDue} takes when the current delay expires. */
   private long lastDueNext;
 
   private long untilNs;
@@ -52,7 +52,11 @@ final class SessionEgress {
     return isOpenedDue || nameReplyDue != null || (firstUnsent != 0 && firstUnsent <= lastDue);
   }
 
-  /** The client has all answers up to one, and last of all this node's first, or another's. */
+  /**
+   * Handles the client's acknowledgement of all answers up to {@code clientSequence}.
+   *
+   * @param isOwn whether this node's copy of the latest answer arrived first.
+   */
   void onAnswered(long clientSequence, boolean isOwn) {
     isHearingAnother = !isOwn;
     if (firstUnsent != 0 && clientSequence >= firstUnsent) {
@@ -64,7 +68,7 @@ final class SessionEgress {
     return isHearingAnother;
   }
 
-  /** Does not send an answer for now; returns whether the client begins to wait for it. */
+  /** Delays an answer. Returns true if no delay was running yet. */
   boolean keepBack(long clientSequence) {
     firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
     boolean isBeginning = !isWaiting;
@@ -72,7 +76,7 @@ final class SessionEgress {
     return isBeginning;
   }
 
-  /** Sets until when the client waits for what is kept back by now. */
+  /** Sets the deadline for the answers that have been delayed so far. */
   void waitUntil(long timeNs) {
     lastDueNext = session.lastClientSequence();
     untilNs = timeNs;
@@ -82,7 +86,10 @@ final class SessionEgress {
     return nowNs - untilNs >= 0;
   }
 
-  /** Sends what was waited for, or all; returns whether something is still kept back. */
+  /**
+   * Sends the delayed answers that are due, or all of them if {@code isAll} is true. Returns
+   * whether any answer is still delayed.
+   */
   boolean sendKeptBack(boolean isAll) {
     lastDue = isAll ? session.lastClientSequence() : lastDueNext;
     sendBacklog();
@@ -115,7 +122,9 @@ final class SessionEgress {
     }
   }
 
-  /** Sends what is kept in the place of an answer: that, or the reason why there is none. */
+  /**
+   * Sends an entry of the reply cache, which is either an answer or the reason why there is none.
+   */
   private Result sendKept(Status status, long clientSequence) {
     ReplyCache replies = session.replies();
     return send(
@@ -141,7 +150,7 @@ final class SessionEgress {
     send(Status.SESSION_CLOSED, session.lastClientSequence(), 0, terms, 0);
   }
 
-  /** Sends what is left, as far as there is room. */
+  /** Sends pending messages until the channel is back-pressured. */
   int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
@@ -174,12 +183,18 @@ final class SessionEgress {
     return count;
   }
 
-  /** By itself only for what may find no room, as it is asked or said again. */
+  /**
+   * Sends a message once. Use this directly only if the message may be lost, because it will be
+   * requested or sent again.
+   */
   Result send(Status status, long clientSequence, long sequence, DirectBuffer buffer, int length) {
     return channel.send(status, session.id(), clientSequence, sequence, buffer, 0, length);
   }
 
-  /** Whether an answer is to be sent later; a client that was connected and went away misses it. */
+  /**
+   * Returns whether a message must be retried. Nothing is retried for a client that was connected
+   * and has disconnected.
+   */
   private boolean isLeft(Result result) {
     if (result == Result.SENT) {
       isEverConnected = true;

@@ -5,9 +5,9 @@ import io.hotpair.engine.protocol.View;
 import java.util.function.Supplier;
 
 /**
- * This node's role and what follows from it, for other threads than the sequencing one, which
- * writes it. It may be out of date the moment it is read: what was put into the ring on the
- * strength of it is dropped if it no longer holds.
+ * Exposes this node's role to other threads. The sequencing thread writes it. A value may be stale
+ * as soon as it is read. If a producer publishes a slot based on a stale role, the journal stage
+ * drops that slot.
  */
 public final class SharedRole {
   private volatile NodeRole role = NodeRole.RECOVERING;
@@ -28,7 +28,7 @@ public final class SharedRole {
   /** A view, and this node's role in it. */
   public record Membership(NodeRole role, View view) {}
 
-  /** Sequencing thread. */
+  /** Publishes the role. Call this on the sequencing thread. */
   public void set(NodeRole newRole, long newSequencingEpoch, boolean connected, boolean answering) {
     role = newRole;
     sequencingEpoch = newSequencingEpoch;
@@ -36,7 +36,7 @@ public final class SharedRole {
     isAnswering = answering;
   }
 
-  /** The node has failed or is closing, whatever its last role was. This is final. Any thread. */
+  /** Permanently marks the node as failed or closing, regardless of its role. Thread-safe. */
   public void stop() {
     isStopped = true;
   }
@@ -49,90 +49,104 @@ public final class SharedRole {
     return role;
   }
 
-  /** Epoch in which this node gives out sequences; 0 if it does not. */
+  /** Returns the epoch in which this node is sequencing, or 0 if it is not sequencing. */
   public long sequencingEpoch() {
     return sequencingEpoch;
   }
 
   /**
-   * Whether the ways from and to clients are open: on a member, and on a node that will soon be
-   * one. Opening them takes a thread tens of milliseconds at times, so a newcomer does it before
-   * anybody's commits wait for it.
+   * Returns whether the client channels should be open. They are open on a member, and on a node
+   * that will soon be a member. Opening them can take tens of milliseconds, so a joining replica
+   * does it before commits depend on it.
    */
   public boolean isConnected() {
     return isConnected;
   }
 
   /**
-   * Whether answers are sent: not while a node catches up, when others have long given them, and
-   * both sending and hearing them would only make it take longer. An observer that is not connected
-   * answers the questions that it is asked.
+   * Returns whether this node sends answers. A node that is catching up does not, because other
+   * nodes sent those answers long ago and sending them would slow it down. An observer answers
+   * queries even though it is not connected.
    */
   public boolean isAnswering() {
     return isAnswering;
   }
 
   /**
-   * Stops taking what clients offer, as when the disk is nearly full, and tells them why; null
-   * resumes. Any thread.
+   * Pauses the intake of operations, for example because the disk is nearly full. Thread-safe.
+   *
+   * @param why the reason that is sent to clients, or null to resume intake.
    */
   public void stopIntake(String why) {
     whyIntakeIsStopped = why;
   }
 
-  /** Why what clients offer is to wait; null if it is not. */
+  /** Returns the reason why intake is paused, or null if it is not paused. */
   public String whyIntakeIsStopped() {
     return whyIntakeIsStopped;
   }
 
-  /** Whether what clients offer is to wait. */
+  /** Returns whether intake is paused. */
   public boolean isIntakeStopped() {
     return whyIntakeIsStopped != null;
   }
 
   /**
-   * Has newcomers among the clients refused while {@code lack} gives a sentence with the way out;
-   * null means room. Any thread.
+   * Sets the check for whether new clients must be refused. Thread-safe.
+   *
+   * @param lack returns a sentence with the reason and the remedy, or null if there is room for
+   *     another client.
    */
   public void limitClients(Supplier<String> lack) {
     lackForClients = lack;
   }
 
-  /** Why no further client can be served, in one sentence with the way out; null if one can. */
+  /**
+   * Returns why new clients are refused, including the remedy. Returns null if there is room for
+   * another client.
+   */
   public String lackForClients() {
     return lackForClients.get();
   }
 
-  /** How far the primary is, on a node that catches up. Sequencing thread. */
+  /**
+   * Publishes the primary's append position while this node catches up. Call this on the sequencing
+   * thread.
+   */
   void heldByPrimary(long sequence) {
     heldByPrimary = sequence;
   }
 
   /**
-   * The last record that the primary was heard to have, while this node catches up; 0 if it has not
-   * said so yet.
+   * Returns the primary's last reported append position while this node catches up, or 0 if there
+   * was no report yet.
    */
   public long heldByPrimary() {
     return heldByPrimary;
   }
 
-  /** The watchdog has let this process in. Sequencing thread. */
+  /**
+   * Publishes the incarnation that the watchdog has assigned. Call this on the sequencing thread.
+   */
   void letIn(long given) {
     incarnation = given;
   }
 
-  /** The number of this process's start; 0 until the watchdog has let it in. */
+  /** Returns this process's incarnation, or 0 until the watchdog has registered the process. */
   public long incarnation() {
     return incarnation;
   }
 
-  /** The view that this node has adopted. Sequencing thread. */
+  /** Publishes the installed view. Call this on the sequencing thread. */
   void view(View adopted, NodeRole roleInView, int nodeId) {
     membership = new Membership(roleInView, adopted);
     isFirstToAnswer = firstToAnswer(adopted) == nodeId;
   }
 
-  /** A hot node, if there is one: its answers need a hop less than the primary's. */
+  /**
+   * Returns the member that answers first. A hot standby is preferred, because its answers need one
+   * network hop less than the primary's.
+   */
   private static int firstToAnswer(View view) {
     int lowest = view.members().get(0).nodeId();
     boolean isOther = lowest == view.primaryId() && view.members().size() > 1;
@@ -140,19 +154,19 @@ public final class SharedRole {
   }
 
   /**
-   * Whether it is up to this node to answer at once, whoever else does: so it is on one member of a
-   * view.
+   * Returns whether this node always answers immediately. That is true for exactly one member of
+   * each view.
    */
   boolean isFirstToAnswer() {
     return isFirstToAnswer;
   }
 
-  /** Version of the last view that this node adopted; 0 for none. */
+  /** Returns the version of the installed view, or 0 if there is none. */
   public long version() {
     return membership.view().version();
   }
 
-  /** The installed view with its role, read atomically. */
+  /** Returns the installed view and this node's role in it, as one atomic read. */
   public Membership membership() {
     Membership installed = membership;
     // An observer has its role before its first view.
@@ -161,7 +175,10 @@ public final class SharedRole {
         : installed;
   }
 
-  /** Publishes what changes too often to be published on each change. Sequencing thread. */
+  /**
+   * Publishes values that change too often to publish on every change. Call this on the sequencing
+   * thread.
+   */
   public void progress(long committedSequence, boolean memberSilent) {
     committed = committedSequence;
     isMemberSilent = memberSilent;
@@ -171,12 +188,15 @@ public final class SharedRole {
     return committed;
   }
 
-  /** Whether another member of the view has been silent for so long that commits are stalled. */
+  /**
+   * Returns whether another member of the view has been silent for so long that commits are
+   * stalled.
+   */
   public boolean isMemberSilent() {
     return isMemberSilent;
   }
 
-  /** The warm-up has finished, or the node has none. Any thread. */
+  /** Notes that the warm-up has finished, or that the node has no warm-up. Thread-safe. */
   public void onWarm() {
     isWarm = true;
   }

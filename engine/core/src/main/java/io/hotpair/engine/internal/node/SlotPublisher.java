@@ -16,8 +16,8 @@ import io.hotpair.journal.sbe.SessionOpenedEncoder;
 import org.agrona.DirectBuffer;
 
 /**
- * Puts things into the ring. Each method returns false, and has done nothing, if the ring is full.
- * One thread for each instance.
+ * Encodes records and requests into ring slots. A method that returns false has done nothing,
+ * because the ring is full. Not thread-safe.
  */
 final class SlotPublisher {
   private final OperationRing ring;
@@ -32,13 +32,13 @@ final class SlotPublisher {
     this.ring = ring;
   }
 
-  /** Puts a client's operation in, to be sequenced. */
+  /** Publishes a client's operation for sequencing. */
   boolean operation(
       long sessionId, long clientSequence, DirectBuffer buffer, int offset, int length) {
     return copy(RecordKind.OPERATION, sessionId, clientSequence, buffer, offset, length);
   }
 
-  /** Puts a session's request about its name in, to be sequenced. */
+  /** Publishes a request about a session name for sequencing. */
   boolean sessionName(long sessionId, NameRequest request) {
     DirectBuffer bytes = request.encode();
     return copy(
@@ -62,12 +62,15 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Puts the beginning of a session in, to be sequenced. */
+  /** Publishes a SESSION_OPEN record for sequencing. */
   boolean sessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     return session(SlotState.UNSEQUENCED, sessionId, responseStreamId, responseChannel);
   }
 
-  /** Has this node tell a client that it gets no session; if there is no room it asks again. */
+  /**
+   * Publishes a local request to refuse a client's session. If the ring is full, the request is
+   * dropped and the client asks again.
+   */
   void refusal(long sessionId, int responseStreamId, String responseChannel) {
     session(SlotState.LOCAL, sessionId, responseStreamId, responseChannel);
   }
@@ -92,17 +95,23 @@ final class SlotPublisher {
     return true;
   }
 
-  /** For what a client wants sequenced, or wants of this node only. */
+  /**
+   * Claims a slot within the quota for local requests or for client records, depending on the
+   * state.
+   */
   private long claimFor(SlotState state) {
     return state == SlotState.LOCAL ? ring.tryClaimForRequest() : ring.tryClaimForClient();
   }
 
-  /** Puts the end of a session in, to be sequenced. */
+  /** Publishes a SESSION_CLOSE record for sequencing. */
   boolean sessionClose(long sessionId, long clientSequence) {
     return plain(RecordKind.SESSION_CLOSE, sessionId, clientSequence, 0);
   }
 
-  /** Puts a timer in that is due, to be sequenced with its deadline as the least time. */
+  /**
+   * Publishes an expired timer for sequencing. The record's timestamp will not be earlier than the
+   * deadline.
+   */
   boolean timer(long correlationId, long deadlineNs) {
     return plain(RecordKind.TIMER, 0, correlationId, deadlineNs);
   }
@@ -117,7 +126,10 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Puts an EpochStart in, to be sequenced; its view's version goes with it as client sequence. */
+  /**
+   * Publishes an EpochStart record for sequencing. Its client sequence field carries the view's
+   * version.
+   */
   boolean epochStart(View view, long previousEpoch, int nodeId, long incarnation) {
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
@@ -137,7 +149,7 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Puts an Admit, or its cancellation, in, to be sequenced. */
+  /** Publishes an Admit record, or its cancellation, for sequencing. */
   boolean admit(RecordKind kind, long version, Member newcomer) {
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
@@ -153,7 +165,7 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Puts a record in, to be sequenced, from which on other rules are in force. */
+  /** Publishes a record that changes the rules version. */
   boolean rules(RuleVersions next, RuleVersions former) {
     long position = ring.tryClaim();
     if (position == OperationRing.FULL) {
@@ -170,7 +182,10 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Puts a record in as it came, to be journaled, or out of this node's own journal. */
+  /**
+   * Publishes a record that is already sequenced, either received from the primary or replayed from
+   * the journal.
+   */
   boolean record(RecordFlyweight record, boolean isReplayed) {
     long position = ring.tryClaimForRecord();
     if (position == OperationRing.FULL) {
@@ -181,28 +196,32 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Claims a slot with everything before it journaled, or says that the ring is full. */
+  /**
+   * Claims the slot directly after the last journaled slot. Returns its position, or {@link
+   * OperationRing#FULL} if that is not possible now.
+   */
   long claimBehindAll() {
     long journaled = ring.journaled().get();
     long position = ring.tryClaim();
     if (position == OperationRing.FULL || position == journaled + 1) {
       return position;
     }
-    // A client in this process holds a slot that it has not published yet: later.
+    // An in-process client has claimed an earlier slot. Release this one, and let the caller retry.
     ring.slot(position).repeatRequest(0, 0);
     ring.publish(position);
     return OperationRing.FULL;
   }
 
-  /** Puts a snapshot, which takes the place of the state, into a slot that was claimed for it. */
+  /** Publishes a previously claimed slot as the marker at which a snapshot replaces the state. */
   void snapshot(long position, long lastSequence) {
     ring.slot(position).snapshot(lastSequence);
     ring.publish(position);
   }
 
   /**
-   * Has the answer to an operation, or to the opening of a session (0), given again by this node.
-   * If there is no room the request is forgotten: what is behind it must not wait, and it returns.
+   * Publishes a local request to resend an answer. A client sequence of 0 refers to the opening of
+   * the session. If the ring is full, the request is dropped so that it does not block later
+   * messages, and the client repeats it.
    */
   void repeatRequest(long sessionId, long clientSequence) {
     long position = ring.tryClaimForRequest();
@@ -213,8 +232,8 @@ final class SlotPublisher {
   }
 
   /**
-   * Puts a client's question in: a local one is answered from this node's state as it is, one that
-   * is to be sequenced from the state at its place.
+   * Publishes a query. A LOCAL query is answered from this node's current state. An UNSEQUENCED
+   * query is answered from the state at the sequence that the primary assigns to it.
    */
   boolean query(
       SlotState state,
@@ -242,7 +261,9 @@ final class SlotPublisher {
     return true;
   }
 
-  /** Makes a claimed slot a record that is to be sequenced, whatever its payload is or will be. */
+  /**
+   * Writes the header of an unsequenced record into a claimed slot. The payload is left untouched.
+   */
   RingSlot claimed(
       long position, RecordKind kind, long sessionId, long clientSequence, int payloadLength) {
     RingSlot slot = ring.slot(position, RecordLayout.recordLength(payloadLength));

@@ -1,23 +1,26 @@
 package io.hotpair.engine.internal.node;
 
-/** What a slot of the ring holds. */
+/** The state of a ring slot. */
 public enum SlotState {
-  /** Something that a primary is to give a sequence; on another node it is dropped. */
+  /** A record that the primary has yet to sequence. Any other node drops it. */
   UNSEQUENCED,
-  /** A record that is to be journaled as it is. */
+  /** A record from the primary that has yet to be journaled. */
   SEQUENCED,
-  /** A record that came out of this node's own journal. */
+  /** A record that was read from this node's own journal. */
   REPLAYED,
   /**
-   * Nothing to be journaled: a request to this node only, that keeps its place among the records.
+   * A request that is local to this node. It is not journaled, but it is processed in order with
+   * the records.
    */
   LOCAL,
-  /** A snapshot that takes the place of the state, and of every record before it. */
+  /** The marker at which a snapshot replaces the state and all earlier records. */
   SNAPSHOT,
   /** A record that is in the journal. */
   JOURNALED,
-  /** Void: never sequenced, or cut. */
+  /** A discarded slot. Its record was never sequenced, or was truncated. */
   DROPPED,
-  /** Void here: the record is in the journal, and comes again out of it, behind this slot. */
+  /**
+   * A discarded slot whose record is still in the journal, and will be replayed into a later slot.
+   */
   MOVED
 }

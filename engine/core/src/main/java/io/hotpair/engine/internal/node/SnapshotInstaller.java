@@ -6,7 +6,10 @@ import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.Journal;
 
-/** Loads a snapshot into a node: its own at the start, or the primary's. Sequencing thread. */
+/**
+ * Loads a snapshot into a node: its own at the start, or the primary's. Used on the sequencing
+ * thread.
+ */
 final class SnapshotInstaller {
   private final Journal journal;
   private final SnapshotDepot depot;
@@ -87,7 +90,10 @@ final class SnapshotInstaller {
     events.onSnapshotInstalled(sequence);
   }
 
-  /** The sequencing thread cannot read the replicated state, so it keeps these parts itself. */
+  /**
+   * Restores the sequencing thread's own copy of parts of the state. That thread cannot read the
+   * replicated state.
+   */
   private void restoreSequencingState(StateSnapshot snapshot) {
     clientSequences.clear();
     snapshot.forEachSession(clientSequences::restore);

@@ -1,31 +1,31 @@
 package io.hotpair.engine.internal.node;
 
 /**
- * Is told when operations pass the stages of a node: for measuring where the time goes. It runs on
- * the hot path, so it must not block, allocate or throw. The default does nothing, and the compiler
- * takes its calls out.
+ * Observes operations as they pass through a node's stages, for latency measurement. It runs on the
+ * hot path, so it must not block, allocate or throw. The JIT compiler eliminates calls to the
+ * default, {@link #NONE}.
  */
 public interface StageObserver {
-  /** A moment in an operation's way through a node. */
+  /** A point in an operation's path through a node. */
   enum Stage {
-    /** Taken from the client, on every node. The sequence is 0. */
+    /** The operation was received from the client, on any node. The sequence is 0. */
     INGRESS,
-    /** Given its sequence, on the primary. */
+    /** The primary has assigned the sequence. */
     SEQUENCED,
-    /** Heard from the primary, on another node. */
+    /** A standby has received the record from the primary. */
     RECEIVED,
-    /** Appended to this node's journal, and forced where durability asks for it later on. */
+    /** The record was appended to this node's journal. Any required fsync follows later. */
     JOURNALED,
-    /** Handed to the network for the other nodes, on the primary. */
+    /** The primary has passed the record to the network. */
     SENT,
     /**
-     * Every record up to the sequence was acked to the other nodes. Session and client sequence are
-     * 0.
+     * All records up to the sequence were acked to the other nodes. The session id and client
+     * sequence are 0.
      */
     ACKED,
-    /** Known to be held by every member of the view. */
+    /** Every member of the view is known to have appended the record. */
     COMMITTED,
-    /** Applied, and its answer handed to the network. Apply thread. */
+    /** The operation was applied, and its answer was passed to the network. */
     ANSWERED
   }
 
@@ -33,8 +33,9 @@ public interface StageObserver {
   StageObserver NONE = (stage, sessionId, clientSequence, sequence) -> {};
 
   /**
-   * An operation has passed a stage. Sequencing thread, but for {@link Stage#ANSWERED}. Records
-   * that no client sent have session 0.
+   * Called when an operation has passed a stage. {@link Stage#ANSWERED} is reported on the apply
+   * thread, and all other stages on the sequencing thread. The session id is 0 for a record that no
+   * client sent.
    */
   void on(Stage stage, long sessionId, long clientSequence, long sequence);
 }

@@ -1,4 +1,4 @@
 package io.hotpair.engine.internal.node;
 
-/** What each stage works with: the ring, who sees operations pass, and how long a turn may take. */
+/** The ring, the observer and the time limit that every stage needs. */
 record StageTools(OperationRing ring, StageObserver observer, TurnLimit turn) {}

@@ -10,10 +10,11 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Tells clients why nothing is taken from them, as long as that is so: those that ask for a session
- * each time they ask, those that have one now and then. Else all that they see is silence, and they
- * look for the trouble in the network. The sequencing thread says whom to tell, the apply thread
- * tells.
+ * Sends clients the reason why intake is paused. Without it, clients would see only silence and
+ * suspect the network. A client without a session gets the reason each time it requests a session.
+ * A client with a session gets the reason periodically.
+ *
+ * <p>The sequencing thread queues the notifications, and the apply thread sends them.
  */
 final class Standstill {
   private static final int MOST_ASKING = 64;
@@ -35,20 +36,21 @@ final class Standstill {
   }
 
   /**
-   * A client asks for a session; if there is no room it is forgotten, and the client repeats it.
+   * Queues a notification for a client that requests a session. If the queue is full, the client is
+   * notified when it repeats the request.
    */
   void onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
     asking.offer(new Asking(sessionId, responseStreamId, responseChannel));
     isAnybodyToBeTold = true;
   }
 
-  /** Those that have a session are to be told again. */
+  /** Schedules a notification for all clients that have a session. */
   void remind() {
     isReminderDue = true;
     isAnybodyToBeTold = true;
   }
 
-  /** Tells whoever is to be told. Apply thread. */
+  /** Sends the pending notifications. Call this on the apply thread. */
   void poll(Iterable<SessionEgress> sessions) {
     if (!isAnybodyToBeTold) {
       return;
@@ -88,7 +90,7 @@ final class Standstill {
     oldest.remove();
   }
 
-  /** Closes the ways to those that have no session. */
+  /** Closes the channels to the clients that have no session. */
   void close() {
     channels.values().forEach(AnswerChannel::close);
     channels.clear();

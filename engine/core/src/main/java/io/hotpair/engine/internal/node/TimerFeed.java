@@ -4,8 +4,8 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.session.TimerTable;
 
 /**
- * On the primary: has the service's timers sequenced once they are due, by the time that is in the
- * records. Apply thread.
+ * Publishes the service's expired timers for sequencing on the primary. Expiry is measured in
+ * replicated time. Runs on the apply thread.
  */
 final class TimerFeed {
   private static final int LIMIT = 16;
@@ -26,7 +26,7 @@ final class TimerFeed {
     due = new SlotPublisher(ring)::timer;
   }
 
-  /** Given the last record that was applied, and its time. */
+  /** Publishes expired timers, given the sequence and timestamp of the last applied record. */
   int poll(long sequence, long timestampNs) {
     long epoch = sharedRole.sequencingEpoch();
     if (epoch == 0) {

@@ -3,17 +3,19 @@ package io.hotpair.engine.internal.node;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Bounds the stages of a duty cycle in time, so that the next heartbeat goes out whatever there is
- * to do: a full ring, long operations, code that runs for the first time, a slow service. Each
- * stage has its own time, however long the one before it took. The clock is read after one piece of
- * work, after one more, two, four and so on: a cycle with little to do never reads it, and one with
- * much hardly ever. One thread.
+ * Limits how long each stage runs in one duty cycle. The next heartbeat is then sent on time, even
+ * with a full ring, long operations, cold code or a slow service. Each stage gets its own time
+ * budget, regardless of how long the previous stage took.
+ *
+ * <p>The clock is read at growing intervals: after one work item, then after one, two, four more,
+ * and so on. A nearly idle cycle never reads the clock, and a busy cycle rarely does. Not
+ * thread-safe.
  */
 final class TurnLimit {
   private static final int WORK_SHARES = 2;
   private static final int BACKLOG_SHARES = 20;
 
-  /** So many pieces go on unwatched at most: any of them may be the one that takes long. */
+  /** The most work items between two clock reads. The limit is low because any item may be slow. */
   private static final int MOST_UNWATCHED = 16;
 
   private final NanoClock clock;
@@ -21,7 +23,7 @@ final class TurnLimit {
   private long stageNs;
   private long endNs;
 
-  /** Pieces between two looks at the clock; 0 before the first. */
+  /** The current number of work items between two clock reads, or 0 before the first read. */
   private int unwatched;
 
   private int left;
@@ -31,14 +33,14 @@ final class TurnLimit {
     this.shareNs = shareNs;
   }
 
-  /** A stage begins. */
+  /** Starts the time budget of an ordinary stage. */
   void begin() {
     begin(1);
   }
 
   /**
-   * A stage begins that has the most to do. A node that answers nobody yet has much to catch up
-   * with, and where threads share cores turns are few: it takes longer ones.
+   * Starts the larger time budget of a heavy stage. The budget is larger still while the node is
+   * not answering, because it has a backlog and may get few turns on a shared core.
    */
   void beginWork(boolean isAnswering) {
     begin(isAnswering ? WORK_SHARES : BACKLOG_SHARES);
@@ -50,7 +52,10 @@ final class TurnLimit {
     left = 1;
   }
 
-  /** Between two pieces of work: whether the next one is to wait for another cycle. */
+  /**
+   * Returns whether the next work item must wait for the next duty cycle. Call this between work
+   * items.
+   */
   boolean isOver() {
     left--;
     return left == 0 && isTimeOver(clock.nanoTime());

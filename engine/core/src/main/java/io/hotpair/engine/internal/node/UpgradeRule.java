@@ -5,9 +5,10 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Which rules a primary may put in force (I4): those that all nodes of the pair can apply. Only of
- * a member it is known what it can: another node may come back with the build that it had, or with
- * an older one, whatever was heard of it last. Sets of nodes have one bit for each id.
+ * Determines the highest rules version that all nodes of the cluster support, which is the version
+ * that a primary may activate (I4). Only a member's supported version is reliable. A node outside
+ * the view may come back with the same build or an older one, regardless of what it last reported.
+ * Each set of nodes has one bit per node id.
  */
 final class UpgradeRule {
   private final int nodeId;
@@ -16,7 +17,11 @@ final class UpgradeRule {
   private long away;
   private long older;
 
-  /** With the highest versions that this node can apply. */
+  /**
+   * Creates the rule.
+   *
+   * @param applicable the highest version that this node supports.
+   */
   UpgradeRule(int nodeId, RuleVersions applicable, PeerTable peers) {
     this.nodeId = nodeId;
     this.applicable = applicable;
@@ -24,8 +29,10 @@ final class UpgradeRule {
   }
 
   /**
-   * The highest versions that may be in force now; those in force where nothing may change. Nodes
-   * in {@code without} are not waited for while they are no members.
+   * Returns the highest version that may be activated now, or {@code inForce} if no upgrade is
+   * possible.
+   *
+   * @param without the nodes to ignore while they are outside the view.
    */
   RuleVersions highest(View view, RuleVersions inForce, long without) {
     away = 0;
@@ -49,12 +56,12 @@ final class UpgradeRule {
     return all.covers(inForce) ? all : inForce;
   }
 
-  /** The nodes without which the primary could put its own versions in force: no members. */
+  /** Returns the nodes outside the view that block the upgrade to this node's version. */
   long away() {
     return away;
   }
 
-  /** The same of members, which run an older build. */
+  /** Returns the members that block the upgrade because they run an older build. */
   long older() {
     return older;
   }

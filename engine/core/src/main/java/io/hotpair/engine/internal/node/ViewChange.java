@@ -7,7 +7,7 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Installs a new view on this node. {@link #install} selects one of four transitions, and each
- * transition lists its steps in the order in which they must happen. Sequencing thread.
+ * transition lists its steps in the order in which they must happen. Used on the sequencing thread.
  */
 final class ViewChange {
   /** A new primary normally starts its epoch within this time, so the thread does not idle. */
@@ -95,7 +95,7 @@ final class ViewChange {
     role.publish();
   }
 
-  /** A standby becomes the primary (P7). */
+  /** Makes this standby the primary (P7). */
   private void promote(View view) {
     // Keep all that the old primary has sent. The record feed accepts nothing while the journal
     // stage is behind, so that stage runs first.
@@ -116,7 +116,7 @@ final class ViewChange {
     output.flush();
   }
 
-  /** The primary gives up its role, and sends the new primary its last sequence (P11). */
+  /** Gives up the primary role, and sends the last sequence to the new primary (P11). */
   private void demote(View view) {
     journalStage.pollAll();
     syncIfDue(view);
@@ -129,13 +129,19 @@ final class ViewChange {
     journalStage.pollAll();
   }
 
-  /** The primary stays, so what waits in the ring is sequenced as if the view had not changed. */
+  /**
+   * Changes the members while this node remains primary. Slots that wait in the ring are sequenced
+   * as if the view had not changed.
+   */
   private void changeMembers(View view) {
     syncIfDue(view);
     adopt(view);
   }
 
-  /** Any other view: the first one after a start, or one in which a standby remains a standby. */
+  /**
+   * Installs any other view: the first one after a start, or one in which a standby remains a
+   * standby.
+   */
   private void joinView(View view) {
     journalStage.pollAll();
     syncIfDue(view);

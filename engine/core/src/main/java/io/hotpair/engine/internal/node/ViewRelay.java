@@ -7,12 +7,12 @@ import io.hotpair.engine.protocol.View;
 import java.util.function.BiConsumer;
 
 /**
- * Passes a view on to a member that has missed it (W7): a watchdog that dies amid telling of a move
- * would else leave one node stopped and the other one unaware that it is primary. What is passed on
- * is what the watchdog would have said to that process, so it is as safe as a late message.
+ * Relays a view to a member that has missed it (W7). If the watchdog died while announcing a
+ * switchover, the old primary could otherwise stop without the new primary ever starting. The
+ * relayed view is exactly what the watchdog would have sent, so it is as safe as a delayed message.
  */
 final class ViewRelay {
-  /** A watchdog that lives has told everybody long before. */
+  /** The delay before a view is relayed. A running watchdog reaches all members much sooner. */
   static final long INTERVAL_NS = 10_000_000;
 
   private final KeptRegister register;
@@ -25,7 +25,10 @@ final class ViewRelay {
     this.sender = sender;
   }
 
-  /** A process says which version it has adopted. */
+  /**
+   * Handles the view version in a peer's heartbeat, and relays the current view if the peer stays
+   * behind.
+   */
   void onHeartbeat(int nodeId, long incarnation, long version, long nowNs) {
     View view = register.kept().view();
     if (version >= view.version() || !view.names(nodeId, incarnation)) {

@@ -4,8 +4,8 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
- * On the primary: how long operations take from their place in the order to their answer. The clock
- * is read once for all that are applied in a turn. Apply thread.
+ * Measures the time from sequencing an operation to answering it, on the primary. The clock is read
+ * once per batch of applied records. Runs on the apply thread.
  */
 final class WaitMeter {
   private final SharedRole sharedRole;
@@ -19,12 +19,12 @@ final class WaitMeter {
     this.times = times;
   }
 
-  /** A turn begins. */
+  /** Starts a new batch. */
   void begin() {
     nowNs = 0;
   }
 
-  /** An operation that was sequenced at a time is answered. */
+  /** Records the latency of an operation that was sequenced at the given time. */
   void onAnswered(long sequencedNs) {
     if (sharedRole.sequencingEpoch() != 0) {
       nowNs = nowNs == 0 ? clock.nanoTime() : nowNs;

@@ -1,24 +1,33 @@
 /**
- * A node, whole but for its network: {@link io.hotpair.engine.internal.node.Node}. Every record
- * goes through one ring, whatever the node's role.
+ * Everything in a node except its network. The entry point is {@link
+ * io.hotpair.engine.internal.node.Node}. Every record passes through one ring, regardless of the
+ * node's role.
  *
  * <pre>
- *  feeds (who puts slots in)             stages (each follows the one before it)
+ *  feeds (publish slots)                 stages (each follows the previous one)
  *
  *  primary:  IngressFeed, timers, ─┐
  *            RingIngress, LinkFeed │
- *  follower: RecordFeed            ├─▶ ring ─▶ JournalStage ─▶ ReplicateStage
+ *  standby:  RecordFeed            ├─▶ ring ─▶ JournalStage ─▶ ReplicateStage
  *  restart:  ReplayFeed           ─┘                │
  *                                                   └────────▶ CommitStage ─▶ ApplyStage ─▶ Egress
  * </pre>
  *
- * <p>Feeds, journal, replicate and commit run on the sequencing thread; apply may run on a thread
- * of its own. A slot is free again once it is both replicated and applied.
+ * <p>The feeds and the journal, replicate and commit stages run on the sequencing thread. The apply
+ * stage may run on its own thread. A slot is reused after it is both replicated and applied.
  *
- * <p>Beside them is what the node decides by its own knowledge: {@link
- * io.hotpair.engine.internal.node.ReplicaProtocol} its role in a view and what is committed, {@link
- * io.hotpair.engine.internal.node.LogTail} which records follow its journal, {@link
- * io.hotpair.engine.internal.node.Admission} what waits for a newcomer. Nothing here reads a clock,
- * a file or the network: the simulator runs the same classes.
+ * <p>Three classes make the node's local decisions:
+ *
+ * <ul>
+ *   <li>{@link io.hotpair.engine.internal.node.ReplicaProtocol} determines the node's role and its
+ *       commit position.
+ *   <li>{@link io.hotpair.engine.internal.node.LogTail} determines which record may be appended
+ *       next.
+ *   <li>{@link io.hotpair.engine.internal.node.Admission} determines which commits must wait for a
+ *       joining replica.
+ * </ul>
+ *
+ * <p>No class in this package accesses the system clock, files or the network directly, so the
+ * simulator can run the same classes.
  */
 package io.hotpair.engine.internal.node;

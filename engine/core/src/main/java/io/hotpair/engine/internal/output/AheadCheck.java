@@ -3,9 +3,9 @@ package io.hotpair.engine.internal.output;
 import io.hotpair.engine.internal.session.OutputStreams;
 
 /**
- * Finds out whether a subscriber that is at or beyond the end of its stream got there in another
- * history (O6). Nothing is sent to such a subscriber, so it cannot find that out by itself. It may
- * also just be ahead of this node, and must then not be stopped. Apply thread.
+ * Detects a subscriber that has reached or passed the end of its stream in a different history
+ * (O6). Such a subscriber receives no outputs, so it cannot detect the difference itself. A
+ * subscriber that is merely ahead of this node must not be stopped. Used on the apply thread.
  */
 final class AheadCheck {
   /** At one check every 50 ms, this is two seconds of contact with the watchdog. */
@@ -14,8 +14,8 @@ final class AheadCheck {
   private int confirmations;
 
   /**
-   * Whether the last output that the subscriber has taken is not part of this node's history. False
-   * for subscribers that are behind: {@link LateFeed} checks those against the log.
+   * Returns whether the subscriber's last output is missing from this node's history. Returns false
+   * for a subscriber that is behind, which {@link LateFeed} checks against the log.
    */
   boolean isDiverged(Feed feed, OutputStreams streams) {
     long taken = feed.next() - 1;
@@ -30,15 +30,15 @@ final class AheadCheck {
   }
 
   /**
-   * The watchdog has published its epoch since the last check. A subscriber with a higher epoch
-   * normally means that this node has missed a view. But if the watchdog keeps publishing a lower
-   * one, the subscriber's epoch was discarded by a restore.
+   * Handles an epoch that the watchdog has published since the last check. A subscriber with a
+   * higher epoch normally means that this node has missed a view. If the watchdog keeps publishing
+   * a lower epoch, a restore has discarded the subscriber's epoch.
    */
   void onCurrentEpoch(Feed feed, long currentEpoch) {
     confirmations = feed.epoch() > currentEpoch ? Math.min(confirmations + 1, CONFIRMATIONS) : 0;
   }
 
-  /** The subscriber has moved to another position. */
+  /** Restarts the check because the subscriber has moved to another position. */
   void reset() {
     confirmations = 0;
   }

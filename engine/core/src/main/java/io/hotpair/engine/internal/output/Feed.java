@@ -6,8 +6,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What one follower is sent by this node. It belongs to one thread at a time: to that of {@link
- * OutputSender} while the follower is level, to that of {@link LateFeeds} while it is behind.
+ * This node's send state for one subscriber. One thread owns it at a time. The {@link OutputSender}
+ * thread owns it while the subscriber is caught up, and the {@link LateFeeds} thread owns it while
+ * the subscriber is behind.
  */
 final class Feed {
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -31,7 +32,7 @@ final class Feed {
     epoch = request.epoch();
   }
 
-  /** Begins again where the follower says it is. */
+  /** Returns a new feed on the same channel that starts at the position in the given request. */
   Feed restarted(FollowRequest again) {
     return new Feed(again, streamId, channel);
   }
@@ -44,17 +45,19 @@ final class Feed {
     return streamId;
   }
 
-  /** The number that it is to be sent next. */
+  /** Returns the number of the next output to send. */
   long next() {
     return next;
   }
 
-  /** Epoch of the number before, as the follower says; 0 if it does not know. */
+  /**
+   * Returns the epoch of the output before {@link #next}, or 0 if the subscriber does not know it.
+   */
   long epoch() {
     return epoch;
   }
 
-  /** Up to here there is nothing in the log that it lacks. */
+  /** Returns the log position up to which the subscriber needs no more outputs. */
   long position() {
     return position;
   }
@@ -63,7 +66,10 @@ final class Feed {
     position = value;
   }
 
-  /** Sends an output, if it is the next one; false if there is no room, and it is to come again. */
+  /**
+   * Sends an output, unless it is for another stream or was already sent. Returns false on back
+   * pressure, in which case the caller must retry.
+   */
   boolean send(OutputRecord output, DirectBuffer record, int offset, int length) {
     if (output.stream() != streamId || output.number() < next) {
       return true;
@@ -76,24 +82,30 @@ final class Feed {
     return true;
   }
 
-  /** The follower lacks numbers that are no longer kept: it may go on with this one. */
+  /**
+   * Stops the feed because the next outputs were deleted. The subscriber may resume at {@code
+   * earliest}.
+   */
   void stopAtGap(long earliest) {
     stopped = AnswerChannel.Status.OUTPUTS_GONE;
     stoppedNumber = earliest;
   }
 
-  /** Nothing is sent to it, and it is told why. */
+  /** Stops the feed, and sets the reason that is sent to the subscriber. */
   void refuse(String reason) {
     stopped = AnswerChannel.Status.OUTPUTS_REFUSED;
     stoppedText = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Whether nothing is to be sent unless the follower asks again. */
+  /** Returns whether no outputs are sent until the subscriber makes a new request. */
   boolean isStopped() {
     return stopped != null || request.ask() == 0;
   }
 
-  /** Says how things are, so that a follower that lacks something sees it. */
+  /**
+   * Sends the stream's last number, so that the subscriber can detect a gap. A stopped feed sends
+   * the reason for the stop instead.
+   */
   void say(long last) {
     if (stopped == null) {
       send(AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
@@ -108,7 +120,7 @@ final class Feed {
         == AnswerChannel.Result.SENT;
   }
 
-  /** Nobody listens any more. Any thread. */
+  /** Marks the feed as abandoned. Thread-safe. */
   void giveUp() {
     isGivenUp = true;
   }

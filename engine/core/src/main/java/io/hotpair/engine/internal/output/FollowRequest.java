@@ -1,18 +1,19 @@
 package io.hotpair.engine.internal.output;
 
 /**
- * What a follower says, again and again.
+ * The request that a subscriber sends periodically to start and maintain its subscription.
  *
- * @param followerId chosen by the follower.
- * @param startedNs when it began to follow, by its host's clock in ns since 1970-01-01T00:00Z.
- * @param ask how often it has asked for all behind its position; 0: it only wants to know who is
- *     there.
- * @param streamId that it follows; only looked at if there is no name.
- * @param streamName of the public stream; empty if the id is meant.
- * @param number the last one that it has.
- * @param epoch of that one; 0 if it does not know.
- * @param responseStreamId on which it listens.
- * @param responseChannel on which it listens.
+ * @param followerId an id that the subscriber has chosen.
+ * @param startedNs when the subscriber started, in nanoseconds since 1970-01-01T00:00Z on its
+ *     host's clock.
+ * @param ask how many times the subscriber has requested all outputs after its position. With 0, it
+ *     only discovers the nodes.
+ * @param streamId the stream's id, which is used only if {@code streamName} is empty.
+ * @param streamName the name of a public stream, or empty.
+ * @param number the last output that the subscriber has received.
+ * @param epoch the epoch of that output, or 0 if it is unknown.
+ * @param responseStreamId the Aeron stream on which the subscriber listens.
+ * @param responseChannel the Aeron channel on which the subscriber listens.
  */
 public record FollowRequest(
     long followerId,

@@ -6,8 +6,9 @@ import io.hotpair.journal.JournalException;
 import org.agrona.collections.LongArrayList;
 
 /**
- * A follower that is behind, served out of the log: from the last output of its stream back to the
- * one that it lacks, then forward. One thread, which may be slow.
+ * Serves a lagging subscriber from the output log. It follows the stream's back pointers from the
+ * last output to the first one that the subscriber needs, and then sends forward. It runs on one
+ * background thread, which may block.
  */
 final class LateFeed {
   private static final int LIMIT = 256;
@@ -23,14 +24,17 @@ final class LateFeed {
   private final boolean isDiverged;
   private final OutputRecord output = new OutputRecord();
 
-  /** Where the numbers are that it lacks, the last one first, if these are all. */
+  /** The log positions of the outputs to send, last first. Used only if there are few of them. */
   private final LongArrayList few = new LongArrayList();
 
   private JournalCursor cursor;
   private boolean isFound;
   private boolean isRecordWaiting;
 
-  /** With the stream as it is now, and the result of the subscriber's {@link AheadCheck}. */
+  /**
+   * Creates a feed from the stream's current position and the result of the subscriber's {@link
+   * AheadCheck}.
+   */
   LateFeed(
       Feed feed,
       OutputLog log,
@@ -52,9 +56,10 @@ final class LateFeed {
   }
 
   /**
-   * Sends some; returns whether this is over: it is nearly level, or stopped.
+   * Sends the next batch of outputs. Returns true when the subscriber is nearly caught up, or is
+   * stopped.
    *
-   * @throws JournalException if the log cannot be read there, or no longer.
+   * @throws JournalException if the log cannot be read at that position.
    */
   boolean advance() {
     if (feed.isGivenUp()) {
@@ -73,14 +78,17 @@ final class LateFeed {
     return few.isEmpty() ? readOn() : readFew();
   }
 
-  /** The follower has all that there is, or more than that: then history is another. */
+  /**
+   * Handles a subscriber that is at or beyond the end of the stream. It is refused if its history
+   * has diverged.
+   */
   private void checkEnd() {
     if (!isDiverged) {
       feed.position(end);
       return;
     }
     boolean isBeyond = feed.next() - 1 > lastNumber;
-    // Stands if the log is pruned, or cannot be read.
+    // This general refusal applies if the log is pruned or unreadable.
     refuseAtOrBefore(isBeyond ? lastNumber + 1 : lastNumber);
     if (lastNumber == 0) {
       refuseFrom(1);
@@ -105,7 +113,7 @@ final class LateFeed {
             + (from - 1));
   }
 
-  /** The subscriber's epoch does not show where the two histories part. */
+  /** Refuses a subscriber whose epoch does not show exactly where the two histories diverge. */
   private void refuseAtOrBefore(long latest) {
     feed.refuse(
         "history differs from output "
@@ -116,10 +124,13 @@ final class LateFeed {
             + " the last output before them");
   }
 
-  /** Goes back to the number that is wanted; false if the follower is stopped. */
+  /**
+   * Searches backwards for the first output that the subscriber needs. Returns false if the
+   * subscriber was stopped.
+   */
   private boolean find() {
     if (lastPosition < log.first()) {
-      feed.stopAtGap(lastNumber + 1); // all that its stream has said was let go
+      feed.stopAtGap(lastNumber + 1); // the entire stream has been pruned
       return false;
     }
     cursor = log.cursor(lastPosition);
@@ -128,7 +139,7 @@ final class LateFeed {
       boolean isMarkBehind = output.mark() >= log.first() && output.markNumber() >= feed.next();
       if (isMarkBehind) {
         few.clear();
-        few.addLong(0); // there are more than these few
+        few.addLong(0); // marks the list as incomplete
       } else {
         few.addLong(output.position());
       }
@@ -153,7 +164,7 @@ final class LateFeed {
     return true;
   }
 
-  /** The output before the one just read has another epoch here than the subscriber saw. */
+  /** Refuses a subscriber whose last output has a different epoch in this node's log. */
   private void refuseBeforeOutput() {
     if (output.previousEpoch() > feed.epoch()) {
       refuseFromFirstOfLaterEpoch();
@@ -163,7 +174,8 @@ final class LateFeed {
   }
 
   /**
-   * Goes back from the output just read to the first one of a later epoch than the subscriber's.
+   * Searches backwards for the first output with a later epoch than the subscriber's, and refuses
+   * from there.
    */
   private void refuseFromFirstOfLaterEpoch() {
     while (output.previousEpoch() > feed.epoch() && output.previous() >= log.first()) {
@@ -199,7 +211,7 @@ final class LateFeed {
   private boolean readOn() {
     for (int count = 0; count < LIMIT; count++) {
       if (!isRecordWaiting) {
-        // What the node has not made again since its start is not served.
+        // Serve only outputs that the node has reproduced since its start.
         if (feed.position() >= log.end() || !cursor.next()) {
           return true;
         }

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * The followers that are behind. They are read to out of the log, on a thread that may be slow, and
- * go back to the {@link OutputSender} once they are nearly level (O8).
+ * Serves lagging subscribers from the output log, on a background thread that may block. A
+ * subscriber returns to the {@link OutputSender} once it is nearly caught up (O8).
  */
 public final class LateFeeds {
   private final Queue<LateFeed> arriving = new ConcurrentLinkedQueue<>();
@@ -19,23 +19,34 @@ public final class LateFeeds {
   private final Runnable wake;
   private final Consumer<String> onTrouble;
 
-  /** Waking has the network's thread send; trouble is why a part of the log cannot be read. */
+  /**
+   * Creates an instance without subscribers.
+   *
+   * @param wake wakes the network thread after outputs were sent.
+   * @param onTrouble receives the reason if a part of the log cannot be read.
+   */
   public LateFeeds(Runnable wake, Consumer<String> onTrouble) {
     this.wake = wake;
     this.onTrouble = onTrouble;
   }
 
-  /** A follower is behind. Apply thread. */
+  /** Takes over a lagging subscriber. Call this on the apply thread. */
   void take(LateFeed late) {
     arriving.add(late);
   }
 
-  /** A follower that is nearly level, or is stopped; null if there is none. Apply thread. */
+  /**
+   * Returns the next feed that is nearly caught up or stopped, or null if there is none. Call this
+   * on the apply thread.
+   */
   Feed giveBack() {
     return leaving.poll();
   }
 
-  /** Sends some to each; returns how many outputs, roughly: 0 if the thread may sleep. */
+  /**
+   * Sends a batch of outputs to each subscriber. Returns the approximate number sent, or 0 if the
+   * thread may sleep.
+   */
   public int work() {
     for (LateFeed late = arriving.poll(); late != null; late = arriving.poll()) {
       feeds.add(late);
@@ -62,13 +73,14 @@ public final class LateFeeds {
     try {
       return late.advance();
     } catch (JournalException | IllegalArgumentException e) {
-      // The log was cut or pruned there meanwhile; else the other nodes have it.
+      // The log was truncated or pruned in the meantime. If it is damaged instead, the other nodes
+      // have the outputs.
       onTrouble.accept("this node stopped serving a subscriber: " + e.getMessage());
       return true;
     }
   }
 
-  /** Closes what is read. */
+  /** Closes the cursors on the log. */
   public void close() {
     feeds.forEach(LateFeed::close);
     feeds.clear();

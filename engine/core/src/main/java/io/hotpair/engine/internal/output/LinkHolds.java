@@ -8,26 +8,28 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * What of an output log other components have not taken yet (O9). A link says again and again how
- * far it is; what came behind that is kept, and all of it until each link was heard. Apply thread,
- * but for what says otherwise.
+ * Tracks the part of the output log that must not be pruned because links still need it (O9). Each
+ * link periodically reports its position, and all later outputs are retained. The entire log is
+ * retained until every link has reported. Used on the apply thread unless a method states
+ * otherwise.
  */
 public final class LinkHolds {
   private static final long MARK = 1L << 62;
   private static final int RANDOM_BITS = 30;
 
   /**
-   * A link that is heard and takes nothing for longer has no more of them; it holds all the same.
+   * The most samples for a link that reports but makes no progress. Its outputs are still retained
+   * beyond this limit.
    */
   private static final int MOST_SAMPLES = 1024;
 
   private final Map<Long, Link> links = new HashMap<>();
   private volatile long heldFrom;
 
-  /** Nothing is held. */
+  /** An instance without links, which retains nothing. */
   public static final LinkHolds NONE = new LinkHolds(List.of());
 
-  /** How far the log and the stream were when a link was last heard. */
+  /** The stream's last number and the log's end position at the time of a link's report. */
   private record Sample(long number, long position) {}
 
   private static final class Link {
@@ -35,18 +37,24 @@ public final class LinkHolds {
     private long takenTo;
   }
 
-  /** With the links from this component's streams, by {@link #nameOf}. */
+  /**
+   * Creates holds for the links that read this component's streams.
+   *
+   * @param names the links, as returned by {@link #nameOf}.
+   */
   public LinkHolds(List<String> names) {
     names.forEach(name -> links.put(keyOf(name), new Link()));
     heldFrom = links.isEmpty() ? Long.MAX_VALUE : 1;
   }
 
-  /** By what both ends know the link to a pair that takes operations from a stream. */
+  /**
+   * Returns the name by which both sides identify the link from a stream to a receiving cluster.
+   */
   public static String nameOf(String stream, String cluster) {
     return stream + " -> " + cluster;
   }
 
-  /** An id for a process that follows for a link. */
+  /** Returns a new subscriber id that identifies its process as a reader of the named link. */
   public static long newFollowerId(String name) {
     long random = ThreadLocalRandom.current().nextLong(1L << RANDOM_BITS);
     return MARK | keyOf(name) << RANDOM_BITS | random;
@@ -56,7 +64,7 @@ public final class LinkHolds {
     return Integer.toUnsignedLong(name.hashCode());
   }
 
-  /** A follower says how far it is. */
+  /** Handles a subscriber's position report. Subscribers that are not links are ignored. */
   void onFollow(long followerId, long number, long last, long position) {
     Link link = (followerId & MARK) == 0 ? null : links.get((followerId ^ MARK) >> RANDOM_BITS);
     if (link == null) {
@@ -76,7 +84,9 @@ public final class LinkHolds {
     heldFrom = least;
   }
 
-  /** From which position on the log is needed; {@link Long#MAX_VALUE} for none. Any thread. */
+  /**
+   * Returns the first log position that a link still needs, or {@link Long#MAX_VALUE}. Thread-safe.
+   */
   public long heldFrom() {
     return heldFrom;
   }

@@ -13,9 +13,12 @@ import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * All that a node's service said, in a journal of its own, so that who missed something can ask for
- * it (O4). After a restart applying says the same again: that is compared, and where it is another,
- * as after a loss of power, the log is cut. Apply thread, but for what says otherwise.
+ * Stores a service's outputs in a separate journal, so that subscribers can request what they have
+ * missed (O4).
+ *
+ * <p>After a restart, replay produces the same outputs again, and they are compared with the log.
+ * The log is truncated at the first difference, which can occur after a power failure. Used on the
+ * apply thread unless a method states otherwise.
  */
 public final class OutputLog {
   private static final int COPIES_CAPACITY = 1 << 20;
@@ -31,18 +34,29 @@ public final class OutputLog {
   private volatile long copied;
   private volatile long firstToTakeOver;
 
-  /** Whether what the process found here was compared with another node's log, or made again. */
+  /**
+   * Whether the outputs found at startup were compared with another node's log, or were reproduced.
+   */
   private volatile boolean isCompared;
 
-  /** What has come of another node's log: only the thread that applies appends. Null for none. */
+  /**
+   * Outputs from another node's log, queued because only the apply thread may append. Null if no
+   * copy is in progress.
+   */
   private volatile OneToOneRingBuffer copies;
 
-  /** The journal is for outputs only, and is closed by whoever opened it. */
+  /**
+   * Creates a log on a journal that holds only outputs. The caller remains responsible for closing
+   * the journal.
+   */
   public OutputLog(Journal journal) {
     this.journal = journal;
   }
 
-  /** The state begins, or goes on, from here: at a start, or with another snapshot. */
+  /**
+   * Positions the log at the state's last output. Call this at startup and after a snapshot is
+   * installed.
+   */
   void start(OutputStreams streams) {
     closeFormer();
     long position = streams.position();
@@ -66,15 +80,16 @@ public final class OutputLog {
     return history;
   }
 
-  /** The service said something. */
+  /** Appends an output that the service has published. */
   void append(DirectBuffer record, int length, long position) {
     keep(record, 0, length, position);
     end = position;
   }
 
   /**
-   * A record of another node's log, for a node that takes a snapshot in place of the records that
-   * made it; false if there is no room now. Sequencing thread.
+   * Queues a record from another node's log. A node that installs a snapshot needs these copies,
+   * because it never applies the records that produced them. Returns false if the queue is full.
+   * Call this on the sequencing thread.
    */
   public boolean offerCopy(DirectBuffer buffer, int offset, int length) {
     OneToOneRingBuffer queue = copies;
@@ -86,13 +101,13 @@ public final class OutputLog {
     return queue.write(COPY, buffer, offset, length);
   }
 
-  /** Nothing more is copied: the memory is let go, and what was is forced. Sequencing thread. */
+  /** Ends the copy, releases the queue and fsyncs the log. Call this on the sequencing thread. */
   public void endCopies() {
     copies = null;
     force();
   }
 
-  /** Takes over what was offered. */
+  /** Appends the queued copies. */
   void pollCopies() {
     OneToOneRingBuffer queue = copies;
     if (queue != null) {
@@ -107,9 +122,10 @@ public final class OutputLog {
   }
 
   /**
-   * Another node's service said it, which is as good. The first that comes is one that this log
-   * has, too: if they are the same, so is all before them, as both were made by the same record.
-   * Else all is compared.
+   * Appends an output that was copied from another node's log.
+   *
+   * <p>The first copy overlaps with this log. If the two outputs match, all earlier outputs match
+   * too, because the same record produced both. Otherwise, all unverified outputs are compared.
    */
   void takeOver(OutputRecord output, DirectBuffer buffer, int offset, int length) {
     long position = output.position();
@@ -123,7 +139,7 @@ public final class OutputLog {
     if (isFirst) {
       beginBehind(position - 1, output.epoch());
     } else if (position != copied(position) + 1) {
-      return; // it is known, or one before it was lost on the way and is asked for again
+      return; // a duplicate, or an earlier copy was lost and will be requested again
     }
     keep(buffer, offset, length, position);
     copied = position;
@@ -143,7 +159,7 @@ public final class OutputLog {
 
   private boolean isKnown(DirectBuffer buffer, int offset, int length, long position) {
     if (position < journal.firstSequence()) {
-      return true; // it was let go
+      return true; // already pruned
     }
     if (former == null) {
       former = journal.cursor(position);
@@ -170,38 +186,43 @@ public final class OutputLog {
   }
 
   /**
-   * The last output that was made since the start: what is behind it may yet turn out to be of
-   * another history. Any thread.
+   * Returns the position of the last output produced since startup. Later outputs in the log may
+   * still turn out to belong to a different history. Thread-safe.
    */
   long end() {
     return end;
   }
 
-  /** Where the other node's log begins: what is missing before that, nobody has. Any thread. */
+  /**
+   * Sets the first position in the other node's log. Earlier outputs cannot be copied. Thread-safe.
+   */
   public void firstToTakeOver(long position) {
     firstToTakeOver = position;
   }
 
   /**
-   * Up to where this log is known to be as good as another node's. Of what the process found here,
-   * and has not compared yet, the last that matters is to come first. Any thread.
+   * Returns the position up to which this log needs no copies from another node. If the log has
+   * unverified outputs from before the restart, the result makes the caller request the last
+   * relevant one for comparison. Thread-safe.
+   *
+   * @param position the last output that the snapshot covers.
    */
   public long copied(long position) {
     long found = Math.min(journal.lastSequence(), position);
     return isCompared || found <= end ? Math.max(end, copied) : Math.max(end, found - 1);
   }
 
-  /** The first one that is kept. Any thread. */
+  /** Returns the position of the first retained output. Thread-safe. */
   public long first() {
     return journal.firstSequence();
   }
 
-  /** Reads from a position on. Any thread. */
+  /** Opens a cursor at a position. Thread-safe. */
   JournalCursor cursor(long position) {
     return journal.cursor(position);
   }
 
-  /** Forces what is there. Any thread but this one. */
+  /** Fsyncs the log. Do not call this on the apply thread. */
   void force() {
     journal.forceUpTo(journal.lastSequence());
   }

@@ -4,19 +4,23 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes one stream of what all nodes send a follower: the first of each number, in order (O3).
- * Decides when to ask for what is missing (O5), and takes a number only behind the one that it
- * continues (O6). It knows no network and no clock. One thread.
+ * Merges the outputs that all nodes send to a subscriber into one ordered stream. It delivers the
+ * first copy of each number (O3), and decides when to request missing outputs (O5). It accepts an
+ * output only if that output continues the history received so far (O6).
  *
- * <p>An output is named by its number, 0 for none, and its epoch, 0 if that is not known.
+ * <p>An output is identified by its number and epoch. Number 0 means no output, and epoch 0 means
+ * an unknown epoch. This class has no network and no clock. Not thread-safe.
  */
 public final class OutputMerge {
-  /** Takes what comes of it. */
+  /** Receives the merged stream. */
   public interface Taker {
-    /** The next output, valid only during the call. */
+    /** Handles the next output, which is valid only during the call. */
     void onOutput(OutputRecord output);
 
-    /** No node has these any more; returns whether to go on behind them. */
+    /**
+     * Handles a range of outputs that all nodes have deleted. Returns true to continue after the
+     * range.
+     */
     boolean onGone(long from, long to);
 
     /** Like {@link #onGone}, for a taker that cannot always decide at once. */
@@ -24,7 +28,7 @@ public final class OutputMerge {
       return onGone(from, to) ? Gone.SKIP : Gone.STOP;
     }
 
-    /** Nothing more comes. */
+    /** Called when the stream has stopped, and no more outputs will be delivered. */
     void onStopped(String reason);
   }
 
@@ -35,10 +39,13 @@ public final class OutputMerge {
     ASK_AGAIN
   }
 
-  /** In place of a number: behind the last output that there is when the first node is heard. */
+  /**
+   * A start number that skips existing outputs. The stream starts after the last output that the
+   * first responding node reports.
+   */
   public static final long NOW = Long.MIN_VALUE;
 
-  /** How often a follower says that it is there. */
+  /** The interval between a subscriber's keep-alive requests. */
   static final long FOLLOW_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long SEEK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -53,7 +60,10 @@ public final class OutputMerge {
   private final long[] heardNs = new long[MOST_NODES];
   private final boolean[] isHeard = new boolean[MOST_NODES];
 
-  /** The first number that a node still has, if what is wanted is before it; else 0. */
+  /**
+   * For each node, the first number that it still has if it has deleted the next needed output, and
+   * 0 otherwise.
+   */
   private final long[] earliest = new long[MOST_NODES];
 
   private long number;
@@ -67,7 +77,7 @@ public final class OutputMerge {
   private long goneSinceNs;
   private boolean isStopped;
 
-  /** Begins behind an output that was taken, or {@link #NOW}. */
+  /** Creates a merge that starts after the given output, or at {@link #NOW}. */
   public OutputMerge(long number, long epoch, Taker taker) {
     this.number = number;
     this.epoch = epoch;
@@ -75,7 +85,7 @@ public final class OutputMerge {
     firstTaken = number + 1;
   }
 
-  /** Goes on behind another output than the last one. */
+  /** Restarts the stream after the given output. */
   public void restart(long behind, long behindEpoch) {
     number = behind;
     epoch = behindEpoch;
@@ -86,7 +96,7 @@ public final class OutputMerge {
     ask += ask == 0 ? 0 : 1;
   }
 
-  /** A node sends an output. */
+  /** Handles an output from a node. */
   public void onOutput(int nodeId, OutputRecord output, long nowNs) {
     if (isStopped || ask == 0) {
       return;
@@ -120,7 +130,7 @@ public final class OutputMerge {
     patienceNs = LEAST_PATIENCE_NS;
   }
 
-  /** Both copies of an output are the same, or the nodes have come to different states. */
+  /** Compares a duplicate with the first copy. A difference means that the nodes have diverged. */
   private void compare(OutputRecord output) {
     long back = number - output.number();
     boolean isKnown = back < CHECKED && output.number() >= firstTaken;
@@ -133,7 +143,7 @@ public final class OutputMerge {
     }
   }
 
-  /** A node says how far its stream is. */
+  /** Handles a node's report of the stream's last number. */
   public void onUpTo(int nodeId, long last, long nowNs) {
     onHeard(nodeId, nowNs);
     earliest[nodeId] = 0;
@@ -149,7 +159,7 @@ public final class OutputMerge {
     }
   }
 
-  /** A node says that it no longer has what is wanted. */
+  /** Handles a node's report that it has deleted the outputs before {@code first}. */
   public void onGone(int nodeId, long first, long nowNs) {
     if (isStopped || first <= number + 1) {
       return;
@@ -161,7 +171,7 @@ public final class OutputMerge {
     earliest[nodeId] = first;
     known = Math.max(known, first - 1);
     if (nowNs - goneSinceNs < 4 * LEAST_PATIENCE_NS) {
-      return; // another node may have it, and needs a moment
+      return; // give the other nodes time to send the outputs
     }
     long least = Long.MAX_VALUE;
     for (int node = 0; node < MOST_NODES; node++) {
@@ -206,7 +216,7 @@ public final class OutputMerge {
     }
   }
 
-  /** A node sends nothing. */
+  /** Handles a node's refusal of the subscription. */
   public void onRefused(String reason) {
     stop(reason);
   }
@@ -218,7 +228,10 @@ public final class OutputMerge {
     }
   }
 
-  /** Asks again for what is missing, if it is time; returns whether the nodes are to be told. */
+  /**
+   * Checks whether missing outputs have timed out. Returns true if a new request must be sent to
+   * the nodes.
+   */
   public boolean onTime(long nowNs) {
     if (isStopped || ask == 0 || known <= number || nowNs - progressNs < patienceNs) {
       return false;
@@ -229,12 +242,12 @@ public final class OutputMerge {
     return true;
   }
 
-  /** After how long the follower is to say again where it is, though nothing has changed. */
+  /** Returns the interval at which the subscriber repeats its request when nothing has changed. */
   public long followIntervalNs() {
     return ask == 0 ? SEEK_INTERVAL_NS : FOLLOW_INTERVAL_NS;
   }
 
-  /** The last output that was taken. */
+  /** Returns the number of the last delivered output. */
   public long number() {
     return Math.max(0, number);
   }
@@ -243,17 +256,20 @@ public final class OutputMerge {
     return epoch;
   }
 
-  /** How often everything behind that one was asked for; 0 until a node was heard. */
+  /**
+   * Returns how many times the subscriber has requested all outputs after its position. The result
+   * is 0 until a node has responded.
+   */
   public int ask() {
     return ask;
   }
 
-  /** The last output that there was when the first node was heard. */
+  /** Returns the stream's last number at the time of the first response from a node. */
   public long existing() {
     return existing;
   }
 
-  /** Whether nothing more comes: the taker was told why. */
+  /** Returns whether the stream has stopped. The taker has then received the reason. */
   public boolean isStopped() {
     return isStopped;
   }

@@ -8,12 +8,15 @@ import io.hotpair.journal.sbe.OutputDecoder;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.DirectBuffer;
 
-/** Reads a record of an output log where it lies. Allocates nothing. One thread. */
+/**
+ * A flyweight that reads a record of the output log in place. It does not allocate. Not
+ * thread-safe.
+ */
 public final class OutputRecord {
   private final RecordFlyweight record = new RecordFlyweight();
   private final OutputDecoder output = new OutputDecoder();
 
-  /** Points this at a record that is known to be whole. */
+  /** Wraps a record without validating it. */
   public OutputRecord wrap(DirectBuffer buffer, int offset, int length) {
     record.wrap(buffer, offset, length);
     output.wrap(
@@ -21,74 +24,82 @@ public final class OutputRecord {
     return this;
   }
 
-  /** Points this at the record that a cursor is on. */
+  /** Wraps a cursor's current record. */
   OutputRecord wrap(JournalCursor cursor) {
     return wrap(cursor.buffer(), cursor.offset(), cursor.length());
   }
 
-  /** Whether it is an output, whole as it was made; to be asked of what comes from a network. */
+  /**
+   * Returns whether the record is an intact output. Check this for every record from the network.
+   */
   public boolean isWhole() {
     return record.verify() == RecordCheck.OK
         && record.kind() == RecordKind.OUTPUT
         && record.payloadLength() >= OutputDecoder.BLOCK_LENGTH;
   }
 
-  /** Which stream it is on: -n for public stream n, else the owner. */
+  /**
+   * Returns the stream id, which is -n for public stream n, and the owner's id for an owner's
+   * stream.
+   */
   public long stream() {
     return record.sessionId();
   }
 
-  /** Its number on its stream. */
+  /** Returns the output's number in its stream. */
   public long number() {
     return record.clientSequence();
   }
 
-  /** Where it is in the output log. */
+  /** Returns the output's position in the output log. */
   public long position() {
     return record.sequence();
   }
 
-  /** Epoch of the record that made it. */
+  /** Returns the epoch of the record that produced the output. */
   public long epoch() {
     return record.epoch();
   }
 
-  /** Replicated time of the record that made it. */
+  /** Returns the replicated time of the record that produced the output. */
   public long timestampNs() {
     return record.timestampNs();
   }
 
-  /** The record whose application made it. */
+  /** Returns the sequence of the record that produced the output. */
   public long madeBy() {
     return output.madeBy();
   }
 
-  /** Epoch of the number before it; 0 if it is the first. */
+  /** Returns the epoch of the stream's previous output, or 0 if there is none. */
   public long previousEpoch() {
     return output.previousEpoch();
   }
 
-  /** Where the number before it is. */
+  /** Returns the log position of the stream's previous output. */
   long previous() {
     return output.previous();
   }
 
-  /** Where the last number before it is that is a multiple of the interval; 0 for none. */
+  /**
+   * Returns the log position of the stream's previous mark, or 0 if there is none. See {@link
+   * OutputStreams#MARK_INTERVAL}.
+   */
   long mark() {
     return output.mark();
   }
 
-  /** That number. */
+  /** Returns the output number of the stream's previous mark. */
   long markNumber() {
     return (number() - 1) / OutputStreams.MARK_INTERVAL * OutputStreams.MARK_INTERVAL;
   }
 
-  /** Its checksum, which the copies of all nodes share. */
+  /** Returns the record's checksum, which is the same on all nodes. */
   public int checksum() {
     return record.checksum();
   }
 
-  /** Holds what was said, at {@link #offset} with {@link #length}. */
+  /** Returns the buffer that holds the output's bytes, at {@link #offset} with {@link #length}. */
   public DirectBuffer buffer() {
     return record.buffer();
   }

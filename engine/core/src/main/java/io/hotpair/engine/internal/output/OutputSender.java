@@ -12,30 +12,34 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Keeps what the service says unasked, then sends it to those who follow and are level. Apply
- * thread, but for what says otherwise.
+ * Appends the service's outputs to the output log, and then sends them to the subscribers that are
+ * caught up. Used on the apply thread unless a method states otherwise.
  */
 public final class OutputSender {
   private static final long SILENT_NS = 5 * OutputMerge.FOLLOW_INTERVAL_NS;
 
-  /** Followers that are told so at a time. */
+  /** The most subscribers beyond the limit that are sent a refusal at the same time. */
   private static final int MOST_REFUSED = 64;
 
   private static final long SAY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** To tell a thousand of them the last number every 50 ms would be most of what a node does. */
+  /**
+   * The minimum status interval grows by this much per subscriber. Updating a thousand subscribers
+   * every 50 ms would take most of a node's time.
+   */
   private static final long SAY_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * Outputs that are looked at in one turn, for all followers together: a thousand times a burst of
-   * them would keep a thread that also beats for longer than a watchdog waits.
+   * The most outputs examined per duty cycle, for all subscribers together. This thread may also
+   * send the heartbeats. A burst of outputs to a thousand subscribers could otherwise exceed the
+   * failure-detection timeout.
    */
   static final int MOST_IN_TURN = 4096;
 
   private static final int MOST_TOLD = 4;
   private static final long TELL_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** A follower as this thread knows it, wherever its feed is now. */
+  /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
   private static final class Follower {
     private final AheadCheck ahead = new AheadCheck();
     private Feed feed;
@@ -47,7 +51,10 @@ public final class OutputSender {
     private int toldAgain;
     private long toldNs;
 
-    /** How far its stream is: some times what is new, in case that is lost, then now and then. */
+    /**
+     * Sends the stream's last number. A new number is sent several times in case of loss, and then
+     * at a lower rate.
+     */
     void tell(long last, long nowNs) {
       toldAgain = last == toldLast ? toldAgain + 1 : 0;
       toldLast = last;
@@ -74,7 +81,10 @@ public final class OutputSender {
   private final OutputRecord output = new OutputRecord();
   private final AtomicLong said = new AtomicLong();
 
-  /** The epoch that the watchdog has published since the last look around; 0 if it has not. */
+  /**
+   * The epoch that the watchdog has published since the last periodic check, or 0 if there was
+   * none.
+   */
   private final AtomicLong publishedEpoch = new AtomicLong();
 
   private volatile int following;
@@ -82,7 +92,7 @@ public final class OutputSender {
   private int nextInTurn;
   private String lack;
 
-  /** Streams and log are null if the service has no outputs. */
+  /** Creates a sender. The streams and the log are null if the service has no outputs. */
   public OutputSender(
       OutputStreams streams,
       OutputLog log,
@@ -98,27 +108,27 @@ public final class OutputSender {
     this.late = late;
   }
 
-  /** The state begins, or goes on, elsewhere. */
+  /** Repositions the log and the feeds after the state was restored from a snapshot. */
   public void onStateReplaced() {
     if (streams != null) {
       log.start(streams);
       said.lazySet(streams.position());
-      // Those that the other thread has come back when they find the log changed.
+      // Feeds that the background thread owns are returned when it finds that the log has changed.
       followers.stream().filter(follower -> !follower.isLate).forEach(this::begin);
     }
   }
 
-  /** A follower says where it is. Any thread. */
+  /** Queues a subscriber's request. Thread-safe. */
   public void onFollow(FollowRequest request) {
     requests.add(request);
   }
 
-  /** The active watchdog has published a view with this epoch. Any thread. */
+  /** Notes the epoch of a view that the active watchdog has published. Thread-safe. */
   public void onCurrentEpoch(long epoch) {
     publishedEpoch.lazySet(epoch);
   }
 
-  /** The service said something. */
+  /** Handles an output that the service has published. */
   public void onOutput(DirectBuffer record, int length) {
     long position = streams.position();
     log.append(record, length, position);
@@ -129,7 +139,9 @@ public final class OutputSender {
   }
 
   /**
-   * Sends what there is. The lack is why there is no room for another follower; null if there is.
+   * Processes subscriber requests and sends pending outputs.
+   *
+   * @param lackForClients the reason why new subscribers must be refused, or null if there is room.
    */
   public void poll(long nowNs, boolean isAnswering, String lackForClients) {
     lack = lackForClients;
@@ -156,7 +168,10 @@ public final class OutputSender {
     }
   }
 
-  /** Goes on with the follower whose turn it is, until all have had one or it has been enough. */
+  /**
+   * Serves the subscribers round-robin, until each has had a turn or {@link #MOST_IN_TURN} is
+   * reached.
+   */
   private void sendInTurn() {
     long looked = 0;
     for (int i = 0; i < followers.size() && looked < MOST_IN_TURN; i++) {
@@ -209,7 +224,7 @@ public final class OutputSender {
         return;
       }
     }
-    back.close(); // it was given up meanwhile
+    back.close(); // the subscriber was removed in the meantime
   }
 
   private void onRequest(FollowRequest request, long nowNs) {
@@ -225,14 +240,14 @@ public final class OutputSender {
     known.heardNs = nowNs;
     known.latest = request;
     if (known.isLate && request.ask() > known.feed.request().ask()) {
-      known.feed.giveUp(); // it comes back at once, and begins where it is wanted now
+      known.feed.giveUp(); // the feed returns at once, and restarts at the new position
     }
     settle(known);
   }
 
   private void onNewcomer(FollowRequest request, long nowNs) {
     String noRoom = whyNoRoom();
-    boolean isServed = request.ask() > 0; // by another node, and may come here once there is room
+    boolean isServed = request.ask() > 0; // another node serves it, and it can be added here later
     if (noRoom != null && (isServed || followers.size() >= maxFollowers + MOST_REFUSED)) {
       return;
     }
@@ -255,7 +270,9 @@ public final class OutputSender {
     begin(follower);
   }
 
-  /** Does what the follower asked for, or is told, while another thread had its feed. */
+  /**
+   * Applies a refusal or a new request. This is deferred while the background thread owns the feed.
+   */
   private void settle(Follower follower) {
     if (follower.isLate) {
       return;
@@ -270,7 +287,7 @@ public final class OutputSender {
     }
   }
 
-  /** Each begins out of the log, where it is seen whether its history is this one. */
+  /** Starts a feed from the log, where the subscriber's history is checked against this node's. */
   private void begin(Follower follower) {
     if (!follower.isLate && !follower.feed.isStopped()) {
       handOver(follower);
@@ -304,7 +321,10 @@ public final class OutputSender {
         : null;
   }
 
-  /** One client at a time states an owner: the one that began last, on every node. */
+  /**
+   * Ensures that each owner has only one subscriber. Every node chooses the subscriber that started
+   * last.
+   */
   private void claim(Follower newcomer) {
     for (Follower other : followers) {
       boolean isSameOwner =
@@ -348,7 +368,10 @@ public final class OutputSender {
     following = followers.size();
   }
 
-  /** Repeated, as a subscriber may reconnect before this node has applied the new epoch's start. */
+  /**
+   * Checks for a diverged subscriber. The check is repeated, because a subscriber may reconnect
+   * before this node has applied the start of the new epoch.
+   */
   private void checkHistory(Follower follower, long currentEpoch) {
     if (streams == null || follower.feed.isStopped()) {
       return;
@@ -361,12 +384,12 @@ public final class OutputSender {
     }
   }
 
-  /** How many outputs there have been, however often this node was started. Any thread. */
+  /** Returns the total number of outputs, across restarts. Thread-safe. */
   public long said() {
     return said.get();
   }
 
-  /** How many follow, and did so just now. Any thread. */
+  /** Returns the number of subscribers at the last periodic check. Thread-safe. */
   public int following() {
     return following;
   }
@@ -379,8 +402,8 @@ public final class OutputSender {
   }
 
   /**
-   * Forces all that was said so far: before a snapshot counts, as nothing makes again what its
-   * state has said (O4). Any thread but the one that applies.
+   * Fsyncs the output log. This must happen before a snapshot becomes valid, because replay cannot
+   * reproduce the outputs before a snapshot (O4). Call this on any thread except the apply thread.
    */
   public void force() {
     if (log != null) {

@@ -5,8 +5,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The last outputs, so that who is level needs nothing from the log, nor who has just become so.
- * Long ones are left to the log. Apply thread only; allocates until its buffers suffice.
+ * Caches the latest outputs, so that subscribers that are caught up, or nearly so, need no reads
+ * from the log. Long outputs are not cached. The cache stops allocating once its buffers are large
+ * enough. Used only on the apply thread.
  */
 final class RecentOutputs {
   static final int CAPACITY = 1024;

@@ -1,16 +1,16 @@
 /**
- * What a service says unasked, on its way from the replicated state to those who follow.
+ * Delivers a service's outputs from the replicated state to subscribers.
  *
  * <pre>
- *  apply thread:  state ─▶ OutputSender ─▶ OutputLog (a journal of its own)
+ *  apply thread:  state ─▶ OutputSender ─▶ OutputLog (a separate journal)
  *                               │ ▲
- *                  who is level │ │ once level
+ *                  falls behind │ │ has caught up
  *                               ▼ │
- *  other thread:             LateFeeds ◀─ OutputLog      followers: OutputMerge, of all nodes
+ *  other thread:             LateFeeds ◀─ OutputLog      subscriber: OutputMerge, from all nodes
  * </pre>
  *
- * <p>A follower says which number it has, again and again; each node that answers clients sends it
- * all that come behind, and it takes the first of each number. Nothing here may ever hold up the
- * thread that applies: who is slow is served out of the log.
+ * <p>A subscriber periodically reports the last output number that it has. Every node that answers
+ * clients sends it all later outputs, and the subscriber uses the first copy of each number. The
+ * apply thread must never wait for a subscriber, so slow subscribers are served from the log.
  */
 package io.hotpair.engine.internal.output;

@@ -12,9 +12,10 @@ import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Answers questions, which change nothing. One beside the log is answered from the state as it is
- * on this node, provided that it is no older than what the client has seen; one that was sequenced,
- * from the state at its place. What is not answered the client asks again. Apply thread.
+ * Answers read-only queries. An unsequenced query is answered from this node's current state,
+ * provided that the state is at least as recent as what the client has seen. A sequenced query is
+ * answered from the state at its sequence. The client repeats any query that gets no answer. Runs
+ * on the apply thread.
  */
 public final class QueryDesk {
   private static final int INITIAL_CAPACITY = 4096;
@@ -30,24 +31,38 @@ public final class QueryDesk {
   private final ExpandableDirectByteBuffer answer =
       new ExpandableDirectByteBuffer(INITIAL_CAPACITY);
 
-  /** Who has asked. */
+  /** Delivers the results of queries to clients. */
   public interface Clients {
-    /** Whether it is up to this node to answer; it is up to any if nobody has in time. */
+    /**
+     * Returns whether this node should answer. Every node answers a query that the client has
+     * repeated after a timeout.
+     */
     boolean isToAnswer(boolean isAskedAgain);
 
-    /** A question is answered, or refused; if there is no room its client asks again. */
+    /**
+     * Sends an answer or a refusal. On back pressure the message is dropped, and the client repeats
+     * the query.
+     */
     void onQueryAnswer(
         Status status, long sessionId, long number, long applied, DirectBuffer buffer, int length);
   }
 
-  /** The consumer receives what the service throws from {@code onQuery}. */
+  /**
+   * Creates the query handler.
+   *
+   * @param onServiceFailure receives anything that the service throws from {@code onQuery}.
+   */
   public QueryDesk(ReplicatedState state, Clients clients, Consumer<Throwable> onServiceFailure) {
     this.onServiceFailure = onServiceFailure;
     this.state = state;
     this.clients = clients;
   }
 
-  /** The question lies in a slot of the ring; the state has come to a record. */
+  /**
+   * Handles a query from a ring slot.
+   *
+   * @param applied the sequence of the last applied record.
+   */
   public void onQuery(Operation question, long applied) {
     query.wrap(
         question.buffer(),
@@ -87,8 +102,8 @@ public final class QueryDesk {
   }
 
   /**
-   * A question was not sequenced. If that is because another node is the primary by now, the client
-   * asks that one next.
+   * Handles a query that could not be sequenced. If the cause is a change of primary, the client
+   * repeats the query to the new primary.
    */
   public void onDropped(Operation question, long applied) {
     if (state.rules().hotpair() < ReplicatedState.QUERIES_ARE_SEQUENCED) {
@@ -97,7 +112,7 @@ public final class QueryDesk {
   }
 
   private void refuse(Operation question, long applied, String reason) {
-    // An exception's message may be longer than the network carries.
+    // An exception's message may exceed the maximum message length.
     String start = reason.substring(0, Math.min(reason.length(), LONGEST_REASON));
     UnsafeBuffer text = new UnsafeBuffer(start.getBytes(StandardCharsets.UTF_8));
     send(Status.QUERY_REFUSED, question, applied, text, text.capacity());

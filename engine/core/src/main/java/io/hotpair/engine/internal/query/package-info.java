@@ -1,5 +1,2 @@
-/**
- * Questions, which change nothing: they pass a node's ring, and are answered here, beside its main
- * path.
- */
+/** Answers read-only queries after they have passed through a node's ring. */
 package io.hotpair.engine.internal.query;

@@ -18,13 +18,13 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A network that is a method call, between nodes of one thread: all of their code, none of Aeron's.
- * Records and acks arrive within the call that sends them; what is rare waits for {@link #deliver},
- * as nodes are not made to be called back while they speak, and has its frame. Every node is in
- * incarnation 1.
+ * Connects nodes on one thread through method calls, so that all node code runs without Aeron.
+ * Records and acks are delivered within the call that sends them. Control messages are queued until
+ * {@link #deliver}, because a node is not reentrant, and pass through their real encoding. Every
+ * node has incarnation 1.
  */
 public final class DirectNetwork {
-  /** Of every node. */
+  /** The incarnation of every node. */
   public static final long INCARNATION = 1;
 
   private final List<Node> nodes = new ArrayList<>();
@@ -35,30 +35,34 @@ public final class DirectNetwork {
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
   private long liveRecords;
 
-  /** Where a primary's requests to add a newcomer go. */
+  /** Stands in for the watchdog, and receives a primary's admission requests. */
   @FunctionalInterface
   public interface Admissions {
-    /** A primary asks, in a version of the view, that a node be added. */
+    /** Handles a request to add a node to the view with the given version. */
     void onAdmitRequest(long version, int newcomerId);
   }
 
-  /** Has no nodes yet; the watchdog is asked to add newcomers. */
+  /** Creates a network without nodes. */
   public DirectNetwork(Admissions watchdog, NanoClock clock) {
     this.watchdog = watchdog;
     this.clock = clock;
   }
 
-  /** The way out of a node that is about to join, with what gives the way to a client. */
+  /**
+   * Returns the output for a node that is about to be added.
+   *
+   * @param answers supplies the channel to a client.
+   */
   public PeerOutput output(int nodeId, Supplier<AnswerChannel> answers) {
     return new Output(nodeId, answers);
   }
 
-  /** Adds a node that was made with the output of the next node id. */
+  /** Adds a node. Nodes must be added in the order of their ids, starting at 0. */
   public void join(Node node) {
     nodes.add(node);
   }
 
-  /** Hands over what was said and is rare. */
+  /** Delivers the queued control messages. */
   public void deliver() {
     for (PeerMessage message = rareMessages.poll();
         message != null;
@@ -77,12 +81,13 @@ public final class DirectNetwork {
     return PeerFrame.decode(templateId, frame, MessageHeaderDecoder.ENCODED_LENGTH);
   }
 
-  /** Times that a primary sent a record live, those that found no room too. */
+  /**
+   * Returns how often a primary has tried to send a live record, including back-pressured attempts.
+   */
   public long liveRecords() {
     return liveRecords;
   }
 
-  /** What one node says. */
   private final class Output implements PeerOutput {
     private final int nodeId;
     private final Supplier<AnswerChannel> answers;
@@ -134,7 +139,7 @@ public final class DirectNetwork {
 
     @Override
     public void drainRecords() {
-      // Records are never on their way.
+      // Records are delivered synchronously, so none is ever in flight.
     }
   }
 }

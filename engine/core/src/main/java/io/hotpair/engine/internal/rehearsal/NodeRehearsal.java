@@ -26,25 +26,31 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.EpochNanoClock;
 
 /**
- * Two made-up nodes replace each other as primary, again and again, under the load of a client:
- * each promotion has operations to carry over, and each node that lost its role aligns its journal,
- * catches up and is admitted; then it is moved back, while both live. Journals go on to another
- * segment each time. So all that a failover, a move and a segment's end need is loaded, and the
- * compiler has seen both sides of each branch. Time is counted, not waited for. One thread.
+ * Warms up the failover code by running two temporary nodes under client load.
+ *
+ * <p>In each round, the primary fails and the other node is promoted with operations pending. The
+ * old primary aligns its journal, catches up, rejoins the view, and becomes primary again through a
+ * switchover. Both journals also roll to a new segment. This loads all code for failover,
+ * switchover and segment roll, and the JIT compiler sees both sides of each branch.
+ *
+ * <p>Time is simulated. Not thread-safe.
  */
 public final class NodeRehearsal implements AutoCloseable {
   private static final int NODES = 2;
   private static final int PROMOTIONS = 10;
   private static final int OPERATIONS = 500;
 
-  /** More than a new primary sequences in one turn, so that it has to come back for the rest. */
+  /**
+   * More operations than a new primary sequences in one batch, so that it needs several batches.
+   */
   private static final int CARRIED_OVER = 100;
 
   private static final int SILENT_TURNS = 4;
   private static final long TURN_NS = 50_000;
 
   /**
-   * Some hundred are enough for each promotion; a node that cannot rehearse must run all the same.
+   * A promotion needs only a few hundred turns. The limit lets the real node run even if its
+   * warm-up gets stuck.
    */
   private static final int MOST_TURNS = 100_000;
 
@@ -73,20 +79,23 @@ public final class NodeRehearsal implements AutoCloseable {
   private long nowNs;
   private long beats;
 
-  /** How a node hears what the watchdog tells it. */
+  /** Delivers the watchdog's views to a node. */
   @FunctionalInterface
   public interface ViewHearing {
-    /** The node may have the view already. */
+    /** Delivers a view, which the node may already have. */
     void tell(Node node, Member member, View view);
   }
 
   /**
-   * Starts two made-up nodes. What is in their directory is deleted, now and in the end. The pacer
-   * keeps it to a share of a core: the node that rehearses has work to do. Clock, events and
-   * hearing are that node's, or of the same classes: the compiler expects what it has seen, and
-   * would expect the wrong ones at the first promotion.
+   * Starts two temporary nodes.
    *
-   * @throws io.hotpair.journal.JournalException if there can be no journal.
+   * <p>The clock, the events and the view delivery should have the same classes as those of the
+   * real node. The JIT compiler specializes for the classes that it has seen, and would otherwise
+   * deoptimize at the first real promotion.
+   *
+   * @param directory a scratch directory, which is deleted now and on close.
+   * @param pacer limits the warm-up to a share of one core, because the real node is running.
+   * @throws io.hotpair.journal.JournalException if a journal cannot be created.
    */
   public NodeRehearsal(
       Path directory,
@@ -137,10 +146,9 @@ public final class NodeRehearsal implements AutoCloseable {
   }
 
   /**
-   * Rehearses ten failovers and as many moves under load. Returns how many operations were
-   * answered.
+   * Runs ten failovers and ten switchovers under load. Returns the number of operations answered.
    *
-   * @throws IllegalStateException if it does not come to its end, or the thread was interrupted.
+   * @throws IllegalStateException if the warm-up does not finish, or the thread is interrupted.
    */
   public long rehearse() {
     for (int i = 0; i < PROMOTIONS; i++) {
@@ -150,14 +158,17 @@ public final class NodeRehearsal implements AutoCloseable {
     return (long) PROMOTIONS * (OPERATIONS + 2 * CARRIED_OVER);
   }
 
-  /** The other node becomes primary while this one lives and clients speak to both. */
+  /** Performs a switchover while the client is sending to both nodes. */
   private void move() {
     client.offer(CARRIED_OVER);
     view = next(NODES - 1 - view.primaryId(), view.members());
     await(this::isWhole);
   }
 
-  /** The primary falls silent; the other node hears the client, and then that it carries on. */
+  /**
+   * Performs a failover. The primary goes silent, and the standby receives operations before it is
+   * promoted.
+   */
   private void failOver() {
     await(this::isWhole);
     journals.forEach(ChronicleJournal::maintain);
@@ -217,7 +228,7 @@ public final class NodeRehearsal implements AutoCloseable {
     node.apply();
   }
 
-  /** What a heartbeat says to the other node. */
+  /** Delivers the contents of a heartbeat to the other node. */
   private void beat(int id, Node node) {
     int otherId = NODES - 1 - id;
     Node other = nodes.get(otherId);

@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.rehearsal;
 
 import io.hotpair.engine.internal.node.NodeEvents;
 
-/** Nobody is told what happens to a node that is only played; but its state must not diverge. */
+/** Ignores the events of a temporary node, except that a divergence throws an exception. */
 public final class QuietEvents implements NodeEvents {
   @Override
   public void onDivergence(

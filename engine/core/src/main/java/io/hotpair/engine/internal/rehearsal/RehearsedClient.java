@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The rehearsal's one client: offers the same operation again and again, to all nodes that hear it.
+ * The warm-up's only client. It repeatedly offers the same operation to every node that is
+ * answering.
  */
 final class RehearsedClient {
   private static final long SESSION = 1;
@@ -23,7 +24,7 @@ final class RehearsedClient {
     heard = new long[nodes];
   }
 
-  /** Wants some more operations to be answered. */
+  /** Queues {@code count} more operations. */
   void offer(int count) {
     offered += count;
   }
@@ -32,12 +33,12 @@ final class RehearsedClient {
     return isOpen && answered == offered;
   }
 
-  /** What a client does that has not been answered for a while. */
+  /** Retransmits all unanswered operations, as a real client does after a timeout. */
   void offerAgain() {
     Arrays.fill(heard, answered);
   }
 
-  /** Lets a node hear what it has not heard yet, as far as it takes it. */
+  /** Offers a node the operations that it has not received yet, until it applies back pressure. */
   void speakTo(int nodeId, Node node) {
     if (node.sharedRole().isAnswering()) {
       node.pollIngress(limit -> speak(nodeId, node, limit), WINDOW);
@@ -58,7 +59,7 @@ final class RehearsedClient {
     return (int) (heard[nodeId] - from);
   }
 
-  /** The way back from a node. */
+  /** Returns a channel on which a node can answer this client. */
   AnswerChannel channel() {
     return new AnswerChannel() {
       @Override
@@ -77,7 +78,7 @@ final class RehearsedClient {
 
       @Override
       public void close() {
-        // There is nothing behind it.
+        // There is nothing to close.
       }
     };
   }

@@ -6,9 +6,12 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
-/** Keeps the last operation and answers with it: a rehearsal is about the node, not the engine. */
+/**
+ * A trivial service that stores and echoes the last operation. The warm-up exercises the node, not
+ * the application.
+ */
 final class RehearsedService implements ReplicatedService {
-  /** Length of an operation, and of its answer, in bytes: that of a small order. */
+  /** The length in bytes of each operation and answer, which is typical of a small order. */
   static final int LENGTH = 64;
 
   private final byte[] last = new byte[LENGTH];

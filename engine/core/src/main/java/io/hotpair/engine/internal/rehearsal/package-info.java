@@ -1,9 +1,9 @@
 /**
- * A node's own failovers, played on a small scale before there is a real one: two whole pipelines
- * with journals of their own, on one thread and a network that is a method call. The first
- * promotion of a process may come after months, and the compiler has left out by then what only a
- * primary does, because a hot node never did it.
+ * Warms up the failover code before the first real failover. Two complete pipelines with their own
+ * journals run on one thread, connected by method calls. A process may be a hot standby for months
+ * before its first promotion. Without a warm-up, the JIT compiler would have omitted the paths that
+ * only a primary takes.
  *
- * <p>Nothing here may touch the node that rehearses, or any network.
+ * <p>No class in this package may touch the real node or the network.
  */
 package io.hotpair.engine.internal.rehearsal;

@@ -6,15 +6,18 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Buffers for the answers of one session, by powers of two. An answer that is pushed out gives its
- * buffer back, so a long answer now and then does not make every entry grow in its turn; each
- * length has as many buffers as were ever in use at once, at most twice. Apply thread only.
+ * A pool of buffers for one session's answers, with sizes that are powers of two. An evicted answer
+ * returns its buffer to the pool, so that occasional long answers do not gradually enlarge every
+ * cache entry. For each size, the pool allocates at most twice the peak number of buffers in use.
+ * Used only on the apply thread.
  */
 final class AnswerBuffers {
   private static final int SMALLEST = 64;
   private static final int MOST_BYTES_AT_ONCE = 1 << 16;
 
-  /** A buffer of up to four times the length needed is kept: exchanging it would cost more. */
+  /**
+   * A buffer of up to four times the needed size is kept, because exchanging it would cost more.
+   */
   private static final int WASTE_SHIFT = 2;
 
   private static final class Shelf {
@@ -26,8 +29,10 @@ final class AnswerBuffers {
   private long freeBytes;
 
   /**
-   * A buffer that an answer fits into. The one in use so far, if not null, is given back if it does
-   * not suit.
+   * Returns a buffer that fits an answer of the given length.
+   *
+   * @param held the caller's current buffer, or null. It is reused if its size is suitable, and
+   *     returned to the pool otherwise.
    */
   UnsafeBuffer exchange(UnsafeBuffer held, int length) {
     int needed = BitUtil.findNextPositivePowerOfTwo(Math.max(SMALLEST, length));
@@ -46,7 +51,8 @@ final class AnswerBuffers {
   }
 
   /**
-   * Takes a buffer back. What is more than a session keeps of its answers is left to the collector.
+   * Returns a buffer to the pool. The buffer is discarded if the pool would exceed {@link
+   * ReplyCache#MAX_BYTES}.
    */
   void giveBack(UnsafeBuffer held) {
     if (freeBytes + held.capacity() <= ReplyCache.MAX_BYTES) {
@@ -63,7 +69,10 @@ final class AnswerBuffers {
     return shelves.get(index);
   }
 
-  /** Doubles what there is of a length, so that it grows a few times only. */
+  /**
+   * Allocates up to as many buffers of one size as already exist, so that the pool grows only a few
+   * times.
+   */
   private void fill(Shelf shelf, int capacity) {
     int count = Math.max(1, Math.min(shelf.made, MOST_BYTES_AT_ONCE / capacity));
     shelf.made += count;

@@ -2,11 +2,11 @@ package io.hotpair.engine.internal.session;
 
 import org.agrona.DirectBuffer;
 
-/** The way to one client. Apply thread only; never blocks. */
+/** A channel from a node to one client. It is used only on the apply thread, and never blocks. */
 public interface AnswerChannel extends AutoCloseable {
   @FunctionalInterface
   interface Opener {
-    /** Begins to open the channel on which a client hears answers. */
+    /** Starts to open a channel to a client's response address. */
     AnswerChannel open(int responseStreamId, String responseChannel);
   }
 
@@ -15,28 +15,30 @@ public interface AnswerChannel extends AutoCloseable {
     REPEAT,
     SESSION_OPENED,
     SESSION_CLOSED,
-    /** Nothing is taken from clients for now; says why, in UTF-8. */
+    /** Intake is paused. The payload is the reason, in UTF-8. */
     TAKES_NOTHING,
     /** There is no room for another session. */
     SESSION_REFUSED,
-    /** The operation was applied, but its answer cannot be given; the reason comes with it. */
+    /** The operation was applied, but its answer is unavailable. The payload is the reason. */
     NO_ANSWER,
-    /** To a question, whose number stands in place of the client sequence. */
+    /** The answer to a query. The client sequence field holds the query's number. */
     QUERY_ANSWERED,
-    /** There is no answer to a question; the reason comes with it. */
+    /** The query was refused. The payload is the reason. */
     QUERY_REFUSED,
     /** Carries a {@link NameReply}. */
     SESSION_NAME,
-    /** Not an answer, but something said unasked: a record of the output log. */
+    /** An output for a subscriber. The payload is a record of the output log. */
     OUTPUT,
-    /** The last number of a stream, in place of the client sequence. */
+    /** Reports a stream's latest output number, in the client sequence field. */
     OUTPUTS_UP_TO,
-    /** The first number that this node still has, in place of the client sequence. */
+    /**
+     * Reports the earliest output number that this node still has, in the client sequence field.
+     */
     OUTPUTS_GONE,
-    /** Nothing is sent to a follower; says why, in UTF-8. */
+    /** The subscription was refused. The payload is the reason, in UTF-8. */
     OUTPUTS_REFUSED;
 
-    /** Whether it is no answer, but concerns who follows what the service says unasked. */
+    /** Returns whether this status is addressed to a subscriber. */
     public boolean isAboutOutputs() {
       return compareTo(OUTPUT) >= 0;
     }
@@ -44,11 +46,11 @@ public interface AnswerChannel extends AutoCloseable {
 
   enum Result {
     SENT,
-    /** No room now. */
+    /** The channel has no room at the moment. */
     BACK_PRESSURED,
-    /** The client does not listen, or not yet. */
+    /** The client has not connected yet, or has disconnected. */
     NOT_CONNECTED,
-    /** The channel cannot be used, now or later. */
+    /** The channel is permanently unusable. */
     CLOSED
   }
 

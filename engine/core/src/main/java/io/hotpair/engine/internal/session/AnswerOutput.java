@@ -3,44 +3,46 @@ package io.hotpair.engine.internal.session;
 import org.agrona.DirectBuffer;
 
 /**
- * Takes what leaves the replicated state on this node; by default it goes nowhere. Apply thread
- * only; must not block.
+ * Receives the answers, outputs and session events that the replicated state produces. The default
+ * methods do nothing. Methods are called on the apply thread, and must not block.
  */
 public interface AnswerOutput {
-  /** Takes nothing: every answer was given by the live node. */
+  /** Discards everything. It suits a replay, because the live node has already sent the answers. */
   AnswerOutput NONE = new AnswerOutput() {};
 
   /**
-   * An operation was applied. Its answer is at index 0 of the buffer, valid only during the call,
-   * and in the session's reply cache as well.
+   * Called when an operation was applied. The answer starts at index 0 of the buffer, which is
+   * valid only during the call. The answer is also in the session's reply cache.
    */
   default void onAnswer(
       Session session, long clientSequence, long sequence, DirectBuffer buffer, int length) {}
 
-  /** An operation that was applied before was offered again. */
+  /** Called when a client has retransmitted an operation that was already applied. */
   default void onRepeat(Session session, long clientSequence) {}
 
-  /** A session began, or was opened again by its client. */
+  /** Called when a session was opened, or when its client has repeated the request to open it. */
   default void onOpened(Session session) {}
 
-  /** An operation of a named session was not applied, and never will be. */
+  /** Called when an operation of a named session was not applied, and never will be. */
   default void onRejected(Session session, long clientSequence) {}
 
-  /** A session's request about its name was applied. */
+  /** Called when a request about a session name was applied. */
   default void onNameReply(Session session, NameReply reply) {}
 
-  /** Another session has opened this session's name. This session may already be closed. */
+  /**
+   * Called when another session has opened this session's name. This session may already be closed.
+   */
   default void onNameLost(Session session) {}
 
-  /** This version of Hotpair's rules is in force from now on. */
+  /** Called when a version of Hotpair's rules takes effect. */
   default void onRules(int hotpairRules) {}
 
-  /** A session ended. */
+  /** Called when a session was closed. */
   default void onClosed(Session session) {}
 
   /**
-   * The service said something unasked: a record of the output log at index 0, valid only during
-   * the call.
+   * Called when the service has published an output. The buffer holds a record of the output log at
+   * index 0, and is valid only during the call.
    */
   default void onOutput(DirectBuffer record, int length) {}
 }

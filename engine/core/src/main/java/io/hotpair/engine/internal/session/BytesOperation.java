@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.session;
 import io.hotpair.engine.service.Operation;
 import org.agrona.DirectBuffer;
 
-/** An operation for a service that is called without a replica. A flyweight; one thread. */
+/** A reusable operation for calling a service without a replica. Not thread-safe. */
 public final class BytesOperation implements Operation {
   private final boolean possibleRepeat;
   private DirectBuffer buffer;
@@ -14,7 +14,7 @@ public final class BytesOperation implements Operation {
   private long sessionId = 1;
   private long clientSequence;
 
-  /** Creates one for operations that nobody had before. */
+  /** Creates an operation whose {@link #possibleRepeat} is false. */
   public BytesOperation() {
     this(false);
   }
@@ -23,7 +23,9 @@ public final class BytesOperation implements Operation {
     this.possibleRepeat = possibleRepeat;
   }
 
-  /** Makes it the next one. */
+  /**
+   * Wraps the next operation's bytes, and increments the sequence, timestamp and client sequence.
+   */
   public BytesOperation wrap(DirectBuffer buffer, int offset, int length) {
     this.buffer = buffer;
     this.offset = offset;
@@ -34,20 +36,20 @@ public final class BytesOperation implements Operation {
     return this;
   }
 
-  /** Gives it a place in the order, and its replicated time. */
+  /** Sets the sequence and the replicated time. */
   public BytesOperation at(long sequence, long timestampNs) {
     this.sequence = sequence;
     this.timestampNs = timestampNs;
     return this;
   }
 
-  /** Makes it one of another session. */
+  /** Sets the session id. */
   public BytesOperation by(long sessionId) {
     this.sessionId = sessionId;
     return this;
   }
 
-  /** Makes it one of another session. */
+  /** Sets the session id and the client sequence. */
   public BytesOperation by(long sessionId, long clientSequence) {
     this.clientSequence = clientSequence;
     return by(sessionId);

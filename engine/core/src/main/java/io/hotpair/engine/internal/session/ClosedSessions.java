@@ -5,13 +5,15 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Sessions of remote clients that are over. What such a client sent may still arrive, on another
- * way or after a failover, and must not open the session again: its operations would be applied
- * again. Part of the replicated state, and bounded: the last ones are remembered, hours of them at
- * a rate of some a second. One thread.
+ * Remembers the most recently closed sessions of remote clients. A delayed message from such a
+ * client must not reopen its session, because the session's operations would be applied again.
+ * Messages can be delayed by another network path or by a failover.
+ *
+ * <p>The set is part of the replicated state. It is bounded, and covers hours at a rate of a few
+ * closed sessions per second. Not thread-safe.
  */
 public final class ClosedSessions {
-  /** How many are remembered. */
+  /** The number of closed sessions that are remembered. */
   public static final int CAPACITY = 1 << 15;
 
   private static final long NONE = 0;
@@ -22,8 +24,8 @@ public final class ClosedSessions {
   private long count;
 
   /**
-   * A session ended. That of an in-process client is not remembered: it sends no datagrams, and
-   * begins its session again after a failover.
+   * Remembers a closed session. In-process sessions are ignored, because they send no datagrams and
+   * must be able to reopen after a failover.
    */
   public void add(long sessionId) {
     if (sessionId > 0 && ids.add(sessionId)) {
@@ -39,7 +41,7 @@ public final class ClosedSessions {
     }
   }
 
-  /** The end of a session is taken back: its record was not sequenced, or cut. */
+  /** Forgets a session whose SESSION_CLOSE record was dropped or truncated. */
   public void remove(long sessionId) {
     if (ids.remove(sessionId)) {
       long at = count - 1;
@@ -54,12 +56,12 @@ public final class ClosedSessions {
     return (int) number & (CAPACITY - 1);
   }
 
-  /** Whether a session is remembered to be over. */
+  /** Returns whether a session is known to be closed. */
   public boolean contains(long sessionId) {
     return ids.contains(sessionId);
   }
 
-  /** Visits all ids, the one that ended first before the others. */
+  /** Visits all ids, in the order in which the sessions were closed. */
   public void forEach(LongConsumer visitor) {
     for (long at = Math.max(0, count - CAPACITY); at < count; at++) {
       long sessionId = inOrder[index(at)];

@@ -4,21 +4,26 @@ import io.hotpair.engine.service.Operation;
 import java.nio.ByteOrder;
 
 /**
- * The session through which a stream of another component comes in (O9). Its id follows from the
- * stream's name, so every node gives it the same one, and it never ends: its last client sequence
- * is the last output that was taken. Behind the bytes of each operation stands the output's epoch,
- * by which it is seen whether history is another since.
+ * Helpers for the session through which a link delivers another component's outputs (O9).
+ *
+ * <p>The session id is derived from the stream's name, so it is the same on every node. The session
+ * never closes, and its last client sequence is the number of the last output applied. Each
+ * operation's bytes are followed by the output's epoch, which reveals whether the source's history
+ * has changed.
  */
 public final class LinkSession {
-  /** What stands behind the bytes of an output, in bytes. */
+  /** The length in bytes of the epoch that follows each output. */
   public static final int EPOCH_LENGTH = Long.BYTES;
 
-  /** From here on ids are those of clients in a node's process. */
+  /**
+   * Link sessions have ids below this value. Negative ids from this value on belong to in-process
+   * clients.
+   */
   public static final long END_OF_IDS = Long.MIN_VALUE + (1L << Integer.SIZE);
 
   private LinkSession() {}
 
-  /** The session of a component's stream, such as {@code matching.trades}. */
+  /** Returns the session id for a component's stream, such as {@code matching.trades}. */
   public static long idOf(String source) {
     return Long.MIN_VALUE + Integer.toUnsignedLong(source.hashCode());
   }
@@ -28,13 +33,14 @@ public final class LinkSession {
   }
 
   /**
-   * How long an operation is for the service: its record's payload without what only links need.
+   * Returns an operation's length as the service sees it, which excludes the epoch that a link
+   * appends.
    */
   public static int operationLength(long sessionId, int payloadLength) {
     return isLink(sessionId) ? payloadLength - EPOCH_LENGTH : payloadLength;
   }
 
-  /** Epoch of the output that an operation of a link was. */
+  /** Returns the epoch of the output from which a link's operation was made. */
   static long epochOf(Operation operation) {
     return operation
         .buffer()

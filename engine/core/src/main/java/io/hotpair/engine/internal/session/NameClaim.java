@@ -6,12 +6,13 @@ import io.hotpair.engine.session.SessionName;
 import io.hotpair.journal.sbe.NameAction;
 
 /**
- * The client's side of a named session, shared by remote and in-process clients and the simulator.
- * It has no network and no clock: the caller sends {@link #request} until a reply changes it. One
- * thread at a time.
+ * The client's state machine for a named session. Remote clients, in-process clients and the
+ * simulator all use it. It has no network and no clock: the caller sends {@link #request} until a
+ * reply changes it. Not thread-safe.
  *
- * <p>A new process does not know the current generation. It learns it from the refusal of its first
- * request, and asks again. Only a live process can do that, so a dead one evicts nobody (C2).
+ * <p>A new process does not know the name's current generation. It learns the generation from the
+ * refusal of its first request, and then asks again. Only a live process can do that, so a delayed
+ * request from a dead process cannot evict the name's holder (C2).
  */
 public final class NameClaim {
   private final SessionName name;
@@ -23,16 +24,20 @@ public final class NameClaim {
   private NamedSession session;
 
   private enum State {
-    /** Asks to replace a generation. */
+    /** The client is asking to replace a generation of the name. */
     OPENING,
-    /** Has the name, and tells the primary which client sequence to expect next. */
+    /** The client has the name, and is telling the primary which client sequence to expect next. */
     RESUMING,
     OPEN,
     RELEASING,
     ENDED
   }
 
-  /** The session must be new. The window is the cluster's {@code hotpair.session.window}. */
+  /**
+   * Creates a claim for a session, which must be new.
+   *
+   * @param window the cluster's {@code hotpair.session.window}.
+   */
   public NameClaim(SessionName name, long sessionId, int window, NamedSessionListener listener) {
     this.name = name;
     this.window = window;
@@ -42,7 +47,7 @@ public final class NameClaim {
     generation = previous == null ? 0 : previous.generation();
   }
 
-  /** The request that awaits a reply, or null. */
+  /** Returns the request that awaits a reply, or null. */
   public NameRequest request() {
     return switch (state) {
       case OPENING -> request(NameAction.OPEN, 0);
@@ -87,7 +92,8 @@ public final class NameClaim {
   }
 
   private boolean onOtherGeneration(NameReply reply) {
-    // With the same holder, it was an earlier attempt of this process whose reply was lost.
+    // If the holder is the same, an earlier attempt of this process succeeded and its reply was
+    // lost.
     if (name.previous() != null && reply.holderId() != holderId) {
       fence(NamedSession.UNKNOWN, reply.generation() == 0 ? "released" : "opened");
       return false;

@@ -24,7 +24,7 @@ public record NameReply(
     return new NameReply(NameResult.REFUSED, 0, 0, 0, reason);
   }
 
-  /** The reply to anything that a session sends after it has lost or released its name. */
+  /** Returns the reply to any request from a session that has lost or released its name. */
   public static NameReply ended(Session session) {
     NameResult result =
         session.naming() == Session.Naming.RELEASED ? NameResult.RELEASED : NameResult.FENCED;

@@ -6,8 +6,8 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 
 /**
- * A running digest over all answers in order, so that two nodes that ever answered differently
- * never have equal digests again. The mixing step is the finaliser of MurmurHash3 (Austin Appleby,
+ * A running digest of all answers, in order. Once two nodes have answered differently, their
+ * digests never match again. The mixing step is the finalizer of MurmurHash3 (Austin Appleby,
  * public domain).
  */
 final class OutputDigest {
@@ -26,7 +26,10 @@ final class OutputDigest {
     value = mix(hash ^ rest);
   }
 
-  /** An output that goes with no answer; its record holds its checksum and its place. */
+  /**
+   * Adds an output. Only the record's header is hashed, because it includes the checksum and the
+   * position.
+   */
   void add(DirectBuffer record, int length) {
     add(length, record, RecordLayout.PAYLOAD_OFFSET);
   }

@@ -12,22 +12,25 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Numbers what a service says unasked, and makes it a record of the output log. How far each stream
- * is belongs to the replicated state, so every node gives an output the same number and the same
- * bytes. Apply thread only; allocates only for a stream's first output.
+ * Numbers a service's outputs and encodes them as records of the output log. The position of each
+ * stream is part of the replicated state, so every node gives an output the same number and the
+ * same bytes. Used only on the apply thread. It allocates only for a stream's first output.
  */
 public final class OutputStreams implements Outputs {
-  /** The first number of each so many is a short cut for who looks for an old one. */
+  /**
+   * Each output whose number is a multiple of this interval is a mark. Marks speed up the search
+   * for an old output.
+   */
   public static final int MARK_INTERVAL = 1024;
 
   private static final int SAID_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
 
-  /** Longest record of an output log, in bytes. */
+  /** The maximum length in bytes of a record in the output log. */
   public static final int MAX_RECORD_LENGTH = SAID_OFFSET + MAX_LENGTH;
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]{0,63}");
 
-  /** How far a stream is. */
+  /** The position of one stream. */
   static final class Stream {
     long number;
     long epoch;
@@ -65,12 +68,15 @@ public final class OutputStreams implements Outputs {
     }
   }
 
-  /** From here on what is said counts: all nodes can do it. */
+  /**
+   * Enables or disables outputs. They are discarded until the rules version supports them on all
+   * nodes.
+   */
   void carry(boolean isPossible) {
     isCarried = isPossible;
   }
 
-  /** What is said from now on is said by this record. */
+  /** Sets the record that is being applied, to which the following outputs are attributed. */
   void at(long recordEpoch, long sequence, long recordTimestampNs) {
     epoch = recordEpoch;
     madeBy = sequence;
@@ -142,24 +148,25 @@ public final class OutputStreams implements Outputs {
     return number;
   }
 
-  /** Names of the public streams. */
+  /** Returns the names of the public streams. */
   public List<String> names() {
     return names;
   }
 
   /**
-   * Where the last output is in the output log, whose positions are contiguous; 0 if there is none.
+   * Returns the position of the last output in the output log, or 0 if there is none. Positions are
+   * contiguous.
    */
   public long position() {
     return position;
   }
 
-  /** Epoch of what is applied now; 0 if nothing was applied since the start. */
+  /** Returns the epoch of the record being applied, or 0 if no record was applied since startup. */
   public long epoch() {
     return epoch;
   }
 
-  /** Epoch of the last output; 0 if there is none. */
+  /** Returns the epoch of the last output, or 0 if there is none. */
   public long lastEpoch() {
     long last = 0;
     for (Stream stream : streams.values()) {
@@ -168,25 +175,25 @@ public final class OutputStreams implements Outputs {
     return last;
   }
 
-  /** Epoch of the last output of a stream; 0 if there is none. */
+  /** Returns the epoch of a stream's last output, or 0 if there is none. */
   public long lastEpoch(long streamId) {
     Stream stream = streams.get(streamId);
     return stream == null ? 0 : stream.epoch;
   }
 
-  /** The last number of a stream; 0 if there is none. */
+  /** Returns the number of a stream's last output, or 0 if there is none. */
   public long lastNumber(long streamId) {
     Stream stream = streams.get(streamId);
     return stream == null ? 0 : stream.number;
   }
 
-  /** Where the last output of a stream is in the output log; 0 if there is none. */
+  /** Returns the log position of a stream's last output, or 0 if there is none. */
   public long lastPosition(long streamId) {
     Stream stream = streams.get(streamId);
     return stream == null ? 0 : stream.position;
   }
 
-  /** Ids of the streams that have outputs, in ascending order. */
+  /** Returns the ids of the streams that have outputs, in ascending order. */
   long[] idsSorted() {
     return streams.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
   }
@@ -200,7 +207,7 @@ public final class OutputStreams implements Outputs {
     position = 0;
   }
 
-  /** A stream out of a snapshot. */
+  /** Restores a stream from a snapshot. */
   void restore(long streamId, Stream stream) {
     streams.put(streamId, stream);
     position = Math.max(position, stream.position);

@@ -4,26 +4,29 @@ import io.hotpair.engine.service.Operation;
 import io.hotpair.journal.RecordFlyweight;
 
 /**
- * Applies records out of a journal to a replicated state, as a live node's apply stage does: for
- * replays, snapshots and reference runs. One thread.
+ * Applies journal records to a replicated state, in the same way as a live node's apply stage. It
+ * is used for replays, snapshots and reference runs. Not thread-safe.
  */
 public final class RecordPlayer {
   private final RecordFlyweight record;
 
-  /** Whatever comes out of a journal may have been put out before. */
+  /** Marked as a possible repeat, because a journaled operation may have been answered before. */
   private final BytesOperation operation = new BytesOperation(true);
 
-  /** The record is to be wrapped around each one before {@link #apply}. */
+  /**
+   * Creates a player. The caller points {@code record} at each record before calling {@link
+   * #apply}.
+   */
   public RecordPlayer(RecordFlyweight record) {
     this.record = record;
   }
 
-  /** Applies the record that is wrapped now. */
+  /** Applies the current record. */
   public void apply(ReplicatedState state) {
     state.apply(record.kind(), record.epoch(), operation());
   }
 
-  /** The record that is wrapped now, as the service sees it. */
+  /** Returns the current record as the service sees it. */
   public Operation operation() {
     int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
     return operation

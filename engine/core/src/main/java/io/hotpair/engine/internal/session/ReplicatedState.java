@@ -15,9 +15,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The service with its sessions, answers and timers: everything that committed records change.
- * Applying the same records in the same order gives the same state, the same answers and the same
- * digest, on a live node, in a replay and in the reference run of a drill. One thread.
+ * Everything that committed records change: the service, its sessions, cached answers and timers.
+ * Applying the same records in the same order produces the same state, answers and digest. That
+ * holds on a live node, in a replay and in a drill's reference run. Not thread-safe.
  */
 public final class ReplicatedState implements ServiceContext {
   /** The highest version of Hotpair's rules that this build can apply. */
@@ -26,16 +26,16 @@ public final class ReplicatedState implements ServiceContext {
   /** From this version of the rules on, a session can have a durable name. */
   public static final int SESSIONS_HAVE_NAMES = 6;
 
-  /** From this version of the rules on other components feed this one. */
+  /** The first rules version that supports links from other components. */
   public static final int LINKS_ARE_CARRIED = 4;
 
-  /** From this version of the rules on a question may have a place in the order of operations. */
+  /** The first rules version that supports linearizable queries. */
   public static final int QUERIES_ARE_SEQUENCED = 5;
 
-  /** From this version of the rules on a timer never fires before its time. */
+  /** The first rules version in which a timer never fires before its deadline. */
   private static final int TIMERS_KEEP_THEIR_TIME = 2;
 
-  /** From this version of the rules on a service may say something unasked. */
+  /** The first rules version that supports outputs. */
   private static final int OUTPUTS_ARE_CARRIED = 3;
 
   private static final int INITIAL_ANSWER_CAPACITY = 4096;
@@ -60,8 +60,10 @@ public final class ReplicatedState implements ServiceContext {
   private boolean isServiceRunning;
 
   /**
-   * Creates an empty state and starts the service. The window, how many operations a client may
-   * have unanswered, is a power of two, and the same on all nodes.
+   * Creates an empty state and starts the service.
+   *
+   * @param window the most unanswered operations per session. It must be a power of two, and the
+   *     same on all nodes.
    */
   public ReplicatedState(ReplicatedService service, AnswerOutput output, int window) {
     this.service = service;
@@ -71,7 +73,10 @@ public final class ReplicatedState implements ServiceContext {
     service.onStart(this);
   }
 
-  /** Applies the next record, whose payload and place are those of the operation. */
+  /**
+   * Applies the next record. The {@code record} argument supplies its payload, sequence and
+   * timestamp.
+   */
   public void apply(RecordKind kind, long epoch, Operation record) {
     at(epoch, record.sequence(), record.timestampNs());
     switch (kind) {
@@ -91,19 +96,22 @@ public final class ReplicatedState implements ServiceContext {
       case TIMER -> onTimer(record.clientSequence(), record.timestampNs());
       case RULES -> onRules(RulesRecord.next(record.buffer(), record.offset()));
       case EPOCH_START, ADMIT, CANCEL_ADMIT, OUTPUT, QUERY, NULL_VAL -> {
-        // changes nothing of the service
+        // These records do not affect the service.
       }
     }
   }
 
-  /** The next record is applied; to be called before whatever it is applied by. */
+  /**
+   * Sets the epoch, sequence and timestamp of the next record. Call this before the method that
+   * applies the record.
+   */
   public void at(long epoch, long sequence, long timestampNs) {
     if (outputs != null) {
       outputs.at(epoch, sequence, timestampNs);
     }
   }
 
-  /** Applies an operation; one that its session had applied before gets its first answer again. */
+  /** Applies an operation. A duplicate is not applied, and gets its original answer again. */
   public void onOperation(Operation operation) {
     Session session = toApply(operation);
     if (session != null) {
@@ -112,8 +120,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Goes on behind an operation on which the service throws, with an empty answer. Every node does
-   * the same, or they differ.
+   * Skips an operation on which the service throws, and gives it an empty answer. Every node must
+   * skip the same operation, or the nodes diverge.
    */
   public void leaveOut(Operation operation) {
     Session session = toApply(operation);
@@ -122,7 +130,7 @@ public final class ReplicatedState implements ServiceContext {
     }
   }
 
-  /** The session of an operation that is to be applied; null if it is not. */
+  /** Returns the operation's session, or null if the operation must not be applied. */
   private Session toApply(Operation operation) {
     Session session = sessions.get(operation.sessionId());
     if (session == null) {
@@ -138,7 +146,10 @@ public final class ReplicatedState implements ServiceContext {
     return session;
   }
 
-  /** One number must settle all operations of a name, so a named session has no gaps (C2). */
+  /**
+   * Returns whether a session's name rules out an operation. A named session allows no gaps, so
+   * that one number shows which of its operations were applied (C2).
+   */
   private static boolean isRejected(Session session, long clientSequence) {
     return session.naming() == Session.Naming.NAMED
         ? clientSequence > session.lastClientSequence() + 1
@@ -146,7 +157,7 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   private int answerTo(Operation operation) {
-    // Stays set whatever the service throws, an Error too.
+    // This stays set if the service throws anything, including an Error.
     failedAt = operation.sequence();
     int length;
     try {
@@ -172,25 +183,27 @@ public final class ReplicatedState implements ServiceContext {
     output.onAnswer(session, clientSequence, sequence, answer, length);
   }
 
-  /** Has the service answer a question that changes nothing, into a buffer from index 0. */
+  /** Passes a query to the service, which writes its answer to {@code to} at index 0. */
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer to) {
     return service.onQuery(query, offset, length, to);
   }
 
   /**
-   * Sequence of the operation on which the service threw, so that this state is not to be trusted;
-   * 0 if there is none.
+   * Returns the sequence of the operation on which the service threw, or 0 if there is none. After
+   * such a failure, the state may be inconsistent.
    */
   public long failedAt() {
     return failedAt;
   }
 
-  /** Whether a callback that may change the service's state has not returned normally. */
+  /**
+   * Returns whether a callback that may change the service's state has failed to return normally.
+   */
   public boolean isInDoubt() {
     return failedAt != 0 || isServiceRunning;
   }
 
-  /** Begins a session; one that exists stays as it is. */
+  /** Opens a session. An existing session is left unchanged. */
   public void onSessionOpen(
       long sessionId, int responseStreamId, String responseChannel, long timestampNs) {
     Session session = sessions.get(sessionId);
@@ -209,7 +222,7 @@ public final class ReplicatedState implements ServiceContext {
     NameRequest request = NameRequest.decode(record.buffer(), record.offset(), record.length());
     if (session != null && request != null) {
       NameReply reply = names.apply(session, request, record.sequence());
-      // Not the reason, whose wording may differ between builds.
+      // The reason is left out, because its wording may differ between builds.
       digest.add(record.sequence(), reply.result().value(), reply.lastApplied());
       output.onNameReply(session, reply);
     }
@@ -227,9 +240,9 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * From here on other rules are in force.
+   * Switches to another rules version.
    *
-   * @throws IllegalStateException if this build cannot apply them.
+   * @throws IllegalStateException if this build does not support that version.
    */
   public void onRules(RuleVersions next) {
     RuleVersions applicable = new RuleVersions(RULES, service.rulesVersion());
@@ -258,8 +271,8 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Fires a timer, if it is still pending. By the first rules one that was moved while its record
-   * was under way fires at its old time.
+   * Fires a timer if it is still pending. Under rules version 1, a timer that was rescheduled while
+   * its TIMER record was in flight fires at its old deadline.
    */
   public void onTimer(long correlationId, long timestampNs) {
     boolean isFiring =
@@ -274,16 +287,16 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * A digest of the state and of all answers so far: equal on two nodes that have applied the same
-   * records deterministically. Does not allocate.
+   * Returns a digest of the state and of all answers so far. It is equal on two nodes that have
+   * applied the same records deterministically. Does not allocate.
    */
   public long digest() {
     return digest.with(service.digest());
   }
 
   /**
-   * Writes the whole state, the service's included, as a series of frames. Equal states give equal
-   * bytes, if that holds for the service.
+   * Writes the entire state, including the service's state, as a series of frames. Equal states
+   * produce equal bytes, provided that the same is true of the service.
    */
   public void writeSnapshot(SnapshotOutput out) {
     new StateSnapshotWriter(out).write(sessions, names, timers, digest, closed, outputs, rules);
@@ -291,11 +304,11 @@ public final class ReplicatedState implements ServiceContext {
   }
 
   /**
-   * Replaces the whole state, the service's included, by the frames that {@link #writeSnapshot}
-   * wrote, in their order.
+   * Replaces the entire state, including the service's state, with the frames that {@link
+   * #writeSnapshot} wrote.
    *
-   * @throws IllegalArgumentException if they are not such a snapshot, with the reason; the state is
-   *     then not to be used before another snapshot was read.
+   * @throws IllegalArgumentException if the frames are not a valid snapshot. The state is then
+   *     unusable until another snapshot has been read.
    */
   public void readSnapshot(SnapshotInput input) {
     sessions.clear();
@@ -311,42 +324,48 @@ public final class ReplicatedState implements ServiceContext {
     service.readSnapshot(input);
   }
 
-  /** Name of the service, by which snapshots of another one are told apart. */
+  /** Returns the service's name, which is used to detect snapshots of a different service. */
   public String serviceName() {
     return service.name();
   }
 
-  /** A session by its id; null if there is none. */
+  /** Returns the session with the given id, or null if there is none. */
   public Session session(long sessionId) {
     return sessions.get(sessionId);
   }
 
-  /** The current generation of a session name; 0 if there is no such name. */
+  /** Returns the current generation of a session name, or 0 if there is no such name. */
   public long generationOf(String name) {
     return names.generationOf(name);
   }
 
-  /** All sessions: a live collection, in no order that may decide anything. */
+  /**
+   * Returns a live view of all sessions. Replicated behavior must not depend on the iteration
+   * order.
+   */
   public Iterable<Session> sessions() {
     return sessions.values();
   }
 
-  /** Sessions of remote clients that are remembered to be over. */
+  /** Returns the recently closed sessions of remote clients. */
   public ClosedSessions closedSessions() {
     return closed;
   }
 
-  /** The rules in force. */
+  /** Returns the rules version in effect. */
   public RuleVersions rules() {
     return rules;
   }
 
-  /** The pending timers. */
+  /** Returns the pending timers. */
   public TimerTable timers() {
     return timers;
   }
 
-  /** Operations that were ignored because their session was over, fenced or had a gap. */
+  /**
+   * Returns how many operations were ignored because their session was closed, was fenced or had a
+   * gap.
+   */
   public long ignored() {
     return ignored;
   }
@@ -361,7 +380,7 @@ public final class ReplicatedState implements ServiceContext {
     return outputs;
   }
 
-  /** What the service says unasked; null if it never does. */
+  /** Returns the service's output streams, or null if the service has declared no outputs. */
   public OutputStreams outputStreams() {
     return outputs;
   }

@@ -8,18 +8,24 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The last answers of one session, so that an operation offered again gets its first answer again.
- * Bounded: a client never has more operations unanswered than the window, so an answer that is
- * pushed out was received; and long answers push out older ones before the window does, so that no
- * client fills the memory of its nodes. In place of an answer that is too long for a client there
- * is a text that says so. It begins small, as most clients offer little. Apply thread only;
- * allocates only until its buffers suffice.
+ * Caches a session's latest answers, so that a retransmitted operation gets its original answer.
+ *
+ * <p>The cache holds one session window of answers. A client never has more unanswered operations
+ * than that, so it has received any answer that leaves the window. Long answers evict older ones
+ * earlier, so that a client cannot exhaust a node's memory. An answer that is too long to send is
+ * replaced by an error text.
+ *
+ * <p>The cache starts small, because most clients send few operations. It stops allocating once its
+ * buffers are large enough. Used only on the apply thread.
  */
 public final class ReplyCache {
-  /** What a client is told in place of an answer that has left the cache. */
+  /** The text that a client receives instead of an evicted answer. */
   public static final String EVICTED = "the answer is no longer kept: later ones took its room";
 
-  /** How much a session keeps of its answers, but for the last one, which is always kept. */
+  /**
+   * The most bytes of answers that a session caches. The latest answer is kept even if it exceeds
+   * this.
+   */
   static final int MAX_BYTES = 16 << 20;
 
   private static final int FIRST_CAPACITY = 64;
@@ -35,7 +41,7 @@ public final class ReplyCache {
   private long oldest = 1;
   private long bytes;
 
-  /** Keeps a window of answers, a power of two. */
+  /** Creates a cache for {@code window} answers, which must be a power of two. */
   public ReplyCache(int window) {
     if (!BitUtil.isPowerOfTwo(window)) {
       throw new IllegalArgumentException("the session window must be a power of two: " + window);
@@ -53,7 +59,7 @@ public final class ReplyCache {
     answers = new UnsafeBuffer[capacity];
   }
 
-  /** Twice the room, in which everything keeps a place of its own. */
+  /** Doubles the capacity and rehashes the entries, which cannot collide. */
   private void grow() {
     final long[] oldClientSequences = clientSequences;
     final long[] oldSequences = sequences;
@@ -78,7 +84,7 @@ public final class ReplyCache {
     return there != 0 && there != clientSequence;
   }
 
-  /** Keeps the answer at index 0 of a buffer, in place of the one that is a window older. */
+  /** Caches the answer at index 0 of the buffer, replacing the answer that is one window older. */
   public void put(long clientSequence, long sequence, DirectBuffer buffer, int length) {
     if (length <= ReplicatedService.MAX_ANSWER_LENGTH) {
       keep(clientSequence, sequence, buffer, length, false);
@@ -94,7 +100,7 @@ public final class ReplyCache {
     }
   }
 
-  /** Keeps an answer, or the reason why there is none. */
+  /** Caches an answer, or the reason why there is none. */
   void keep(
       long clientSequence, long sequence, DirectBuffer buffer, int length, boolean isRefused) {
     while (answers.length < window && isTakenByAnother(clientSequence)) {
@@ -129,35 +135,32 @@ public final class ReplyCache {
     }
   }
 
-  /** Whether the answer to an operation is still there. */
+  /** Returns whether an operation's answer is still cached. */
   public boolean contains(long clientSequence) {
     return clientSequence > 0 && clientSequences[(int) clientSequence & mask] == clientSequence;
   }
 
-  /**
-   * Whether what is there is not the service's answer, but the reason, in UTF-8, why the client
-   * cannot be given it.
-   */
+  /** Returns whether an entry holds a reason, in UTF-8, instead of the service's answer. */
   public boolean isRefusal(long clientSequence) {
     return isRefusal[(int) clientSequence & mask];
   }
 
-  /** Sequence of the record that carried an operation whose answer is there. */
+  /** Returns the record sequence of an operation whose answer is cached. */
   public long sequence(long clientSequence) {
     return sequences[(int) clientSequence & mask];
   }
 
-  /** Buffer that holds an answer that is there, at index 0. */
+  /** Returns the buffer that holds a cached answer at index 0. */
   public DirectBuffer buffer(long clientSequence) {
     return answers[(int) clientSequence & mask];
   }
 
-  /** Length of an answer that is there. */
+  /** Returns the length of a cached answer. */
   public int length(long clientSequence) {
     return lengths[(int) clientSequence & mask];
   }
 
-  /** Client sequences of the answers that are there, in ascending order. */
+  /** Returns the client sequences of all cached answers, in ascending order. */
   long[] keptSorted() {
     return LongStream.of(clientSequences).filter(kept -> kept > 0).sorted().toArray();
   }

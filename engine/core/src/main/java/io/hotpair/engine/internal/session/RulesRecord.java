@@ -4,17 +4,17 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.journal.sbe.RulesDecoder;
 import org.agrona.DirectBuffer;
 
-/** What a RULES record says. There is one in years, so it may allocate. */
+/** Decodes a RULES record. Such records are very rare, so the methods may allocate. */
 public final class RulesRecord {
   private RulesRecord() {}
 
-  /** The rules that are in force from the record on. */
+  /** Returns the rules version that takes effect with the record. */
   public static RuleVersions next(DirectBuffer buffer, int payloadOffset) {
     RulesDecoder rules = decoder(buffer, payloadOffset);
     return new RuleVersions(rules.hotpair(), rules.service());
   }
 
-  /** The rules that were in force before it. */
+  /** Returns the rules version that was in effect before the record. */
   public static RuleVersions former(DirectBuffer buffer, int payloadOffset) {
     RulesDecoder rules = decoder(buffer, payloadOffset);
     return new RuleVersions(rules.formerHotpair(), rules.formerService());

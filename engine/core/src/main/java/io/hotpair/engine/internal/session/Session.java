@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.session;
 
-/** One client's session, as every node has it. Apply thread only. */
+/** The replicated state of one client session. Used only on the apply thread. */
 public final class Session {
   /** The transport appends this and the key's name to the channel of a client with its own key. */
   private static final String KEY_PARAMETER = "|alias=";
@@ -13,7 +13,7 @@ public final class Session {
   private long lastClientSequence;
   private long linkEpoch;
 
-  /** A session's relation to a durable name. It only moves down this list. */
+  /** A session's relation to a durable name. A session only moves forward through these states. */
   enum Naming {
     ANONYMOUS,
     NAMED,
@@ -23,8 +23,12 @@ public final class Session {
   }
 
   /**
-   * The client chooses the id. The response channel is empty for an in-process client; of a link it
-   * is component and stream. The window is a power of two.
+   * Creates a session.
+   *
+   * @param id chosen by the client.
+   * @param responseChannel the client's address. It is empty for an in-process client. For a link,
+   *     it names the source component and stream.
+   * @param window the session window, a power of two.
    */
   public Session(long id, int responseStreamId, String responseChannel, int window) {
     this.id = id;
@@ -33,19 +37,25 @@ public final class Session {
     replies = new ReplyCache(isRemote() ? window : 1);
   }
 
-  /** Takes note that an operation was applied. */
+  /** Records that an operation was applied. */
   public void onApplied(long clientSequence) {
     lastClientSequence = clientSequence;
   }
 
-  /** Makes this the session of a name, which continues with the name's numbers and answers. */
+  /**
+   * Attaches this session to a name. The session inherits the name's client sequence and cached
+   * answers.
+   */
   void name(long lastApplied, ReplyCache cached) {
     naming = Naming.NAMED;
     lastClientSequence = lastApplied;
     replies = cached;
   }
 
-  /** Gives up the cache too: a successor reuses this session's later client sequences. */
+  /**
+   * Detaches this session from its name. It also gives up the reply cache, because a successor
+   * reuses this session's later client sequences.
+   */
   void loseName(Naming how) {
     naming = how;
     replies = new ReplyCache(1);
@@ -55,17 +65,26 @@ public final class Session {
     return naming;
   }
 
-  /** Whether it was fenced or has released its name. None of its operations is applied then. */
+  /**
+   * Returns whether the session was fenced or has released its name. Its operations are then no
+   * longer applied.
+   */
   public boolean hasLostName() {
     return naming == Naming.FENCED || naming == Naming.RELEASED;
   }
 
-  /** Whether answers are cached, because this client or its successor may ask for them again. */
+  /**
+   * Returns whether answers are cached, because this client or its successor may ask for them
+   * again.
+   */
   boolean cachesReplies() {
     return isRemote() || naming == Naming.NAMED;
   }
 
-  /** The name of the client's own key; empty if it has the cluster's key or none. */
+  /**
+   * Returns the name of the client's own key, or an empty string if it uses the cluster's key or
+   * none.
+   */
   String clientKey() {
     int at = responseChannel.lastIndexOf(KEY_PARAMETER);
     return at < 0 ? "" : responseChannel.substring(at + KEY_PARAMETER.length());
@@ -76,19 +95,18 @@ public final class Session {
   }
 
   /**
-   * Whether its client is another process, which may ask for answers again, and no engine that
-   * embeds a replica.
+   * Returns whether the client is another process, as opposed to an in-process client or a link.
    */
   public boolean isRemote() {
     return id > 0;
   }
 
-  /** Whether it is that of a stream of another component. */
+  /** Returns whether this session belongs to a link from another component. */
   public boolean isLink() {
     return LinkSession.isLink(id);
   }
 
-  /** Epoch of the last output that a link has brought; 0 if there was none. */
+  /** Returns the epoch of the last output that a link has delivered, or 0 if there was none. */
   public long linkEpoch() {
     return linkEpoch;
   }
@@ -97,22 +115,25 @@ public final class Session {
     linkEpoch = epoch;
   }
 
-  /** Stream on which the client hears answers. */
+  /** Returns the Aeron stream id on which the client receives answers. */
   public int responseStreamId() {
     return responseStreamId;
   }
 
-  /** Channel on which the client hears answers; empty for an in-process client. */
+  /**
+   * Returns the Aeron channel on which the client receives answers. It is empty for an in-process
+   * client.
+   */
   public String responseChannel() {
     return responseChannel;
   }
 
-  /** Client sequence of the last operation that was applied; 0 if there was none. */
+  /** Returns the client sequence of the last applied operation, or 0 if there was none. */
   public long lastClientSequence() {
     return lastClientSequence;
   }
 
-  /** Its last answers. */
+  /** Returns the cache of this session's latest answers. */
   public ReplyCache replies() {
     return replies;
   }

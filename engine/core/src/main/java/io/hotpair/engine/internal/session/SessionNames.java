@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The durable session names, which are part of the replicated state (C2). Requests are decided when
- * their record is applied, so every node decides alike and nothing is ever undone. Clients repeat
- * their requests, so each one is idempotent. One thread.
+ * The durable session names, which are part of the replicated state (C2). A request is decided when
+ * its record is applied, so every node makes the same decision and nothing is ever undone. Every
+ * request is idempotent, because clients repeat them. Not thread-safe.
  */
 final class SessionNames {
   private static final int EXAMPLES = 3;
@@ -24,8 +24,9 @@ final class SessionNames {
   /**
    * A name and its latest session.
    *
-   * @param clientKey the name of the client key that owns it; empty for the cluster's own key.
-   * @param session has the last client sequence and the cached answers, also after it has closed.
+   * @param clientKey the name of the client key that owns the name, or empty for the cluster's own
+   *     key.
+   * @param session holds the last client sequence and the cached answers, even after it has closed.
    */
   record Entry(String name, String clientKey, long generation, long holderId, Session session) {
     NameReply reply(NameResult result) {
@@ -38,7 +39,11 @@ final class SessionNames {
     this.window = window;
   }
 
-  /** Applies the request of an open session, which the record with this sequence carries. */
+  /**
+   * Applies a request from an open session.
+   *
+   * @param sequence the sequence of the record that carries the request.
+   */
   NameReply apply(Session session, NameRequest request, long sequence) {
     if (session.hasLostName()) {
       return NameReply.ended(session);
@@ -93,7 +98,7 @@ final class SessionNames {
     return NameReply.ended(entry.session());
   }
 
-  /** Lists only names that the client may release. */
+  /** Explains that the table is full. The text lists only names that the client may release. */
   private String whyFull(String clientKey) {
     String oldest =
         entries.values().stream()
@@ -121,7 +126,7 @@ final class SessionNames {
     return entry == null ? 0 : entry.generation();
   }
 
-  /** All entries, in the order of their names. */
+  /** Returns all entries, sorted by name. */
   Collection<Entry> entries() {
     return entries.values();
   }

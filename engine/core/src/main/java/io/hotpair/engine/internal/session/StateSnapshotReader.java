@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads what {@link StateSnapshotWriter} wrote. One thread. */
+/** Reads the frames that {@link StateSnapshotWriter} wrote. Not thread-safe. */
 final class StateSnapshotReader {
   private final int window;
   private final Long2ObjectHashMap<Session> sessions;
@@ -57,8 +57,8 @@ final class StateSnapshotReader {
   }
 
   /**
-   * Fills the empty tables; leaves the input at the service's first frame. Returns the rules that
-   * were in force.
+   * Fills the empty tables, and leaves the input at the service's first frame. Returns the
+   * snapshot's rules version.
    */
   RuleVersions read(SnapshotInput input) {
     SnapshotOutput handler = this::onFrame;
@@ -110,7 +110,10 @@ final class StateSnapshotReader {
     sessions.put(id, session);
   }
 
-  /** SBE allocates a text of the stated length before it checks any bound. */
+  /**
+   * Checks a text's length first, because SBE allocates the stated length before it checks any
+   * bound.
+   */
   private static void requireText(String what, int length, int frameLength) {
     if (length < 0 || length > frameLength) {
       throw new IllegalArgumentException(what + " is longer than its frame");

@@ -17,9 +17,15 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 
-/** Writes sessions, answers and timers as frames, equal content as equal bytes. One thread. */
+/**
+ * Writes sessions, cached answers and timers as snapshot frames. Equal content produces equal
+ * bytes. Not thread-safe.
+ */
 final class StateSnapshotWriter {
-  /** Between a link's stream and the epoch of its last output, in place of a channel. */
+  /**
+   * Separates a link's stream name from the epoch of its last output. Both are stored in the
+   * channel field.
+   */
   static final char LINK_EPOCH = '@';
 
   private static final int IDS_OF_A_FRAME = 4096;

@@ -3,14 +3,14 @@ package io.hotpair.engine.internal.session;
 import java.util.Arrays;
 
 /**
- * Timers by deadline, those of one deadline by their correlation ids: an order that is the same on
- * every node, and after a restore. A binary heap in which each timer knows its place, so that one
- * can be taken out of the midst of hundreds of thousands. Allocates only to grow.
+ * A binary heap of timers, ordered by deadline and then by correlation id. The order is the same on
+ * every node and after a restore. Each timer stores its index, so that removal stays cheap with
+ * hundreds of thousands of timers. The heap allocates only when it grows.
  */
 final class TimerHeap {
   private static final int INITIAL_CAPACITY = 64;
 
-  /** One timer; the heap must not have it while it is changed. */
+  /** A timer. Remove it from the heap before changing its fields. */
   static final class Timer {
     private static final int ABSENT = -1;
 
@@ -28,7 +28,7 @@ final class TimerHeap {
   private Timer[] timers = new Timer[INITIAL_CAPACITY];
   private int size;
 
-  /** The first one; null if there is none. */
+  /** Returns the earliest timer, or null if the heap is empty. */
   Timer first() {
     return timers[0];
   }
@@ -37,7 +37,7 @@ final class TimerHeap {
     return timer.index != Timer.ABSENT;
   }
 
-  /** Adds one that it does not have. */
+  /** Adds a timer, which must not be in the heap already. */
   void add(Timer timer) {
     if (size == timers.length) {
       timers = Arrays.copyOf(timers, 2 * size);
@@ -45,7 +45,7 @@ final class TimerHeap {
     rise(size++, timer);
   }
 
-  /** Takes one out, if it has it. */
+  /** Removes a timer if it is in the heap. */
   void remove(Timer timer) {
     int index = timer.index;
     if (index == Timer.ABSENT) {
@@ -90,7 +90,7 @@ final class TimerHeap {
     timer.index = index;
   }
 
-  /** Forgets all; they are not to be used again. */
+  /** Removes all timers. They must not be reused afterwards. */
   void clear() {
     Arrays.fill(timers, 0, size, null);
     size = 0;

@@ -7,28 +7,30 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongLongConsumer;
 
 /**
- * The pending timers, replicated: they are scheduled by the service while it applies a record, and
- * go when a TIMER record is applied. Only the primary asks which are due, and gets them in the
- * order of their deadlines. Apply thread only; allocates only until it has room for as many timers
- * as were ever pending at once.
+ * The pending timers, which are part of the replicated state. The service schedules a timer while
+ * it applies a record, and the timer is removed when its TIMER record is applied. Only the primary
+ * polls for expired timers.
+ *
+ * <p>The table allocates only when the number of pending timers reaches a new peak. Used only on
+ * the apply thread.
  */
 public final class TimerTable {
   private final Long2ObjectHashMap<Timer> pending = new Long2ObjectHashMap<>();
   private final ArrayDeque<Timer> free = new ArrayDeque<>();
 
-  /** The pending ones that were not handed over as due. */
+  /** The pending timers that {@link #pollDue} has not reported yet. */
   private final TimerHeap armed = new TimerHeap();
 
   @FunctionalInterface
   public interface DueHandler {
     /**
-     * A timer is due, by replicated time. Returns false if it cannot be sequenced now; it is handed
-     * over again.
+     * Handles a timer that has expired in replicated time. Returns false if it cannot be sequenced
+     * now, in which case it is reported again later.
      */
     boolean onDue(long correlationId, long deadlineNs);
   }
 
-  /** Schedules a timer for a replicated time, or moves it. */
+  /** Schedules or reschedules a timer for a deadline in replicated time. */
   public void schedule(long correlationId, long deadlineNs) {
     Timer timer = pending.get(correlationId);
     if (timer == null) {
@@ -42,7 +44,7 @@ public final class TimerTable {
     armed.add(timer);
   }
 
-  /** Takes a timer away. Returns true if it was pending. */
+  /** Cancels a timer. Returns true if it was pending. */
   public boolean cancel(long correlationId) {
     Timer timer = pending.remove(correlationId);
     if (timer == null) {
@@ -54,8 +56,8 @@ public final class TimerTable {
   }
 
   /**
-   * Takes a timer away if it is due by replicated time; returns whether it fires. One that was
-   * moved on while its record was under way stays.
+   * Removes a timer if it has expired in replicated time, and returns whether it should fire. A
+   * timer that was postponed while its TIMER record was in flight stays pending.
    */
   boolean fire(long correlationId, long nowNs) {
     Timer timer = pending.get(correlationId);
@@ -69,8 +71,8 @@ public final class TimerTable {
   }
 
   /**
-   * Hands over the timers that are due by replicated time: by deadline, those of one deadline by
-   * correlation id. One that was handed over is not again until {@link #rearm}.
+   * Reports the timers that have expired in replicated time, ordered by deadline and then by
+   * correlation id. Each timer is reported only once until {@link #rearm} is called.
    */
   public int pollDue(long nowNs, DueHandler handler, int limit) {
     int count = 0;
@@ -87,8 +89,8 @@ public final class TimerTable {
   }
 
   /**
-   * Makes every pending timer due again: after a promotion what an older primary sequenced may be
-   * lost.
+   * Lets every pending timer be reported again. This is needed after a promotion, because the
+   * previous primary's TIMER records may be lost.
    */
   public void rearm() {
     for (Timer timer : pending.values()) {
@@ -98,12 +100,12 @@ public final class TimerTable {
     }
   }
 
-  /** How many timers are pending. */
+  /** Returns the number of pending timers. */
   public int size() {
     return pending.size();
   }
 
-  /** Visits correlation id and deadline of the pending timers, in ascending order of the ids. */
+  /** Visits the correlation id and deadline of each pending timer, in ascending order of id. */
   void forEachSorted(LongLongConsumer visitor) {
     pending.values().stream()
         .sorted(Comparator.comparingLong(timer -> timer.correlationId))

@@ -128,7 +128,7 @@ class UnservedClientsTest {
     assertEquals(1, said.size());
   }
 
-  /** There is no node here: whatever reached it would throw. */
+  /** The node is null, so any message that reached it would throw. */
   @Test
   void shouldDropAllElseThatClientsSayWhileItWaits() {
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, 0);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1 follows node 0 with a real protocol and journal. */
+/** Node 1 is a standby of node 0, with a real protocol and journal. */
 class AckSenderTest {
   private static final long HOLD_NS = 100;
   private static final Member PRIMARY = new Member(0, 1);

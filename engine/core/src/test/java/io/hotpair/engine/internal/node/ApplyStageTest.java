@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Timers are in {@link ReplicatedTimeTest}. */
+/** Timers are tested in {@link ReplicatedTimeTest}. */
 class ApplyStageTest {
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
 

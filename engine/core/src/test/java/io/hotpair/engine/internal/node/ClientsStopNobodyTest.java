@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one client can cause is answered to that client, once and for good. */
+/** A problem that one client causes affects only that client, even after a restart. */
 class ClientsStopNobodyTest {
   private static final int TOO_LONG = ReplicatedService.MAX_ANSWER_LENGTH + 1;
   private static final UnsafeBuffer SHORT = ScriptedService.operation(8, 0);
@@ -142,7 +142,7 @@ class ClientsStopNobodyTest {
       assertEquals(1, service.count("open 5"));
       assertEquals(many / 2, service.count("close"));
 
-      // Those that are still in use stay, however long they say nothing.
+      // In-process sessions that are still in use stay open, however long they are idle.
       for (int i = 0; i < 4; i++) {
         primary.pass(LonePrimary.SESSION_TIMEOUT_NS);
         primary.hear(ingress -> ingress.onKeepAlive(5));

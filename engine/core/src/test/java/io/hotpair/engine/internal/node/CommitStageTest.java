@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cuts have a test of their own: {@link CutTest}. */
+/** Truncation is tested in {@link CutTest}. */
 class CommitStageTest {
   private static final Member OTHER = new Member(1, 3);
 

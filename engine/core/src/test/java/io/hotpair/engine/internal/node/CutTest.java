@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower whose uncommitted records are not those of the new primary. */
+/** Tests a standby whose uncommitted records differ from those of the new primary. */
 class CutTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);

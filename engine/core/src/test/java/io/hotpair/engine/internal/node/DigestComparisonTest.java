@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 1, hot or primary, hears the digests of node 0. */
+/** Node 1 receives the digests of node 0, either as the hot standby or as the primary. */
 class DigestComparisonTest {
   private static final int INTERVAL = 4;
   private static final Member OTHER = new Member(0, 1);

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one client can cause has a test of its own: {@link ClientsStopNobodyTest}. */
+/** Problems that a single client can cause are tested in {@link ClientsStopNobodyTest}. */
 class IngressFeedTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
@@ -25,7 +25,7 @@ class IngressFeedTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.offer(6, 1, OPERATION); // nobody has opened this session
-      primary.offer(5, 2, OPERATION); // out of turn: its client repeats it
+      primary.offer(5, 2, OPERATION); // out of order, so the client retransmits it
       primary.offer(5, 1, TOO_LONG);
       primary.offer(5, 1, OPERATION);
       primary.offer(5, 2, OPERATION);
@@ -39,7 +39,7 @@ class IngressFeedTest {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
-      primary.adoptWith(OTHER); // which acknowledges nothing yet
+      primary.adoptWith(OTHER); // the new member has not acked anything yet
       long taken = 0;
       while (taken < LonePrimary.RING_SIZE && isTaken(primary, taken + 1)) {
         taken++;
@@ -66,7 +66,7 @@ class IngressFeedTest {
     return isTaken[0];
   }
 
-  /** So an operation in flight survives the primary without its client doing anything. */
+  /** An operation in flight survives the primary's failure without any action by its client. */
   @Test
   void shouldSequenceWhatItRemembersOnceItIsPromoted() {
     try (LonePrimary node = new LonePrimary(directory, service)) {

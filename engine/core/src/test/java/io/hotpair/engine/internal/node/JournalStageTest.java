@@ -36,7 +36,7 @@ class JournalStageTest {
     }
   }
 
-  /** Only the primary of an epoch gives out sequences in it (P3). */
+  /** Only the primary of an epoch assigns sequence numbers in that epoch (P3). */
   @Test
   void shouldDropWhatWasOfferedToANodeThatNoLongerSequences() {
     List<String> told = new ArrayList<>();

@@ -23,7 +23,7 @@ class LinkFeedTest {
   @TempDir private Path directory;
   private final Numbers service = new Numbers();
 
-  /** Keeps the number that each operation says. */
+  /** Records the number that each operation contains. */
   private static final class Numbers implements ReplicatedService {
     private final List<Long> taken = new ArrayList<>();
 
@@ -40,7 +40,7 @@ class LinkFeedTest {
     public void readSnapshot(SnapshotInput input) {}
   }
 
-  /** Another component's stream: output n says n, all of epoch 2. */
+  /** Another component's stream, in which output n contains n. All outputs have epoch 2. */
   private static final class Stream implements LinkStream {
     private final List<String> followed = new ArrayList<>();
     private final long first;

@@ -7,7 +7,7 @@ import io.hotpair.journal.EpochTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A replica's protocol with a journal that is only an epoch table, and a clock moved by hand. */
+/** Runs a replica's protocol with a manual clock, and with an epoch table instead of a journal. */
 final class LogRig {
   static final int SELF = 0;
   static final long INCARNATION = 10;
@@ -17,7 +17,7 @@ final class LogRig {
   ReplicaProtocol protocol;
   long nowNs = 1;
 
-  /** Puts records into the journal: pairs of epoch and how many. */
+  /** Adds records to the journal. The arguments are pairs of epoch and record count. */
   LogRig with(long... epochsAndCounts) {
     for (int i = 0; i < epochsAndCounts.length; i += 2) {
       for (long n = 0; n < epochsAndCounts[i + 1]; n++) {
@@ -44,7 +44,7 @@ final class LogRig {
     protocol.onJournaled();
   }
 
-  /** An Admit record of the primary's own. */
+  /** Journals an Admit record as the primary. */
   void journalAdmit(long epoch, int newcomerId, long newcomerIncarnation, long version) {
     long sequence = epochs.lastSequence() + 1;
     epochs.onRecord(epoch, sequence);
@@ -71,7 +71,7 @@ final class LogRig {
     }
   }
 
-  /** Time passes, and what the protocol says is next is done, as a node does it. */
+  /** Advances time and performs the protocol's next step, as a node would. */
   void tick(long afterNs) {
     nowNs += afterNs;
     startEpoch();
@@ -120,7 +120,7 @@ final class LogRig {
     }
   }
 
-  /** The primary's answer to where both journals part. */
+  /** Delivers the primary's alignment reply, and truncates the journal if necessary. */
   void alignReply(PeerMessage.AlignReply reply) {
     long shared = protocol.onAlignReply(reply);
     if (shared < epochs.lastSequence()) {
@@ -129,13 +129,13 @@ final class LogRig {
     }
   }
 
-  /** What a node holds, by a heartbeat that knows the present view. */
+  /** Delivers a heartbeat with a peer's append position and the current view version. */
   void ack(int nodeId, long incarnation, long epoch, long held) {
     protocol.onAck(nodeId, incarnation, epoch, held, 0, nowNs);
     protocol.peers().onBeat(nodeId, incarnation, 1, protocol.view().version());
   }
 
-  /** A view: version, epoch, primary, then pairs of node id and incarnation. */
+  /** Creates a view. The members are pairs of node id and incarnation. */
   static View view(long version, long epoch, int primary, long... members) {
     List<Member> list = new ArrayList<>();
     for (int i = 0; i < members.length; i += 2) {

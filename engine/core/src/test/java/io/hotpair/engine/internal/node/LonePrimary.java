@@ -22,8 +22,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A primary on a journal of its own, whose clocks, clients and peers a test plays. One thread; it
- * can be restarted on the same journal.
+ * A single-threaded primary with a real journal. The test controls its clocks, clients and peers. A
+ * new instance on the same directory simulates a restart.
  */
 final class LonePrimary implements AutoCloseable {
   static final int RING_SIZE = 1024;
@@ -43,16 +43,16 @@ final class LonePrimary implements AutoCloseable {
           Durability.MAPPED,
           new PipelineSettings.Waits(50_000_000, 0, SECOND_ANSWER_NS, TURN_NS));
 
-  /** What clients were sent: status, session, client sequence. */
+  /** The messages sent to clients, each as status, session id and client sequence. */
   final List<String> sent = new ArrayList<>();
 
-  /** Sequences of the records that other members were sent live. */
+  /** The sequences of the records that were sent on the live stream. */
   final List<Long> live = new ArrayList<>();
 
-  /** How many of them had been sent when something was last put on its way at once. */
+  /** The size of {@link #live} at the last flush. */
   int flushed;
 
-  /** Whether the network takes no more records. */
+  /** Whether the live stream is back-pressured. */
   boolean isNetworkFull;
 
   /** How long a record takes at each stage that {@link StageObserver} names. */
@@ -75,13 +75,13 @@ final class LonePrimary implements AutoCloseable {
     this(directory, service, depot, List.of(new Member(0, INCARNATION)));
   }
 
-  /** It need not be alone from the beginning. */
+  /** Starts with a view that has the given members. */
   LonePrimary(
       Path directory, ReplicatedService service, SnapshotDepot depot, List<Member> members) {
     this(directory, service, depot, members, 0);
   }
 
-  /** So much time passes whenever it looks at the clock. */
+  /** Starts with a clock that advances by {@code readingNs} on every read. */
   LonePrimary(
       Path directory,
       ReplicatedService service,
@@ -139,7 +139,7 @@ final class LonePrimary implements AutoCloseable {
     return !isNetworkFull;
   }
 
-  /** Takes a view from the watchdog. */
+  /** Delivers a view from the watchdog. */
   void adopt(View next) {
     view = next;
     if (node.isViewNews(0, INCARNATION, next.version(), nowNs)) {
@@ -147,22 +147,22 @@ final class LonePrimary implements AutoCloseable {
     }
   }
 
-  /** The view with another member beside this node. */
+  /** Delivers a view that consists of this node and another member. */
   void adoptWith(Member other) {
     adopt(view.nextWith(List.of(new Member(0, INCARNATION), other)));
   }
 
-  /** Another member becomes the primary, whose journal begins as this node's does. */
+  /** Switches over to another member, whose journal has all of this node's records. */
   void follow(Member other) {
     follow(other, journal.lastSequence());
   }
 
-  /** Another member becomes the primary, and has the same records up to one. */
+  /** Switches over to another member, whose journal matches up to {@code lastShared}. */
   void follow(Member other, long lastShared) {
     long epoch = view.epoch() + 1;
     adopt(new View(view.version() + 1, epoch, other.nodeId(), view.members()));
     node.on(new PeerMessage.Ready(other.nodeId(), 0, epoch));
-    nowNs += 1_000_000; // it goes on for so long
+    nowNs += 1_000_000; // the old primary continues for this long
     node.onDuty(nowNs);
     long lastEpoch = journal.epochs().lastEpoch();
     node.on(
@@ -177,7 +177,7 @@ final class LonePrimary implements AutoCloseable {
             1));
   }
 
-  /** The first record of the other primary arrives. */
+  /** Delivers the other primary's EpochStart record. */
   void hearEpochStart() {
     UnsafeBuffer payload = new UnsafeBuffer(new byte[EpochStartEncoder.BLOCK_LENGTH]);
     new EpochStartEncoder()
@@ -193,13 +193,13 @@ final class LonePrimary implements AutoCloseable {
     node.onDuty(nowNs);
   }
 
-  /** Whether its thread may rest once it has done all there is to do at the moment. */
+  /** Finishes the pending work, and returns whether the thread may then idle. */
   boolean mayRest() {
     node.onDuty(nowNs);
     return node.onDuty(nowNs) == 0;
   }
 
-  /** This node becomes the primary again, in the place of one that lives and has stopped. */
+  /** Switches back to this node from a running primary, which has stopped sequencing. */
   void leadAgain() {
     Member other = view.members().get(1);
     long epoch = view.epoch() + 1;
@@ -209,22 +209,22 @@ final class LonePrimary implements AutoCloseable {
     node.onDuty(nowNs);
   }
 
-  /** This node carries on alone, in a new epoch. */
+  /** Makes this node the only member, in a new epoch. */
   void leadAlone() {
     List<Member> alone = List.of(new Member(0, INCARNATION));
     adopt(new View(view.version() + 1, view.epoch() + 1, 0, alone));
   }
 
-  /** A peer says that it holds all there is, and which rules it can apply. */
+  /** Delivers a heartbeat from a caught-up peer that supports the given rules version. */
   void hear(Member peer, int hotpairRules) {
     long epoch = view.epoch();
     node.onAck(peer.nodeId(), peer.incarnation(), epoch, journal.lastSequence(), 0, nowNs);
     node.protocol().peers().onBeat(peer.nodeId(), peer.incarnation(), nowNs, view.version());
     node.protocol().peers().onRules(peer.nodeId(), peer.incarnation(), hotpairRules, 1);
-    node.isViewNews(0, INCARNATION, view.version(), nowNs); // the watchdog is heard as well
+    node.isViewNews(0, INCARNATION, view.version(), nowNs); // also a heartbeat from the watchdog
   }
 
-  /** What a client says arrives. */
+  /** Delivers a client message. */
   void hear(Consumer<IngressFeed> message) {
     node.pollIngress(
         limit -> {
@@ -242,7 +242,7 @@ final class LonePrimary implements AutoCloseable {
     hear(ingress -> ingress.onOffer(sessionId, clientSequence, operation, 0, operation.capacity()));
   }
 
-  /** Time passes, in some turns. */
+  /** Advances time over four duty cycles. */
   void pass(long ns) {
     for (int i = 0; i < 4; i++) {
       nowNs += ns / 4;
@@ -252,7 +252,7 @@ final class LonePrimary implements AutoCloseable {
     }
   }
 
-  /** Kinds of the records in the journal, in order. */
+  /** Returns the kinds of the records in the journal, in order. */
   List<RecordKind> kinds() {
     List<RecordKind> kinds = new ArrayList<>();
     RecordFlyweight record = new RecordFlyweight();
@@ -271,7 +271,7 @@ final class LonePrimary implements AutoCloseable {
     journal.close();
   }
 
-  /** Takes no longer payload than the network does. */
+  /** Enforces the same maximum payload length as the real transport. */
   private final class StrictChannel implements AnswerChannel {
     private static final int MAX_PAYLOAD_LENGTH = 1 << 20;
 

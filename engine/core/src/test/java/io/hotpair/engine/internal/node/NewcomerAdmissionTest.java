@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a primary asks of a newcomer before commits wait for it. */
+/** Tests the conditions that a joining replica must meet before commits wait for it. */
 class NewcomerAdmissionTest {
   private static final ProtocolSettings SETTINGS = ProtocolSettings.DEFAULT;
   private static final long STEP_NS = SETTINGS.settleNs() / 10;

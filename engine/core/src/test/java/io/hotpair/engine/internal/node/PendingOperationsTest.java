@@ -41,7 +41,7 @@ class PendingOperationsTest {
 
   @Test
   void shouldCountTheLimitOverTheEndOfItsBuffer() {
-    // 32 bytes each, so that 20 and then 20 more go over the end of 1,024.
+    // Each entry has 32 bytes, so the second batch of 20 wraps around the 1,024-byte buffer.
     add(1, 20);
     assertTrue(pending.drain(this::take, 20));
     add(21, 40);

@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Questions beside the log. */
+/** Tests unsequenced queries. */
 class QueryDeskTest {
   private static final UnsafeBuffer QUERY = new UnsafeBuffer(new byte[3]);
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node takes out of its primary's journal. */
+/** Tests which catch-up records a standby accepts. */
 class RecordFeedTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);

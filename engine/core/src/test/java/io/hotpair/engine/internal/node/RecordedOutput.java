@@ -3,7 +3,7 @@ package io.hotpair.engine.internal.node;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down what a node would do because the protocol says so. */
+/** Records the actions that the protocol asks a node to take. */
 final class RecordedOutput {
   static final long WINDOW = 10;
 
@@ -18,13 +18,13 @@ final class RecordedOutput {
     return said.stream().anyMatch(line -> line.startsWith(beginning));
   }
 
-  /** Something is to be sequenced; whether there is room. */
+  /** Records a request to sequence something. Returns whether the ring has room. */
   boolean sequence(String what) {
     said.add(what);
     return hasRoom;
   }
 
-  /** Returns the last one that was asked for. */
+  /** Records a catch-up request. Returns the last sequence requested. */
   long requestRecords(long fromSequence) {
     said.add("catchUp? " + fromSequence);
     return fromSequence + WINDOW - 1;

@@ -24,7 +24,6 @@ class ReplicaProtocolTest {
     return rig.protocol;
   }
 
-  /** Primary of epoch 1, alone, with its EpochStart in the journal. */
   private void onAlignReply(
       int fromId, long epoch, long askedEpoch, long asked, long prefixEpoch, long prefixEnd) {
     Member self = new Member(SELF, INCARNATION);
@@ -39,7 +38,9 @@ class ReplicaProtocolTest {
     rig.journal(1);
   }
 
-  /** Hot behind primary 1 in epoch 1, aligned, with some records. */
+  /**
+   * Makes this node an aligned hot standby of node 1 in epoch 1, with the given number of records.
+   */
   private void hot(int records) {
     rig.start();
     rig.view(view(1, 1, 1, SELF, INCARNATION, 1, 11));
@@ -167,8 +168,8 @@ class ReplicaProtocolTest {
 
   @Test
   void shouldCutItsTailToTheCommonPrefixByEpochNotByLength() {
-    // The primary has as many records, but its epoch 2 began at 4: records 4 and 5 here are another
-    // history.
+    // The primary has as many records, but its epoch 2 began at 4. Records 4 and 5 here belong to a
+    // different history.
     rig.with(1, 5).start();
     rig.view(view(4, 2, 1, SELF, INCARNATION, 1, 11));
     rig.tick(1);

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Timers fire at their time, whatever a host's clock says. */
+/** Timers fire on time, even if a host's clock is wrong. */
 class ReplicatedTimeTest {
   private static final long MS = 1_000_000;
   private static final long HOUR_NS = 3_600_000 * MS;
@@ -62,7 +62,7 @@ class ReplicatedTimeTest {
       primary.offer(5, 1, ScriptedService.operation(8, 10 * MS));
       primary.pass(9 * MS);
       primary.hostNs += 2 * MS;
-      // It is due, and is sequenced behind the operation that moves it.
+      // The timer has expired, but is sequenced after the operation that postpones it.
       primary.offer(5, 2, ScriptedService.operation(8, HOUR_NS));
       primary.node.apply();
       primary.pass(LonePrimary.TURN_NS);

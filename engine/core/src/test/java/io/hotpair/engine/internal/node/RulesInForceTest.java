@@ -70,7 +70,7 @@ class RulesInForceTest {
     }
   }
 
-  /** The same service, by a build with newer rules. */
+  /** Returns the same service with a higher service version. */
   private ReplicatedService newerService() {
     return (ReplicatedService)
         Proxy.newProxyInstance(

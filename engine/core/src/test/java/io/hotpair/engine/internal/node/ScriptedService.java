@@ -12,14 +12,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Does what an operation says: answers with so many bytes, and sets timer 1 to so long from now, if
- * that is not 0. Keeps what it was told, in words.
+ * A service that its operations control. Each operation specifies the answer's length, and a delay
+ * for timer 1 (0 for none). The service logs every callback as text.
  */
 public final class ScriptedService implements ReplicatedService {
   final List<String> told = new ArrayList<>();
   private ServiceContext context;
 
-  /** An operation. */
+  /** Encodes an operation. */
   public static UnsafeBuffer operation(long answerLength, long timerAfterNs) {
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[2 * Long.BYTES]);
     bytes.putLong(0, answerLength);
@@ -27,7 +27,7 @@ public final class ScriptedService implements ReplicatedService {
     return bytes;
   }
 
-  /** How often something was told that begins like this. */
+  /** Counts the logged callbacks that start with the given text. */
   long count(String beginning) {
     return told.stream().filter(line -> line.startsWith(beginning)).count();
   }
@@ -66,7 +66,7 @@ public final class ScriptedService implements ReplicatedService {
     told.add("close " + sessionId);
   }
 
-  /** How much it was told. */
+  /** Answers with the number of logged callbacks. */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     answer.putLong(0, told.size());

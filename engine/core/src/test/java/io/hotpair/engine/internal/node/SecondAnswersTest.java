@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a primary sends to a client that the hot node answers. */
+/** Tests which answers the primary sends to a client that the hot standby also answers. */
 class SecondAnswersTest {
   private static final int PRIMARY = 0;
   private static final Member HOT = new Member(1, 3);
@@ -90,7 +90,7 @@ class SecondAnswersTest {
     assertEquals(List.of("OK 5.2", "OK 5.3", "OK 5.4"), primary.sent);
   }
 
-  /** A client that has not got the hot node's answer offers the operation again. */
+  /** A client that has missed the hot standby's answer retransmits the operation. */
   @Test
   void shouldAnswerAnOperationThatIsOfferedAgainWhileItsAnswerIsKeptBack() {
     has(0, HOT.nodeId());

@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Questions that have a place in the order of operations. */
+/** Tests linearizable queries. */
 class SequencedQueryTest {
   private static final Member OWN = new Member(0, LonePrimary.INCARNATION);
   private static final Member OTHER = new Member(1, 3);
@@ -27,7 +27,7 @@ class SequencedQueryTest {
     primary.pass(LonePrimary.TURN_NS);
   }
 
-  /** One that was replaced never hears that: so it gives no answer that is out of date. */
+  /** A deposed primary never gets these acks, so it cannot return a stale answer. */
   @Test
   void shouldBeAnsweredOnceEveryMemberHoldsThem() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {

@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.node;
 
 import java.lang.reflect.Proxy;
 
-/** Implementations that do nothing, and return false, 0 or null. */
+/** Creates stubs whose methods do nothing and return false, 0 or null. */
 final class Silent {
   private Silent() {}
 
@@ -10,7 +10,7 @@ final class Silent {
     return except(type, (methodName, arguments) -> null);
   }
 
-  /** Some of whose methods do something, or return something. */
+  /** Creates a stub that passes each method call to {@code call}. */
   static <T> T except(Class<T> type, Call call) {
     return type.cast(
         Proxy.newProxyInstance(
@@ -25,9 +25,9 @@ final class Silent {
             }));
   }
 
-  /** What methods do. */
+  /** The behavior of a stub's methods. */
   interface Call {
-    /** Returns null for what a silent one returns. */
+    /** Returns the method's result, or null for the default. */
     Object with(String methodName, Object... arguments);
   }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * A primary that sends records out of its journal as {@code CatchUpServer} does, in order, over a
- * stream that loses nothing; but it hears late and takes its time for each.
+ * Simulates a primary that serves catch-up in order over a lossless stream, like {@code
+ * CatchUpServer}. It receives requests late and sends each record slowly.
  */
 final class SlowPrimary {
   private final List<String> requests;
@@ -28,7 +28,7 @@ final class SlowPrimary {
     this.last = last;
   }
 
-  /** The record that arrives at this time, 0 if none does. */
+  /** Returns the sequence of the record that arrives at the given time, or 0 if none does. */
   long arriving(long nowNs) {
     for (; heard < requests.size(); heard++) {
       dueNs.add(nowNs + delayNs);

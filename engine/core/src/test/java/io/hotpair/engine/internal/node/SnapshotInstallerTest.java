@@ -17,7 +17,7 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot that has come from the primary. */
+/** Tests the installation of a snapshot that was received from the primary. */
 class SnapshotInstallerTest {
   private static final long LAST = 1000;
 
@@ -42,7 +42,7 @@ class SnapshotInstallerTest {
     return methodName.equals("received") ? snapshot : null;
   }
 
-  /** Others' commits rest on what a member holds. */
+  /** Other nodes' commits depend on a member's journal. */
   @Test
   void shouldNotReplaceTheJournalOfAMember() {
     try (LonePrimary node = new LonePrimary(directory, new ScriptedService(), depot)) {
@@ -68,7 +68,7 @@ class SnapshotInstallerTest {
     }
   }
 
-  /** The thread that applies may be the one that beats, for other components, too. */
+  /** The apply thread may also send heartbeats, including those of other components. */
   @Test
   void shouldGoOnWhileALargeStateIsRestored() {
     StateSnapshot snapshot = received;

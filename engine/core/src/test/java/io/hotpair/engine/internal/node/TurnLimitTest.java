@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No duty cycle is long, however much there is to do: the next heartbeat waits for its end. */
+/**
+ * Duty cycles must stay short under any load, because the next heartbeat waits for the cycle to
+ * end.
+ */
 class TurnLimitTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
@@ -29,7 +32,7 @@ class TurnLimitTest {
   private static final long SLOW_NS = 20_000;
   private static final long VERY_SLOW_NS = 900_000;
 
-  /** A watchdog's least patience on a host of its own. */
+  /** The shortest failure-detection timeout of a watchdog on a dedicated host. */
   private static final long BRIEF_NS = 2_000_000;
 
   @TempDir private Path directory;
@@ -99,7 +102,7 @@ class TurnLimitTest {
     }
   }
 
-  /** A stage that takes all of its time must leave the others theirs. */
+  /** A stage that uses its entire time budget must not reduce the budgets of the other stages. */
   @Test
   void shouldReplayManyRecordsInATurn() {
     try (LonePrimary node = primary) {
@@ -120,7 +123,7 @@ class TurnLimitTest {
     }
   }
 
-  /** While a member comes or goes an engine may offer all it can. */
+  /** An in-process client may be offering at full speed while the membership changes. */
   @Test
   void shouldTakeUpAViewWithoutTakingAllThatIsInTheRing() {
     try (LonePrimary node = primary) {
@@ -150,7 +153,10 @@ class TurnLimitTest {
     }
   }
 
-  /** What a journal is asked about must be in it, so nothing more is taken in before. */
+  /**
+   * Accepted records must be journaled before the node accepts more, because peers' messages may
+   * refer to them.
+   */
   @Test
   void shouldTakeNothingMoreFromThePrimaryWhileItsJournalIsBehind() {
     try (LonePrimary node = primary) {

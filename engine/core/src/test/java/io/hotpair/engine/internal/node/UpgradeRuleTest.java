@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Node 0 is the primary, and can apply more than is in force. */
+/** Node 0 is the primary, and supports a newer rules version than the current one. */
 class UpgradeRuleTest {
   private static final RuleVersions OLD = new RuleVersions(5, 1);
   private static final RuleVersions NEW = new RuleVersions(6, 2);
@@ -92,9 +92,7 @@ class UpgradeRuleTest {
     assertHighest(some, view(0, 1), PAIR, 0, 0b10);
   }
 
-  /**
-   * So a new pair begins, and so it goes on where an operator says that a node is gone for good.
-   */
+  /** This applies to a new cluster, and after an operator has declared a node permanently lost. */
   @Test
   void shouldWaitForMembersOnlyWhereNobodyElseIsAwaited() {
     peers.expect(THREE);

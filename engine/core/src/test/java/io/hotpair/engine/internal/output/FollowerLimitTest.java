@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Followers come for whom a node has no room. */
+/** Tests a node that has no room for more subscribers. */
 class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   private static final String STREAM = "trades";
   private static final int MOST = 1024;
@@ -35,7 +35,7 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
 
   @TempDir private Path directory;
 
-  /** What each follower was told last, with the reason if there is one. */
+  /** The last status sent to each subscriber, with its reason if there is one. */
   private final Map<Long, String> told = new TreeMap<>();
 
   private int sent;

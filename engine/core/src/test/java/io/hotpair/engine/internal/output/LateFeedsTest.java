@@ -30,13 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Followers that are behind a log of 5,000 outputs, of which every hundredth is to an owner. */
+/**
+ * Tests subscribers that lag behind a log of 5,000 outputs. Every hundredth output is for an owner.
+ */
 class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   private static final int COUNT = 5_000;
   private static final int SEGMENT_RECORDS = 1_000;
   private static final long OWNER = 9;
 
-  /** Was told something once, at the beginning. */
+  /** An owner with only one output, near the start of the log. */
   private static final long SILENT_OWNER = 8;
 
   private static final long STREAM = -1;

@@ -6,7 +6,7 @@ import io.hotpair.journal.sbe.OutputEncoder;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Makes records of one stream, as a node does whose history is told in epochs. */
+/** Creates the output records of one stream, with the epochs that a test specifies. */
 public final class OutputRecords {
   static final long STREAM = -1;
   private static final int LENGTH =
@@ -14,7 +14,7 @@ public final class OutputRecords {
 
   private OutputRecords() {}
 
-  /** Output number n says n, and is at position n of the log. */
+  /** Creates output number n, which contains n and has log position n. */
   static UnsafeBuffer record(long number, long epoch, long previousEpoch) {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[LENGTH]);
     RecordWriter writer = new RecordWriter();
@@ -31,7 +31,7 @@ public final class OutputRecords {
     return buffer;
   }
 
-  /** The same, as a follower reads it. */
+  /** Like {@link #record}, but wrapped as a subscriber reads it. */
   public static OutputRecord output(long number, long epoch, long previousEpoch) {
     return new OutputRecord().wrap(record(number, epoch, previousEpoch), 0, LENGTH);
   }

@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** A replicated state with an {@link AlarmService}, and all that it lets out, in words. */
+/**
+ * A replicated state with an {@link AlarmService}. It logs its answers and session events as text.
+ */
 final class AlarmNode implements AnswerOutput {
   static final int WINDOW = 8;
   private static final int MOST_DUE = 1_000;
@@ -14,14 +16,14 @@ final class AlarmNode implements AnswerOutput {
   final List<String> out = new ArrayList<>();
   final ReplicatedState state = new ReplicatedState(new AlarmService(), this, WINDOW);
 
-  /** Another node, restored from this one's snapshot. */
+  /** Returns a new node that is restored from this node's snapshot. */
   AlarmNode restored() {
     AlarmNode other = new AlarmNode();
     Frames.copy(state, other.state);
     return other;
   }
 
-  /** The timers that a primary would sequence now, which none then fires. */
+  /** Returns the timers that a primary would sequence now, without firing them. */
   List<Long> due(long nowNs) {
     List<Long> due = new ArrayList<>();
     state.timers().pollDue(nowNs, (id, deadlineNs) -> due.add(id), MOST_DUE);

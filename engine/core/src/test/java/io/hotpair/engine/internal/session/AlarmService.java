@@ -9,8 +9,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sets, moves and cancels timers. An operation is a timer's id and its deadline, or {@link #CANCEL}
- * to cancel it. A timer that fires sets another one.
+ * Schedules, reschedules and cancels timers. An operation consists of a timer id and either a
+ * deadline or {@link #CANCEL}. A timer that fires schedules another one.
  */
 final class AlarmService implements ReplicatedService {
   static final int LENGTH = 2 * Long.BYTES;
@@ -39,7 +39,7 @@ final class AlarmService implements ReplicatedService {
     note(id * 31 + deadlineNs + (wasPending ? 1 : 0));
     answer.putLong(0, digest);
     answer.putLong(Long.BYTES, operation.sequence());
-    // Of different lengths, so that a kept answer's length matters.
+    // Vary the length, so that tests detect a wrong length in the reply cache.
     return Long.BYTES + (int) (operation.sequence() % (Long.BYTES + 1));
   }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A journal, and the state after one of its records, that the first release wrote for {@link
- * AlarmService}: timers that are moved while their records are under way fire at their old time.
+ * Replays a journal and a snapshot that the first release wrote for {@link AlarmService}. Under its
+ * rules, a timer that is rescheduled while its record is in flight fires at the old deadline.
  */
 class FirstRulesTest {
   private static final long LAST = 301;

@@ -19,7 +19,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** What another component said is known by its name, and where it ended outlives a snapshot. */
+/** A link is identified by its source's name, and its position survives a snapshot. */
 class LinkSessionTest {
   private static final String SOURCE = "matching.trades";
   private static final long LINK = LinkSession.idOf(SOURCE);

@@ -25,7 +25,7 @@ class OutputStreamsTest {
   private static final long OWNER = 7;
   private static final int TRADES = 1;
 
-  /** Says what the test has it say. */
+  /** Publishes outputs on the test's request. */
   private static final class Crier implements ReplicatedService {
     private Outputs outputs;
 

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** However much a session has offered, its last answers are there, and no older ones. */
+/**
+ * The cache holds exactly a session's latest answers, however many operations the session has sent.
+ */
 class ReplyCacheTest {
   private static final int WINDOW = 1024;
   private final UnsafeBuffer answer = new UnsafeBuffer(new byte[ReplyCache.MAX_BYTES / 16]);
@@ -40,7 +42,7 @@ class ReplyCacheTest {
     assertKept(Math.max(1, count - WINDOW + 1), count);
   }
 
-  /** As a snapshot has them: they do not begin with the first. */
+  /** After a restore from a snapshot, the cached answers do not start at client sequence 1. */
   @Test
   void shouldKeepLaterOnesAlone() {
     for (long i = 5_000; i < 5_100; i++) {

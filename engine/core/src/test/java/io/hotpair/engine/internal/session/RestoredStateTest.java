@@ -12,7 +12,7 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Timers and kept answers are the same on a node that began with a snapshot. */
+/** Timers and cached answers are the same on a node that was restored from a snapshot. */
 class RestoredStateTest {
   private static final long START_NS = 1_767_225_600_000_000_000L;
   private static final long MS = 1_000_000;
@@ -138,7 +138,7 @@ class RestoredStateTest {
     assertArrayEquals(Frames.of(whole.state).toArray(), Frames.of(restored.state).toArray());
   }
 
-  /** New, or a repeat of one of the last, some of which are no longer kept. */
+  /** Returns a new operation or a recent duplicate. Some of the duplicates are no longer cached. */
   private Operation random(Random random, int session, long[] last) {
     long timer = random.nextInt(TIMERS);
     long deadlineNs =
@@ -151,7 +151,7 @@ class RestoredStateTest {
   }
 
   private void fire(AlarmNode whole, AlarmNode restored) {
-    // Between two deadlines: a timer may be handed over a tick of the wheel after its deadline.
+    // Deadlines are whole milliseconds, so poll between two of them.
     List<Long> due = whole.due(nowNs + MS / 2);
     assertEquals(due, restored.due(nowNs + MS / 2));
     for (long timer : due) {

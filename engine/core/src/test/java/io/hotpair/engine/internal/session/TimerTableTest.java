@@ -24,7 +24,7 @@ class TimerTableTest {
     return due;
   }
 
-  /** An auction's close must not come behind its reopening because a host stood still. */
+  /** A stalled host must not cause an auction's close to fire after its reopening. */
   @Test
   void shouldHandOverWhatIsLongOverdueByDeadline() {
     timers.schedule(1, START_NS + 400_000_000);
@@ -35,7 +35,7 @@ class TimerTableTest {
     assertEquals(List.of(3L, 2L, 4L, 1L), due(START_NS + HOUR_NS));
   }
 
-  /** Whatever was scheduled, moved and cancelled, in any order, and whatever was refused. */
+  /** The order holds after any mix of scheduling, rescheduling, cancellation and back pressure. */
   @Test
   void shouldHandOverInTheOrderOfDeadlinesAndIds() {
     Random random = new Random(46);
@@ -106,7 +106,7 @@ class TimerTableTest {
     timers.schedule(1, START_NS + HOUR_NS);
     assertFalse(timers.fire(1, START_NS));
     assertEquals(List.of(1L), due(START_NS + HOUR_NS));
-    // Sequenced with less than its deadline: it is due again.
+    // The record's timestamp is before the deadline, so the timer is reported again.
     assertFalse(timers.fire(1, START_NS + HOUR_NS - 1));
     assertEquals(List.of(1L), due(START_NS + HOUR_NS + 1_000_000));
     assertTrue(timers.fire(1, START_NS + HOUR_NS));
