@@ -1,11 +1,17 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  A snapshot file: the replicated state after one sequence. It is a row of frames, each
+  A snapshot file contains the replicated state after one record. The file is a series of frames:
     length (int32) | kind (int32) | CRC-32C of length, kind and body (int32) | body
-  of kind 1 (SnapshotHeader, the first), 2 (state: SessionState, each with its ReplyStates, TimerStates,
-  ClosedSessions, NameStates, each with its ReplyStates, LostNames, OutputStreams, StateEnd, then whatever the service wrote) and 3 (SnapshotEnd, the last; nothing may follow).
-  Equal states give equal bytes: nothing in it depends on the node or the clock.
-  The version is that of this schema: a file of a newer one is refused, one of an older one is read.
+
+  There are three kinds of frame:
+    1  SnapshotHeader, the first frame.
+    2  The state, in this order: each SessionState with its ReplyStates, TimerStates,
+       ClosedSessions, each NameState with its ReplyStates, LostNames, OutputStreams, StateEnd,
+       and then the frames that the service wrote.
+    3  SnapshotEnd, the last frame. Nothing may follow it.
+
+  Equal states produce equal bytes, because nothing in the file depends on the node or the clock.
+  A file has the version of this schema. A reader accepts older versions and rejects newer ones.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.engine.internal.state.sbe"
@@ -35,10 +41,10 @@
   </types>
 
   <sbe:message name="SnapshotHeader" id="1">
-    <field name="sequence" id="1" type="int64" description="of the last record that is in the state"/>
-    <field name="epoch" id="2" type="int64" description="of that record"/>
-    <field name="timestampNs" id="3" type="int64" description="of that record"/>
-    <field name="digest" id="4" type="int64" description="of the state, answers included"/>
+    <field name="sequence" id="1" type="int64" description="sequence number of the last record that the snapshot covers"/>
+    <field name="epoch" id="2" type="int64" description="epoch of that record"/>
+    <field name="timestampNs" id="3" type="int64" description="timestamp of that record"/>
+    <field name="digest" id="4" type="int64" description="digest of the state and of all answers"/>
     <group name="epochs" id="20" dimensionType="groupSizeEncoding">
       <field name="firstEpoch" id="21" type="int64"/>
       <field name="firstSequence" id="22" type="int64"/>
@@ -51,14 +57,14 @@
     <field name="sessionId" id="1" type="int64"/>
     <field name="lastClientSequence" id="2" type="int64"/>
     <field name="responseStreamId" id="3" type="int32"/>
-    <field name="replies" id="4" type="int32" description="how many ReplyStates follow"/>
+    <field name="replies" id="4" type="int32" description="number of ReplyStates that follow"/>
     <data name="responseChannel" id="5" type="text"/>
   </sbe:message>
 
   <sbe:message name="ReplyState" id="3" description="in ascending order of client sequences">
     <field name="clientSequence" id="1" type="int64"/>
     <field name="sequence" id="2" type="int64"/>
-    <field name="isRefusal" id="4" type="uint8" sinceVersion="2" description="1 if the answer is the reason why the client cannot be given it"/>
+    <field name="isRefusal" id="4" type="uint8" sinceVersion="2" description="1 if the answer field contains the reason why the answer is unavailable"/>
     <data name="answer" id="3" type="bytes"/>
   </sbe:message>
 
@@ -71,16 +77,16 @@
     <field name="outputDigest" id="1" type="int64"/>
     <field name="sessions" id="2" type="int32"/>
     <field name="timers" id="3" type="int32"/>
-    <field name="hotpairRules" id="4" type="int32" sinceVersion="2" description="versions of the rules in force; 1 in older snapshots"/>
+    <field name="hotpairRules" id="4" type="int32" sinceVersion="2" description="active rules versions; 1 in older snapshots"/>
     <field name="serviceRules" id="5" type="int32" sinceVersion="2"/>
   </sbe:message>
 
   <sbe:message name="SnapshotEnd" id="6">
-    <field name="frames" id="1" type="int64" description="how many frames come before this one"/>
-    <field name="checksum" id="2" type="uint32" description="CRC-32C over the heads of those frames"/>
+    <field name="frames" id="1" type="int64" description="number of frames before this one"/>
+    <field name="checksum" id="2" type="uint32" description="CRC-32C over the headers of those frames"/>
   </sbe:message>
 
-  <sbe:message name="ClosedSessions" id="7" sinceVersion="2" description="sessions of remote clients that are over, the first that ended first">
+  <sbe:message name="ClosedSessions" id="7" sinceVersion="2" description="ended sessions of remote clients, in the order in which they ended">
     <group name="sessions" id="20" dimensionType="groupSizeEncoding">
       <field name="closedId" id="21" type="int64"/>
     </group>
@@ -88,23 +94,23 @@
 
   <sbe:message name="OutputStreams" id="8" sinceVersion="3" description="the last output of each stream, in ascending order of streams">
     <group name="streams" id="20" dimensionType="groupSizeEncoding">
-      <field name="streamId" id="21" type="int64" description="-n for public stream n, else the owner"/>
+      <field name="streamId" id="21" type="int64" description="-n for public stream n, otherwise the owner id"/>
       <field name="number" id="22" type="int64"/>
       <field name="outputEpoch" id="23" type="int64"/>
-      <field name="position" id="24" type="int64" description="in the output log"/>
-      <field name="mark" id="25" type="int64" description="position of the last number that is a multiple of 1024; 0 for none"/>
+      <field name="position" id="24" type="int64" description="position in the output log"/>
+      <field name="mark" id="25" type="int64" description="position of the last output whose number is a multiple of 1024, or 0"/>
     </group>
   </sbe:message>
 
-  <!-- The next two occur only under Hotpair's rules 6 and later, so a mixed pair can exchange its snapshots. -->
+  <!-- The next two messages occur only under Hotpair's rules 6 and later, so nodes of mixed releases can exchange snapshots. -->
   <sbe:message name="NameState" id="9" description="a session name; in ascending order of names">
     <field name="generation" id="1" type="int64"/>
     <field name="holderId" id="2" type="int64"/>
-    <field name="sessionId" id="3" type="int64" description="of its open session; 0 if there is none"/>
+    <field name="sessionId" id="3" type="int64" description="id of the name's open session, or 0"/>
     <field name="lastClientSequence" id="4" type="int64"/>
-    <field name="replies" id="5" type="int32" description="how many ReplyStates follow"/>
+    <field name="replies" id="5" type="int32" description="number of ReplyStates that follow"/>
     <data name="name" id="10" type="text"/>
-    <data name="clientKey" id="11" type="text" description="name of the key that owns it; empty for the cluster's key"/>
+    <data name="clientKey" id="11" type="text" description="the client key that owns the session name; empty for the cluster's key"/>
   </sbe:message>
 
   <sbe:message name="LostName" id="10" description="an open session that was fenced or has released its name; in ascending order of ids">

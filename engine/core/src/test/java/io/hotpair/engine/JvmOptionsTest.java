@@ -18,7 +18,7 @@ class JvmOptionsTest {
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
-  /** An engine that would launch a replica. */
+  /** An application that tries to launch a replica. */
   static final class Program {
     private Program() {}
 
@@ -42,7 +42,7 @@ class JvmOptionsTest {
     return output;
   }
 
-  /** What the error says is carried out letter by letter. */
+  /** Follows the instructions in the error message literally. */
   @Test
   void shouldTellAProgramThatWasStartedWithoutThemHowToHaveThem()
       throws IOException, InterruptedException {

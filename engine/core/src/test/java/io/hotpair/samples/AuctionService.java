@@ -10,7 +10,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Takes bids (bidder, price), announces the best one, and tells who was outbid. */
+/**
+ * Accepts bids (bidder, price), publishes the best price, and notifies the bidder who was outbid.
+ */
 public final class AuctionService implements ReplicatedService {
   private static final int PRICES = 1;
 

@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Keeps the quote of each client for ten seconds, and no longer than its session lasts. */
+/** Keeps each client's quote for ten seconds, or until the client's session ends. */
 public final class QuotesService implements ReplicatedService {
   private static final long GOOD_FOR_NS = 10_000_000_000L;
   private static final int WITH_SIZE = 3 * Long.BYTES;
@@ -79,7 +79,7 @@ public final class QuotesService implements ReplicatedService {
   public void readSnapshot(SnapshotInput input) {
     quotes.clear();
     while (input.poll(this::readQuote)) {
-      // until none is left
+      // read until no frames remain
     }
   }
 

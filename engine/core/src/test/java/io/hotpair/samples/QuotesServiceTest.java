@@ -38,7 +38,7 @@ class QuotesServiceTest implements ServiceContext {
     return timers.remove(correlationId) != null;
   }
 
-  /** Returns how many quotes there are then. */
+  /** Submits a quote, and returns the resulting number of quotes. */
   private long quote(long sessionId, long atNs, long... priceAndSize) {
     UnsafeBuffer quote = new UnsafeBuffer(new byte[priceAndSize.length * Long.BYTES]);
     for (int i = 0; i < priceAndSize.length; i++) {

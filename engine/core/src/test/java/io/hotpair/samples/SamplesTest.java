@@ -24,7 +24,7 @@ class SamplesTest {
   @Test
   @Tag("slow")
   void shouldAnswerInProcessOperationsOnThePrimary() {
-    // The only node is the primary of its own; the sample starts it.
+    // The sample starts the cluster's only node, which becomes the primary.
     try (PairHarness pair = new PairHarness(directory, "multicast", 1, TallyService::new)) {
       assertEquals(5_000, EmbedSample.run(pair.settings(0), 5_000));
     }

@@ -6,11 +6,14 @@ import io.hotpair.engine.client.ClientDriver;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Settings;
 
-/** What docs/client.md shows of a program with many clients. */
+/** The example in docs/client.md of a program with many clients. */
 public final class SharedDriverSample {
   private SharedDriverSample() {}
 
-  /** A client on a driver that others could share; the driver ends with it. */
+  /**
+   * Connects a client through a driver that other clients could share. The driver stops when the
+   * client is closed.
+   */
   public static HotpairClient connect(Settings settings, AnswerListener answers) {
     ClientDriver driver = ClientDriver.launch(settings, Throwable::printStackTrace);
     HotpairClient client =

@@ -1,2 +1,4 @@
-/** Whole programs, compiled and run by the build: what the manual shows is out of them. */
+/**
+ * Complete programs that the build compiles and runs. The manual's examples are taken from them.
+ */
 package io.hotpair.samples;

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Copies the committed history of a running node or observer into a directory. It runs on the
- * node's host, in the node's process or in another one, and the node never waits for it.
+ * Copies the committed history of a running node or observer into a directory. A backup runs on the
+ * node's host, either in the node's process or in another process. The node never waits for the
+ * backup.
  *
  * <pre>{@code
  * try (Backup backup = Backup.open(new BackupContext().settings(settings).to(directory))) {
@@ -22,8 +23,8 @@ import org.jspecify.annotations.NullMarked;
  * }
  * }</pre>
  *
- * <p>Each run adds only what is new. A run that fails or is killed leaves the earlier ones valid.
- * One thread uses a backup; any thread may call {@link #stop}.
+ * <p>Each run adds only what is new. If a run fails or is killed, the results of earlier runs stay
+ * valid. Not thread-safe, except that any thread may call {@link #stop}.
  */
 @NullMarked
 public final class Backup implements AutoCloseable {
@@ -45,11 +46,11 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * Locks the target directory, and creates it if it is missing.
+   * Locks the target directory, and creates it if it is missing. Nothing is copied until you call
+   * {@link #run} or {@link #follow}.
    *
-   * @param context with a source and a target; must not be changed afterwards.
-   * @return the backup, which has not copied anything yet.
-   * @throws BackupException if the target contains something else, or another backup has locked it.
+   * @param context the options, including the source and the target. Do not change them afterwards.
+   * @throws BackupException if the target contains other data, or another backup has locked it.
    * @throws IllegalArgumentException if the context lacks the source or the target.
    */
   public static Backup open(BackupContext context) {
@@ -65,10 +66,10 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * Returns the sequences to which a backup can be restored, according to its manifest.
+   * Returns the sequence numbers to which a backup can be restored, according to its manifest.
    *
-   * @param directory of the backup of one cluster.
-   * @return ranges in ascending order; more than one if the backup has gaps.
+   * @param directory the backup directory of one cluster.
+   * @return the ranges in ascending order. There are several ranges if the backup has gaps.
    * @throws BackupException if the directory has no complete backup.
    */
   public static List<SequenceRange> restorable(Path directory) {
@@ -80,7 +81,7 @@ public final class Backup implements AutoCloseable {
   }
 
   /**
-   * Brings the backup up to the record that the node has applied now.
+   * Updates the backup, up to the last record that the node has applied.
    *
    * @return one result for each cluster.
    * @throws BackupException if the run fails or is stopped.
@@ -152,7 +153,10 @@ public final class Backup implements AutoCloseable {
     }
   }
 
-  /** Makes {@link #follow} return soon, and a long {@link #run} fail. It cannot be undone. */
+  /**
+   * Makes {@link #follow} return soon, and makes a long {@link #run} fail. A stopped backup cannot
+   * be restarted.
+   */
   public void stop() {
     stopped.countDown();
   }

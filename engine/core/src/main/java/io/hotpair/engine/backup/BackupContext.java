@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
 /** The options of a {@link Backup}. Not thread-safe. */
 @NullMarked
 public final class BackupContext {
-  /** Default of {@link #maxBytesPerSecond}: 100 MiB. */
+  /** The default for {@link #maxBytesPerSecond}, which is 100 MiB. */
   public static final long DEFAULT_MAX_BYTES_PER_SECOND = 100L << 20;
 
-  /** The nodes to back up, by the subdirectory of the target; empty for the target itself. */
+  /**
+   * The nodes to back up, keyed by their subdirectory of the target. An empty key means the target
+   * itself.
+   */
   final Map<String, Settings> nodes = new LinkedHashMap<>();
 
   @Nullable Path target;
@@ -38,8 +41,7 @@ public final class BackupContext {
   /**
    * Backs up one node or observer.
    *
-   * @param settings with which it runs on this host.
-   * @return this.
+   * @param settings the settings with which the node runs on this host.
    */
   public BackupContext settings(Settings settings) {
     nodes.clear();
@@ -48,24 +50,21 @@ public final class BackupContext {
   }
 
   /**
-   * Backs up all components of a system that have a replica on this host, each into a subdirectory
-   * of the target with the component's name.
+   * Backs up all components of a system that have a replica on this host. Each component goes into
+   * a subdirectory of the target, named after the component.
    *
-   * @param system the settings of the system.
    * @param host this host's name in the system.
-   * @return this.
    */
   public BackupContext system(SystemSettings system, String host) {
     return system(system, host, system.componentsOn(host));
   }
 
   /**
-   * Backs up some components of a system, for example those that no other host backs up.
+   * Backs up selected components of a system, for example the components that no other host backs
+   * up.
    *
-   * @param system the settings of the system.
    * @param host this host's name in the system.
-   * @param components each has a replica on this host.
-   * @return this.
+   * @param components the names of the components. Each must have a replica on this host.
    */
   public BackupContext system(SystemSettings system, String host, List<String> components) {
     nodes.clear();
@@ -74,10 +73,8 @@ public final class BackupContext {
   }
 
   /**
-   * Sets the target.
-   *
-   * @param directory missing, empty, or with an earlier backup of the same cluster.
-   * @return this.
+   * Sets the target directory. It must be missing, be empty, or contain an earlier backup of the
+   * same cluster.
    */
   public BackupContext to(Path directory) {
     target = directory;
@@ -85,10 +82,9 @@ public final class BackupContext {
   }
 
   /**
-   * Limits how fast the backup reads the node's files. It never writes more than it reads.
+   * Limits how fast the backup reads the node's files. The backup never writes more than it reads.
    *
-   * @param value bytes per second; 0 for no limit.
-   * @return this.
+   * @param value bytes per second, or 0 for no limit.
    */
   public BackupContext maxBytesPerSecond(long value) {
     if (value < 0) {
@@ -99,10 +95,11 @@ public final class BackupContext {
   }
 
   /**
-   * Deletes the files that are needed only to restore moments older than an age.
+   * Limits how far back the backup can be restored. Files that only older restore points need are
+   * deleted.
    *
-   * @param age null, the default, keeps everything.
-   * @return this.
+   * @param age the age of the oldest restore point to keep. With null, the default, everything is
+   *     kept.
    */
   public BackupContext keep(@Nullable Duration age) {
     if (age != null && age.isNegative()) {
@@ -112,12 +109,7 @@ public final class BackupContext {
     return this;
   }
 
-  /**
-   * Sets the listener.
-   *
-   * @param value by default only warnings are reported, on standard error.
-   * @return this.
-   */
+  /** Sets the listener. The default listener only prints warnings to standard error. */
   public BackupContext listener(BackupListener value) {
     listener = value;
     return this;

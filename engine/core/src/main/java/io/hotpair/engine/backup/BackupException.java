@@ -6,7 +6,10 @@ import java.util.Locale;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** A backup or a restore failed. The message gives the cause, the impact and the remedy. */
+/**
+ * Signals that a backup or a restore failed. The message gives the cause, the impact and the
+ * remedy.
+ */
 @NullMarked
 public final class BackupException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -18,7 +21,7 @@ public final class BackupException extends RuntimeException {
     this.isRetriable = isRetriable;
   }
 
-  /** The request cannot succeed as it is. */
+  /** Creates the exception for a request that cannot succeed unless it is changed. */
   static BackupException refusal(String format, Object... values) {
     return new BackupException(String.format(Locale.ROOT, format, values), null, false);
   }
@@ -31,7 +34,10 @@ public final class BackupException extends RuntimeException {
     return new BackupException(message, cause, true);
   }
 
-  /** Hotpair's own exceptions have complete messages. Those of the JDK may only name a file. */
+  /**
+   * Describes a cause. Hotpair's exceptions have complete messages, but a JDK exception may only
+   * name a file.
+   */
   static String describe(Exception cause) {
     Throwable inner = cause instanceof UncheckedIOException ? cause.getCause() : cause;
     boolean isOnlyPath = inner instanceof FileSystemException file && file.getReason() == null;
@@ -41,9 +47,7 @@ public final class BackupException extends RuntimeException {
 
   /**
    * Returns whether the same request may succeed later, for example once the node is running again
-   * or the disk has space.
-   *
-   * @return false if the request itself has to change.
+   * or the disk has space. If the result is false, the request itself has to change.
    */
   public boolean isRetriable() {
     return isRetriable;

@@ -5,18 +5,19 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What one run of a backup has done for one cluster.
+ * The result of one backup run for one cluster.
  *
- * @param cluster name of the cluster.
- * @param directory that contains its backup.
- * @param lastSequence the last committed record in the backup.
- * @param addedRecords number of journal records that this run added.
- * @param addedBytes length of the files that this run added.
- * @param totalBytes length of all files of the backup.
- * @param restorable the sequences to which the backup can be restored, in ascending order.
- * @param missedRecords records that the node had pruned since the previous run. The backup cannot
- *     be restored to any of them.
- * @param missedOutputs positions in the output log that the node had pruned since the previous run.
+ * @param cluster the name of the cluster.
+ * @param directory the directory that contains the cluster's backup.
+ * @param lastSequence the sequence number of the last committed record in the backup.
+ * @param addedRecords the number of journal records that this run added.
+ * @param addedBytes the size of the files that this run added.
+ * @param totalBytes the size of all files of the backup.
+ * @param restorable the sequence numbers to which the backup can be restored, in ascending order.
+ * @param missedRecords the records that the node pruned before this run could copy them. The backup
+ *     cannot be restored to any of these records.
+ * @param missedOutputs the positions in the output log that the node pruned before this run could
+ *     copy them.
  */
 @NullMarked
 public record BackupResult(

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The directory of a backup, locked for writing. */
 final class BackupStore implements AutoCloseable {
-  /** Earlier manifests stand in for a corrupt one, and for a copy that is still under way. */
+  /**
+   * Earlier manifests are kept as a fallback for a corrupt manifest, and for a copy of the backup
+   * that is still in progress.
+   */
   private static final int KEPT_MANIFESTS = 5;
 
   private static final List<String> SUBDIRECTORIES =
@@ -102,7 +105,7 @@ final class BackupStore implements AutoCloseable {
   /** Commits a manifest, and deletes all files that only earlier manifests list. */
   void commitAndForgetEarlier(BackupManifest manifest) throws IOException {
     commit(manifest);
-    commit(manifest); // a spare, as no earlier one remains
+    commit(manifest); // write a spare, because no earlier manifest remains
     deleteUnlisted(2);
   }
 

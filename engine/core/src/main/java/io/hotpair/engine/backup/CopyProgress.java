@@ -3,12 +3,12 @@ package io.hotpair.engine.backup;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How far a backup or a restore has come with one task.
+ * The progress of one task of a backup or a restore.
  *
- * @param cluster name of the cluster.
+ * @param cluster the name of the cluster.
  * @param task what is being copied: {@code journal}, {@code outputs} or {@code snapshot}.
- * @param fraction of the task that is done, 0 to 1.
- * @param bytes uncompressed bytes that this run has processed so far, in all tasks.
+ * @param fraction the completed fraction of the task, from 0 to 1.
+ * @param bytes the uncompressed bytes that this run has processed so far, in all tasks.
  */
 @NullMarked
 public record CopyProgress(String cluster, String task, double fraction, long bytes) {}

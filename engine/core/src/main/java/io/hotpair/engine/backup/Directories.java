@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Checks of the directories that backup and restore write to. */
 final class Directories {
-  /** The root of an ext4 volume always has it. */
+  /** The root of an ext4 volume always contains this directory. */
   private static final String LOST_AND_FOUND = "lost+found";
 
   private Directories() {}

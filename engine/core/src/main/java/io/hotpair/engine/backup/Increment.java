@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies what a backup lacks, up to the record that the node had applied at the start.
  *
- * <p>The node never waits for this copy. Snapshots are opened first, so they stay readable. The
- * logs are copied next, because the node may prune them. If it prunes records that are still
- * needed, the increment ends early, but is consistent all the same.
+ * <p>The node never waits for this copy. Snapshots are opened first, so that they stay readable.
+ * The logs are copied next, because the node may prune them. If the node prunes records that are
+ * still needed, the increment ends early but is still consistent.
  */
 final class Increment {
   private final SourceNode node;

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How far a running node has come.
+ * The apply position of a running node.
  *
- * @param applied the last record that it has applied. That record is committed (P5), and its
+ * @param applied the last record that the node has applied. That record is committed (P5), and its
  *     outputs are in the output log.
  * @param isCurrent false while the node is recovering or catching up.
  */

@@ -34,7 +34,10 @@ final class PointChoice {
     return find(context, backup, manifest).orElseThrow(() -> notCovered(context, backup, manifest));
   }
 
-  /** An explicit point is the same in every manifest that covers it. The end is not. */
+  /**
+   * Falls back on an earlier manifest. This works for an explicit point, which is the same in every
+   * manifest that covers it. It does not work for the end of the backup.
+   */
   private static Optional<RestorePoint> fromEarlierManifest(
       RestoreContext context, Path backup, String clusterName) throws IOException {
     List<Long> numbers = BackupManifests.numbers(backup);

@@ -26,8 +26,9 @@ import org.jspecify.annotations.NullMarked;
  * Restore.run(new RestoreContext().restoreId(id).watchdog(watchdog));
  * }</pre>
  *
- * <p>The new cluster has a new id and new epochs, so it never talks to the original. A subscriber
- * at or before the restore point continues. A subscriber beyond it is stopped.
+ * <p>The new cluster has a new id and new epochs, so it never communicates with the original
+ * cluster. A subscriber whose position is at or before the restore point can continue. A subscriber
+ * with a later position is stopped.
  */
 @NullMarked
 public final class Restore {
@@ -39,13 +40,12 @@ public final class Restore {
   }
 
   /**
-   * Runs a restore. If it fails or is killed, no node can start from its files, and it can be run
-   * again on the same directories.
+   * Runs a restore. If the restore fails or is killed, no node can start from its files, and you
+   * can run it again on the same directories.
    *
-   * @param context with the backup, the restore point and the directories on this host.
-   * @return what was restored.
-   * @throws BackupException if a directory is not empty, the backup does not cover the point or is
-   *     damaged, or a disk fails.
+   * @param context the backup, the restore point and the directories on this host.
+   * @throws BackupException if a directory is not empty, the backup is corrupt or does not cover
+   *     the restore point, or a disk fails.
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    */
   public static RestoreResult run(RestoreContext context) {

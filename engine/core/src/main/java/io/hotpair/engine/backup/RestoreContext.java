@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /** The options of a {@link Restore}. Not thread-safe. */
 @NullMarked
 public final class RestoreContext {
-  /** For {@link #restoreId}: creates a new id, whichever nodes are restored. */
+  /**
+   * A value for {@link #restoreId} that creates a new id, regardless of which nodes are restored.
+   */
   public static final String NEW_ID = "new";
 
   final List<Settings> nodes = new ArrayList<>();
@@ -34,10 +36,10 @@ public final class RestoreContext {
   public RestoreContext() {}
 
   /**
-   * Sets the backup. A restore that fills only a watchdog's directory does not need it.
+   * Sets the backup to restore from. It is not needed if only a watchdog's directory is restored.
    *
-   * @param directory of the backup, or a copy. It is only read.
-   * @return this.
+   * @param directory the backup's directory, or a copy of it. The restore only reads this
+   *     directory.
    */
   public RestoreContext from(Path directory) {
     backup = directory;
@@ -45,10 +47,8 @@ public final class RestoreContext {
   }
 
   /**
-   * Restores the state after one record. Not for a system, whose components count separately.
-   *
-   * @param sequence of that record.
-   * @return this.
+   * Restores the state after the record with this sequence number. This option is not available for
+   * a system, because each component has its own sequence numbers.
    */
   public RestoreContext toSequence(long sequence) {
     if (sequence < 1) {
@@ -62,8 +62,7 @@ public final class RestoreContext {
   /**
    * Restores the state after the last record at or before a time.
    *
-   * @param time by the cluster's replicated clock.
-   * @return this.
+   * @param time a time on the cluster's replicated clock.
    */
   public RestoreContext toTime(Instant time) {
     toTime = time;
@@ -72,10 +71,10 @@ public final class RestoreContext {
   }
 
   /**
-   * Replays from an earlier snapshot, for example because a later one is corrupt. Not for a system.
+   * Replays from an earlier snapshot, for example because a later snapshot is corrupt. This option
+   * is not available for a system.
    *
-   * @param sequence snapshots of this record and of later ones are not used.
-   * @return this.
+   * @param sequence only snapshots before this sequence number are used.
    */
   public RestoreContext snapshotBefore(long sequence) {
     snapshotBefore = sequence;
@@ -85,8 +84,8 @@ public final class RestoreContext {
   /**
    * Adds the directory of a node or an observer.
    *
-   * @param settings with which it will run; {@code hotpair.dir} is missing or empty.
-   * @return this.
+   * @param settings the settings with which the node will run. Its {@code hotpair.dir} must be
+   *     missing or empty.
    */
   public RestoreContext node(Settings settings) {
     nodes.add(settings);
@@ -94,10 +93,11 @@ public final class RestoreContext {
   }
 
   /**
-   * Adds the directory of a watchdog. Restore it on the host and at the path where it will run.
+   * Adds the directory of a watchdog. Restore the directory on the host and at the path where the
+   * watchdog will run.
    *
-   * @param settings with which it will run; {@code hotpair.dir} is missing or empty.
-   * @return this.
+   * @param settings the settings with which the watchdog will run. Its {@code hotpair.dir} must be
+   *     missing or empty.
    */
   public RestoreContext watchdog(Settings settings) {
     watchdogs.add(settings);
@@ -105,13 +105,15 @@ public final class RestoreContext {
   }
 
   /**
-   * Restores a system to a consistent cut: no component has applied an output that its sender has
-   * not produced. The backup must contain all components, even those of other hosts.
+   * Restores a system to a consistent cut, in which no component has applied an output that its
+   * sender has not produced. The backup must contain all components, including those of other
+   * hosts.
    *
-   * @param settings of the system.
-   * @param hosts whose directories to fill; may include {@link SystemSettings#WATCHDOG}.
-   * @param newService creates the service of a component. Only the names of its streams are used.
-   * @return this.
+   * @param settings the settings of the system.
+   * @param hosts the hosts whose directories to fill. The list may include {@link
+   *     SystemSettings#WATCHDOG}.
+   * @param newService creates the service of a component. The restore uses the service only to get
+   *     the names of its streams.
    */
   public RestoreContext system(
       SystemSettings settings, List<String> hosts, Function<String, ReplicatedService> newService) {
@@ -128,11 +130,10 @@ public final class RestoreContext {
   }
 
   /**
-   * Makes the directories part of a restore that was begun on another host. Without an id, the
-   * directories must include that of the node with the lowest id, and a new id is created.
+   * Joins a restore that was started on another host. Without an id, the restore creates a new id,
+   * and must include the directory of the node with the lowest node id.
    *
-   * @param id {@link RestoreResult#restoreId} from the first host, or {@link #NEW_ID}.
-   * @return this.
+   * @param id the {@link RestoreResult#restoreId} from the first host, or {@link #NEW_ID}.
    */
   public RestoreContext restoreId(String id) {
     restoreId = id;
@@ -140,10 +141,8 @@ public final class RestoreContext {
   }
 
   /**
-   * Sets the listener for progress.
-   *
-   * @param listener called about once a second. An exception from it ends the restore.
-   * @return this.
+   * Sets the listener for progress, which is called about once a second. An exception from the
+   * listener ends the restore.
    */
   public RestoreContext progress(Consumer<CopyProgress> listener) {
     progress = listener;

@@ -54,7 +54,7 @@ record RestorePoint(
     if (from == manifest.lastSequence()) {
       return from;
     }
-    // Only the record after it shows that a record is the last one. That one must not be missing.
+    // A record is known to be the last one before the time only if the next record is present.
     for (Segment segment : manifest.runAround(Log.JOURNAL, from + 1)) {
       if (segment.last() > from) {
         return segment.firstNs() > timeNs ? from : search(backup, manifest, from, timeNs);

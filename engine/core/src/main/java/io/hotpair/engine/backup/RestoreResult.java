@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a restore has done.
+ * The result of a restore.
  *
- * @param restoreId pass it to {@link RestoreContext#restoreId} on the other hosts.
- * @param clusters those of which a node was restored.
- * @param directories all that were filled.
+ * @param restoreId the id to pass to {@link RestoreContext#restoreId} on the other hosts.
+ * @param clusters the clusters for which a node was restored.
+ * @param directories all directories that were filled.
  */
 @NullMarked
 public record RestoreResult(

@@ -4,16 +4,17 @@ import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What was restored of one cluster.
+ * The result of a restore for one cluster.
  *
- * @param name of the cluster.
- * @param clusterId the new id, which differs from the original's.
- * @param sequence of the last restored record. All later ones are left out.
- * @param time of that record.
- * @param snapshotSequence the snapshot from which the nodes replay; 0 if they start at record 1.
- * @param outputs number of outputs that were restored.
- * @param backupSequence of the last record in the backup.
- * @param backupTime up to which the backup contains every committed record.
+ * @param name the name of the cluster.
+ * @param clusterId the new cluster id, which differs from the original cluster's id.
+ * @param sequence the sequence number of the last restored record. Later records are not restored.
+ * @param time the timestamp of that record.
+ * @param snapshotSequence the sequence number of the snapshot from which the nodes replay, or 0 if
+ *     they start at record 1.
+ * @param outputs the number of restored outputs.
+ * @param backupSequence the sequence number of the last record in the backup.
+ * @param backupTime the time up to which the backup contains every committed record.
  */
 @NullMarked
 public record RestoredCluster(

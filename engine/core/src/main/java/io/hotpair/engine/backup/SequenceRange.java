@@ -3,10 +3,10 @@ package io.hotpair.engine.backup;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Consecutive sequence numbers.
+ * A range of sequence numbers.
  *
- * @param first the first one.
- * @param last the last one, inclusive.
+ * @param first the first sequence number, inclusive.
+ * @param last the last sequence number, inclusive.
  */
 @NullMarked
 public record SequenceRange(long first, long last) {

@@ -17,9 +17,9 @@ import org.agrona.CloseHelper;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * What a node keeps of the register, in the file VIEW of its directory: two slots that are written
- * in turn, so that one that is torn leaves the other. A write waits for no disk: the file has its
- * full length from the start.
+ * Stores a node's copy of the register in the file VIEW in the node's directory. The file has two
+ * slots, which are written alternately, so that a torn write leaves the other slot intact. The file
+ * is preallocated, so a write does not wait for the disk.
  */
 final class KeptViewFile implements KeptRegister.Store {
   static final String FILE_NAME = "VIEW";
@@ -43,9 +43,9 @@ final class KeptViewFile implements KeptRegister.Store {
   }
 
   /**
-   * Opens it, or makes it, in a node's directory that this process has locked.
+   * Opens or creates the file. This process must hold the lock on the node's directory.
    *
-   * @throws JournalException if it cannot be used.
+   * @throws JournalException if the file cannot be used.
    */
   static KeptViewFile open(Path directory) {
     Path path = directory.resolve(FILE_NAME);
@@ -88,8 +88,8 @@ final class KeptViewFile implements KeptRegister.Store {
   }
 
   /**
-   * A slot with a correct checksum was written completely, and the node may have acted on it. So
-   * the older slot is no substitute for it.
+   * Decodes a slot that has a correct checksum. Such a slot was written completely, and the node
+   * may have acted on it. A decoding error is therefore fatal, with no fallback to the older slot.
    */
   private KeptView decode(byte[] view) throws IOException {
     try {
@@ -108,12 +108,12 @@ final class KeptViewFile implements KeptRegister.Store {
     return (int) crc.getValue();
   }
 
-  /** What was in it when it was opened. */
+  /** Returns the view that the file contained when it was opened. */
   KeptView found() {
     return found;
   }
 
-  /** Whom the node had asked to admit to that view; null for nobody. */
+  /** Returns the joining replica that this node had asked to add to the stored view, or null. */
   Member foundNewcomer() {
     return foundNewcomer;
   }

@@ -14,7 +14,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import java.util.function.LongConsumer;
 
-/** What happens to a node, as lines of its event log. */
+/** Writes a node's events to its event log, and raises the related notices. */
 final class LoggedNodeEvents implements NodeEvents {
   private static final String UNREADABLE_NOTICE = "recordUnreadable";
 
@@ -30,7 +30,7 @@ final class LoggedNodeEvents implements NodeEvents {
   private View known = View.NONE;
   private Member diverged;
 
-  /** {@code roles} is null if nobody wants to be told. */
+  /** {@code roles} is null if there is no role listener. */
   LoggedNodeEvents(
       EventLog log,
       LongConsumer onSnapshotInstalled,
@@ -56,7 +56,7 @@ final class LoggedNodeEvents implements NodeEvents {
 
   @Override
   public void onQueryFailed(Throwable error) {
-    // That type is how a service says that it does not support a query.
+    // A service throws this type to signal that it does not support a query.
     if (!(error instanceof UnsupportedOperationException)) {
       new IsolatedFaults(log)
           .onCallbackFailed("onQuery", "The query was refused, and the node keeps serving.", error);
@@ -122,7 +122,7 @@ final class LoggedNodeEvents implements NodeEvents {
     log.event("rules", "hotpair", inForce.hotpair(), "service", inForce.service());
   }
 
-  /** What every upgrade passes through is told if it lasts. */
+  /** Raises the notice only if the wait lasts, because every upgrade passes through this state. */
   @Override
   public void onRulesAwaited(RulesAwaited awaited) {
     if (awaited == RulesAwaited.NOTHING) {
@@ -213,7 +213,10 @@ final class LoggedNodeEvents implements NodeEvents {
                 + " find the first operation that differs.");
   }
 
-  /** The node that differed was restarted and has come in again: it has this node's state. */
+  /**
+   * Clears the divergence notice once the diverged node has restarted and rejoined, because it then
+   * has this node's state.
+   */
   private void noteView(View view) {
     known = view;
     if (diverged != null && view.incarnationOf(diverged.nodeId()) > diverged.incarnation()) {

@@ -8,9 +8,12 @@ import io.hotpair.engine.internal.snapshot.Snapshotter;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** What happens to a node's snapshots, as lines of its event log. */
+/** Writes a node's snapshot events to its event log. */
 record LoggedSnapshotEvents(EventLog log, StorageHealth health) implements SnapshotEvents {
-  /** Replaced by the notice of a failed snapshot, and cleared with it. */
+  /**
+   * Shares its key with the notice of a failed snapshot, which replaces it. The next successful
+   * snapshot clears either notice.
+   */
   private static final String NOTICE = StorageHealth.SNAPSHOT_NOTICE;
 
   @Override

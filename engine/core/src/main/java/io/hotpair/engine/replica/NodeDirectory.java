@@ -30,7 +30,10 @@ final class NodeDirectory implements MembershipKeeper.Store {
     forced = journal.lastSequence(); // opening a journal fsyncs it
   }
 
-  /** The identity with which this process registers: its host, its directory and its journal. */
+  /**
+   * Returns the identity with which this process registers. It covers the host, the directory and
+   * the journal.
+   */
   Claim claim(ReplicaSettings settings) {
     Topology topology = settings.host.topology();
     String address =
@@ -55,7 +58,7 @@ final class NodeDirectory implements MembershipKeeper.Store {
         settings.isObserver);
   }
 
-  /** Fsyncs the journal once a second. Background thread. */
+  /** Fsyncs the journal once a second. Call this on a background thread. */
   void forceIfDue() {
     long nowNs = System.nanoTime();
     if (nowNs - nextForceNs < 0) {

@@ -8,13 +8,16 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 
 /**
- * What a node has of what its service says unasked: the log, and the thread that serves followers
- * out of it and lets old outputs go.
+ * The background agent for a node's output log. It serves subscribers from the log, and deletes old
+ * outputs.
  */
 final class NodeOutputs implements Agent {
   private static final long UPKEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** What was not forced is verified at the next start, which waits for that. */
+  /**
+   * The fsync interval. It keeps restarts short, because a start must verify everything that was
+   * not fsynced.
+   */
   private static final long FORCE_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final LateFeeds late;
@@ -41,7 +44,7 @@ final class NodeOutputs implements Agent {
     toucher = log == null ? null : log.pageToucher();
   }
 
-  /** Opens the log, if the service has any use for it, and ties it to the node. */
+  /** Opens the output log, if the service uses outputs, and connects it to the node. */
   static NodeOutputs open(
       ReplicaContext context, NodeStorage files, Node node, Runnable wake, StorageHealth health) {
     ReplicaSettings settings = context.checked;
@@ -49,7 +52,7 @@ final class NodeOutputs implements Agent {
     ChronicleJournal log = node.replicated().outputStreams() == null ? null : files.outputLog();
     LateFeeds late =
         new LateFeeds(wake, why -> context.eventLog.event("outputsNotRead", "reason", why));
-    // Nobody takes anything from an observer, so it keeps nothing for anybody either.
+    // No link reads from an observer, so an observer retains no outputs for links.
     LinkHolds holds = settings.isObserver ? LinkHolds.NONE : new LinkHolds(context.feeding);
     node.keepOutputs(log, late, holds);
     return new NodeOutputs(log, late, holds, retention, health);

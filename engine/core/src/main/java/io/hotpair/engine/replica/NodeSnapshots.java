@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * All that a replica has of snapshots, put together. Their thread may be slow: minutes for a large
- * state.
+ * Combines everything that a replica needs to take, store and transfer snapshots. One step on the
+ * snapshot thread can take minutes if the state is large.
  */
 final class NodeSnapshots implements AutoCloseable {
   private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -71,7 +71,7 @@ final class NodeSnapshots implements AutoCloseable {
     return depot;
   }
 
-  /** The snapshot to start from, or null. */
+  /** Returns the snapshot to start from, or null. */
   SnapshotFile base() {
     return store.baseOf(
         journal.firstSequence(),
@@ -81,17 +81,19 @@ final class NodeSnapshots implements AutoCloseable {
         events::onSkipped);
   }
 
-  /** Returns why the node could not restart from its snapshots, or null. Any thread. */
+  /** Returns why the node could not restart from its snapshots, or null. Thread-safe. */
   RuntimeException corruption() {
     return snapshotter == null ? null : snapshotter.corruption();
   }
 
-  /** Sequence of the newest snapshot, 0 for none. Any thread. */
+  /** Returns the sequence number of the newest snapshot, or 0 if there is none. Thread-safe. */
   long newest() {
     return store.newest().sequence();
   }
 
-  /** Has snapshots taken, if the service has a factory. Before their thread starts. */
+  /**
+   * Enables snapshots, if the service has a factory. Call this before the snapshot thread starts.
+   */
   void takeOf(Node node) {
     if (context.serviceFactory == null) {
       return;
@@ -134,12 +136,12 @@ final class NodeSnapshots implements AutoCloseable {
     };
   }
 
-  /** A snapshot from the primary is in place. Any thread. */
+  /** Records that a snapshot from the primary has been installed. Thread-safe. */
   void onInstalled(long sequence) {
     installed = sequence;
   }
 
-  /** A turn of the snapshots' thread. */
+  /** Runs one duty cycle of the snapshot thread. */
   int doWork() {
     int work = depot.work();
     if (keeper == null || System.nanoTime() - nextNs < 0) {
@@ -156,8 +158,8 @@ final class NodeSnapshots implements AutoCloseable {
   }
 
   /**
-   * Leaves a snapshot of the live state, if the next start would replay for long without. The node
-   * ends in order: no thread touches the state any more, and it is whole.
+   * Takes a snapshot of the live state, if the next start would otherwise need a long replay. Call
+   * this only in a clean shutdown, when the state is consistent and no other thread uses it.
    */
   void takeLast(Node node) {
     long sequence = node.applied();
@@ -167,7 +169,8 @@ final class NodeSnapshots implements AutoCloseable {
     if (!isDue) {
       return;
     }
-    // Java closes a file under a thread that is interrupted, as those that end things are.
+    // A thread that shuts things down is often interrupted, and Java closes a file channel that an
+    // interrupted thread uses.
     boolean isInterrupted = Thread.interrupted();
     try {
       long startNs = System.nanoTime();

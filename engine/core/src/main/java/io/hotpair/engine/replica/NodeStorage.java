@@ -56,7 +56,10 @@ final class NodeStorage {
     checkOutputsReachSnapshot();
   }
 
-  /** No replay produces the outputs before the snapshot again, so only a peer can supply them. */
+  /**
+   * Checks that the output log reaches the snapshot. A replay cannot regenerate earlier outputs, so
+   * only a peer can supply them.
+   */
   private void checkOutputsReachSnapshot() {
     long last = outputLog == null ? 0 : outputLog.lastSequence();
     if (base != null && base.outputs() > last) {
@@ -90,8 +93,8 @@ final class NodeStorage {
   }
 
   /**
-   * Returns what any reader has found corrupt in the current files, or null, and keeps the notice
-   * about it up to date. Sequencing thread.
+   * Returns the corruption that any reader has found in the current files, or null. Also updates
+   * the related notice. Call this on the sequencing thread.
    */
   @Nullable RuntimeException corruption() {
     RuntimeException found = journal.corruption();

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the output log within its limits of size and age, by deleting whole segments. The segments
- * are sized to be a small part of both limits. One background thread.
+ * Keeps the output log within its size and age limits, by deleting whole segments. Each segment
+ * covers only a small part of either limit. Use this class on one background thread.
  */
 final class OutputRetention {
   private static final int SEGMENTS_PER_LIMIT = 8;
@@ -30,7 +30,10 @@ final class OutputRetention {
   private long checkedBytes;
   private long checkedAtMs;
 
-  /** First position of the active segment, and when it was first seen to hold an output. */
+  /**
+   * The first position of the active segment, and the time at which the segment was first seen with
+   * an output.
+   */
   private long activeFirst;
 
   private long activeSinceMs;
@@ -55,7 +58,9 @@ final class OutputRetention {
         .segmentTargetBytes(segmentBytes);
   }
 
-  /** Whether the log has grown enough, or enough time has passed, for another {@link #run}. */
+  /**
+   * Returns whether the log has grown enough, or enough time has passed, for another {@link #run}.
+   */
   boolean isDue(ChronicleJournal log, long nowMs) {
     return log.appendedBytes() - checkedBytes >= segmentBytes / 4
         || Math.abs(nowMs - checkedAtMs) >= CHECK_INTERVAL_MS; // the clock may be set back
@@ -64,8 +69,9 @@ final class OutputRetention {
   /**
    * Deletes the segments that exceed a limit.
    *
-   * @param heldFrom the first position that a link still needs, whatever the limits are.
-   * @param nowMs wall-clock time.
+   * @param heldFrom the first position that a link still needs. It is kept regardless of the
+   *     limits.
+   * @param nowMs the wall-clock time.
    */
   void run(ChronicleJournal log, long heldFrom, long nowMs) {
     checkedBytes = log.appendedBytes();
@@ -88,7 +94,10 @@ final class OutputRetention {
     }
   }
 
-  /** A service with few outputs would take years to fill a segment. */
+  /**
+   * Rolls an old active segment. A service with few outputs would otherwise take years to fill a
+   * segment.
+   */
   private void rollIfOld(ChronicleJournal log, SegmentUsage active, long nowMs) {
     if (active.lastSequence() < active.firstSequence()) {
       return;

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Runs a {@link RepairProbe} on the network, on the thread that launches the replica. */
 final class PeerSearch {
-  /** Longer than a watchdog that has just started waits for a member that it has never heard. */
+  /** Longer than the time that a newly started watchdog waits for a member's first heartbeat. */
   private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -29,7 +29,8 @@ final class PeerSearch {
   boolean isPeerServing() {
     Membership membership = Membership.open(settings.directory);
     if (membership.clusterId() == ClusterId.UNKNOWN) {
-      return false; // any cluster on the network could pass for this directory's
+      // without an id, any cluster on the network could be mistaken for this node's cluster
+      return false;
     }
     ClusterId cluster = new ClusterId(new OtherClusters(context.eventLog));
     cluster.set(membership.clusterId());

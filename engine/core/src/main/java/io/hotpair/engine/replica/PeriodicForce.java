@@ -5,10 +5,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Forces the journal every so many records or so long after the first record that is not forced,
- * whichever comes first. Nobody waits for it: it bounds what a loss of power of all hosts at once
- * can take, and costs answers only what it takes of the disk. A thread of its own, as a force may
- * take long.
+ * Fsyncs the journal in the background, after a number of records or after a delay, whichever comes
+ * first. The delay counts from the first unsynced record.
+ *
+ * <p>This bounds what is lost if all hosts lose power at once. Answers never wait for the fsync,
+ * and are affected only by the extra disk load. An fsync can be slow, so this class runs on its own
+ * thread.
  */
 final class PeriodicForce {
   private static final long LONGEST_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -23,8 +25,8 @@ final class PeriodicForce {
   private long unforcedSinceNs;
 
   /**
-   * So many records may be appended between two forces, and one may stay unforced for so long; 0
-   * for no such bound.
+   * {@code records} limits the records between two fsyncs. {@code intervalNs} limits how long a
+   * record stays unsynced. A value of 0 disables that limit.
    */
   PeriodicForce(ChronicleJournal journal, long records, long intervalNs, NanoClock clock) {
 
@@ -35,7 +37,7 @@ final class PeriodicForce {
     unforcedSinceNs = clock.nanoTime();
   }
 
-  /** How long to wait between two looks at what was appended. */
+  /** Returns the interval at which to call {@link #doWork}. */
   long lookIntervalNs() {
     long nanos = intervalNs == 0 ? LONGEST_LOOK_NS : intervalNs / LOOKS;
     return Math.max(SHORTEST_LOOK_NS, Math.min(LONGEST_LOOK_NS, nanos));
@@ -54,7 +56,7 @@ final class PeriodicForce {
       return 0;
     }
     journal.forceAppended();
-    // What came while the disk was at it counts as unforced since the force began.
+    // Records that were appended during the fsync count as unsynced since the start of the fsync.
     forcedRecords = appended;
     unforcedSinceNs = nowNs;
     return 1;

@@ -32,9 +32,11 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Rehearses failovers once the node has its place, because clients may be waiting for that: the
- * first real one may come after months, and would else load classes and run code that is not
- * compiled. A node that cannot rehearse goes on without.
+ * Runs the warm-up, which simulates failovers to load and compile the failover code. The first real
+ * failover may come months later, and would otherwise run cold.
+ *
+ * <p>The warm-up starts only after the node has its role, because clients may be waiting for that.
+ * If the warm-up fails, the node keeps serving.
  */
 final class RehearsalAgent implements Agent {
   private static final int CPU_PERCENT = 25;
@@ -46,7 +48,7 @@ final class RehearsalAgent implements Agent {
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
 
-  /** The directory is its own, and deleted in the end. */
+  /** The agent owns the directory, and deletes it when the warm-up ends. */
   RehearsalAgent(Path directory, EpochNanoClock epochClock, SharedRole sharedRole, EventLog log) {
     this.directory = directory;
     this.epochClock = epochClock;
@@ -63,7 +65,7 @@ final class RehearsalAgent implements Agent {
       rehearse();
       sharedRole.onWarm();
     } catch (IOException | RuntimeException | Error e) {
-      // The node's end cancels the warm-up, which is not a failure.
+      // Stopping the node cancels the warm-up, which is not a failure.
       if (!Thread.currentThread().isInterrupted() && !sharedRole.isStopped()) {
         log.event("notRehearsed", "why", String.valueOf(e.getMessage()));
         new IsolatedFaults(log).onTaskFailed(roleName(), e);
@@ -90,7 +92,7 @@ final class RehearsalAgent implements Agent {
     }
   }
 
-  /** As it comes from the watchdog: in a frame. */
+  /** Delivers a view as an encoded frame, as it would arrive from the watchdog. */
   private void tell(Node node, Member member, View view) {
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up

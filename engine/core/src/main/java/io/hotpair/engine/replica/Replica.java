@@ -31,11 +31,11 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A replica of the embedding engine: one of the two hot nodes. Launched with a {@link
- * ReplicaContext}, it recovers its journal, finds its place with the help of the watchdog, and
- * carries the engine's {@link io.hotpair.engine.service.ReplicatedService} until it is closed.
+ * One node of a cluster, embedded in your application. A replica recovers its state from its
+ * journal, and gets its role from the watchdog. It then runs your {@link
+ * io.hotpair.engine.service.ReplicatedService} until it is closed.
  *
- * <p>Any thread may call its methods.
+ * <p>Create a replica with {@link #launch}. All methods except {@link #doWork} are thread-safe.
  */
 public final class Replica implements AutoCloseable {
   private final ReplicaResources resources = new ReplicaResources();
@@ -51,7 +51,7 @@ public final class Replica implements AutoCloseable {
   private final Node node;
   private volatile ReplicaThreads threads;
 
-  /** Recovers the node from its journal, and a snapshot that the journal continues. */
+  /** Recovers the node from its journal, starting from a snapshot if there is a suitable one. */
   private Replica(ReplicaContext context) {
     this.context = context;
     settings = context.checked;
@@ -80,12 +80,10 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Starts a replica. It returns once the journal is recovered and the network is open; the
-   * replica's place comes later, from the watchdog.
+   * Validates the context and starts a replica. This method returns once the journal is recovered
+   * and the network is open. The watchdog assigns the replica's role later.
    *
-   * @param context what to run; concluded here.
-   * @return the running replica.
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.journal.JournalException if the journal cannot be opened.
    * @throws io.hotpair.transport.TransportException if the network cannot be opened.
    */
@@ -94,11 +92,12 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * A way in for the engine that embeds this replica; a session of its own, to be closed when it is
-   * no longer used.
+   * Creates an ingress through which this process submits operations directly to the replica. Each
+   * ingress is a separate session. Close it when you no longer need it.
    *
-   * @param answers called by the thread that applies, as the service is; must not block.
-   * @return the ingress, for one thread.
+   * @param answers receives the results on the apply thread, which also runs the service. It must
+   *     not block.
+   * @return the ingress, which is not thread-safe.
    */
   public InProcessIngress ingress(InProcessAnswers answers) {
     Objects.requireNonNull(answers, "answers");
@@ -106,12 +105,13 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Creates an in-process ingress whose session has a durable name. Nothing is opened, and nobody
-   * is fenced, until {@link NamedIngress#tryOpen} is called while this node is the primary.
+   * Creates an in-process ingress whose session has a durable name. The name is opened only when
+   * you call {@link NamedIngress#tryOpen} while this node is the primary. Until then, the name's
+   * current holder is not fenced.
    *
-   * @param name the name, and which cached answers to deliver.
-   * @param answers called by the apply thread; must not block.
-   * @return the ingress, for one thread.
+   * @param name the name, and which cached answers to redeliver.
+   * @param answers receives the results on the apply thread. It must not block.
+   * @return the ingress, which is not thread-safe.
    */
   public NamedIngress ingress(SessionName name, InProcessAnswers answers) {
     Objects.requireNonNull(name, "name");
@@ -124,9 +124,8 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Starts a client of this replica's cluster, with an anonymous session.
-   *
-   * @return the client, as from {@link #client(AsyncClientContext)}.
+   * Starts a client of this replica's cluster, with an anonymous session and default options. See
+   * {@link #client(AsyncClientContext)}.
    */
   @NullMarked
   public AsyncClient client() {
@@ -134,11 +133,13 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Starts a client of this replica's cluster. It works in every role and across role changes,
-   * because it sends to all nodes. For the lowest latency on the primary, use {@link #ingress}.
+   * Starts a client of this replica's cluster. The client sends to all nodes, so it works in every
+   * role and across role changes. For the lowest latency on the primary, use {@link #ingress}
+   * instead.
    *
-   * @param options the client's options. This method replaces their settings with the replica's.
-   * @return a new client, which is closed with the replica at the latest.
+   * @param options the client's options. This method replaces their settings with the replica's
+   *     settings.
+   * @return a new client. Closing the replica also closes the client.
    * @throws IllegalStateException if the replica is closed.
    */
   @NullMarked
@@ -147,29 +148,28 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Does one round of all duties, where {@link ReplicaContext#drivenByCaller} was said. One thread.
+   * Runs one duty cycle of a replica that was configured with {@link
+   * ReplicaContext#drivenByCaller}. Always call this method from the same thread.
    *
-   * @return how much was done; 0 if the caller may idle.
-   * @throws IllegalStateException if the replica has threads of its own.
+   * @return the amount of work done, or 0 if the caller may idle.
+   * @throws IllegalStateException if the replica runs its own duty threads.
    */
   public int doWork() {
     return threads.doWork();
   }
 
   /**
-   * This node's role. It may have changed by the time it is read.
-   *
-   * @return role; {@link ReplicaRole#RECOVERING} once the replica has failed or is closed.
+   * Returns this node's current role, which can change at any time. The role is {@link
+   * ReplicaRole#RECOVERING} once the replica has failed or is closed.
    */
   public ReplicaRole role() {
     return isRunning() ? node.sharedRole().role().told() : ReplicaRole.RECOVERING;
   }
 
   /**
-   * Takes a snapshot of this replica's state. It waits for none of the replica's threads, and also
-   * works after a failure or {@link #close}.
-   *
-   * @return role, view, redundancy, positions, warmth, notices and failure.
+   * Returns this replica's current status, including its role, view, journal positions and notices.
+   * This method does not wait for the replica's threads, and also works after a failure or {@link
+   * #close}.
    */
   @NullMarked
   public ReplicaStatus status() {
@@ -178,60 +178,52 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * Whether the replica has neither failed nor been closed.
-   *
-   * @return false from the failure, or from the call of {@link #close}, onwards.
+   * Returns whether the replica is running. The result is false as soon as the replica fails or
+   * {@link #close} is called.
    */
   public boolean isRunning() {
     return !node.sharedRole().isStopped();
   }
 
   /**
-   * Sequence of the last record in this node's journal.
-   *
-   * @return 0 if there is none.
+   * Returns the append position, which is the sequence number of the last record in this node's
+   * journal. Returns 0 if the journal is empty.
    */
   public long held() {
     return journal.lastSequence();
   }
 
   /**
-   * Sequence of the last record that was applied on this node.
-   *
-   * @return 0 if there is none.
+   * Returns the sequence number of the last record that this node has applied, or 0 if there is
+   * none.
    */
   public long applied() {
     return node.applied();
   }
 
   /**
-   * The number of this process's start, which the watchdog gives it.
-   *
-   * @return incarnation; 0 until the watchdog has let it in.
+   * Returns the incarnation, a number that identifies this run of the node. The watchdog assigns it
+   * when it registers the node. Until then, the result is 0.
    */
   public long incarnation() {
     return node.sharedRole().incarnation();
   }
 
-  /**
-   * Directory of the media driver, in which the counters are.
-   *
-   * @return the directory's name.
-   */
+  /** Returns the media driver's directory, which also contains this replica's counters. */
   public String driverDirectory() {
     return driver.directory();
   }
 
   /**
    * Stops the replica, fsyncs its journal and releases its resources. Accepted in-process
-   * operations get up to one second to complete, and each one gets its callback.
+   * operations get up to one second to complete, and every such operation gets its callback.
    *
    * <p>Any thread may call this method, more than once and concurrently. It waits until the replica
-   * is closed, even if the caller is interrupted. Only a call from a listener or from the service
-   * returns at once; the replica then closes after that callback has returned.
+   * is closed, even if the caller is interrupted. If a listener or the service calls it, it returns
+   * at once, and the replica closes after that callback has returned.
    *
-   * @throws JournalException from the first call, if the final fsync failed. If that call did not
-   *     wait, the failure handler receives the exception.
+   * @throws JournalException if the final fsync failed. Only the first call throws. If that call
+   *     did not wait, the failure handler receives the exception instead.
    */
   @Override
   public void close() {
@@ -261,7 +253,7 @@ public final class Replica implements AutoCloseable {
     }
   }
 
-  /** Has it say nothing more to anybody, nor leave a last snapshot, as a process that is killed. */
+  /** Simulates a killed process. The replica sends nothing more, and takes no final snapshot. */
   void fallSilent() {
     failure.silence();
     stopServing();
@@ -279,8 +271,9 @@ public final class Replica implements AutoCloseable {
   }
 
   /**
-   * A node that followed another history than its primary's begins anew when it is launched next,
-   * and keeps what it had: it may be all that is left of what clients were answered.
+   * Handles a node whose history differs from the primary's. The node re-initializes itself at its
+   * next launch. Its old files are kept, because they may be the only record of acknowledged
+   * operations.
    */
   private void setAsideOtherHistory(Throwable error) {
     if (error instanceof OtherHistoryException other) {

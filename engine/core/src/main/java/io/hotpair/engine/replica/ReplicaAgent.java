@@ -19,29 +19,35 @@ import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.Agent;
 
 /**
- * The sequencing thread: polls the network, drives the node, beats. It only polls, and never waits.
+ * The sequencing duty cycle. It polls the network, drives the node and sends heartbeats. It never
+ * blocks.
  */
 final class ReplicaAgent implements Agent {
   private static final int CONTROL_LIMIT = 32;
 
   /**
-   * Operations, or records, of one turn. Where threads share cores a node has some thousand turns a
-   * second and no more, so this bounds its rate; half a millisecond's work at most.
+   * The maximum number of operations or records per duty cycle, which is at most half a millisecond
+   * of work. On shared cores a node gets only a few thousand cycles per second, so this limit also
+   * bounds its throughput.
    */
   private static final int TURN_LIMIT = 512;
 
-  /** More than of live records, or a node that is busy with those would never catch up. */
+  /** Higher than the limit for live records, because a busy node would otherwise never catch up. */
   private static final int CATCH_UP_LIMIT = 2 * TURN_LIMIT;
 
   /**
-   * Turns of the media driver in one of this thread's while a node catches up, on both sides: each
-   * brings or sends a datagram or two, and where threads share cores this one has few turns.
+   * The number of media driver cycles per duty cycle during catch-up, on both the sender and the
+   * receiver. A driver cycle moves only one or two datagrams, and on shared cores this thread gets
+   * few duty cycles.
    */
   private static final int CATCH_UP_ROW = 96;
 
   private static final long COUNTER_INTERVAL_NS = 1_000_000;
 
-  /** Far longer than a heartbeat interval, or than a working watchdog needs to drop a member. */
+  /**
+   * The time after which a member counts as silent. It is far longer than a heartbeat interval, and
+   * than a working watchdog needs to drop a member.
+   */
   private static final long SILENT_NS = 1_000_000_000;
 
   private final MediaDriverLauncher driver;
@@ -107,7 +113,7 @@ final class ReplicaAgent implements Agent {
     failure.check();
     int work = isCatchingUp() ? driver.invokeInARow(CATCH_UP_ROW) : driver.invokeInARow();
     work += transport.pollControl(CONTROL_LIMIT);
-    // What catch-up brings comes before the live records that follow it.
+    // Poll catch-up records first, because they precede the live records.
     work += transport.pollCatchUp(CATCH_UP_LIMIT);
     work += transport.pollRecords(TURN_LIMIT);
     long turnNs = System.nanoTime();
@@ -118,7 +124,7 @@ final class ReplicaAgent implements Agent {
     work += heard;
     long nowNs = System.nanoTime();
     if (heard > 0) {
-      driver.onBusy(nowNs); // who asks a question asks another one soon
+      driver.onBusy(nowNs); // a client that sent a query usually sends another soon
     }
     work += node.onDuty(nowNs);
     long divergedAt = failure.divergedAt();
@@ -128,21 +134,21 @@ final class ReplicaAgent implements Agent {
       return work;
     }
     if (divergedAt > 0) {
-      // The last one, so that the primary, too, sees and keeps the digest that differs. Not this
-      // node's newest: the primary need not have applied that far and would have nothing to
-      // compare.
+      // Send a final heartbeat with the diverged digest, so that the primary also detects and
+      // records the divergence. This node's newest digest would not do, because the primary may not
+      // have applied that far.
       heartbeats.beat(transport.control(), nowNs, divergedAt);
-      // On a shared thread nobody else would put it on the wire: this agent ends with the next
-      // turn.
+      // Flush now. This agent ends in its next cycle, and on a shared thread nothing else would
+      // send the heartbeat.
       work += driver.invoke();
     } else if (heartbeats.onDuty(transport.control(), nowNs)) {
-      driver.invoke(); // puts it on the wire
+      driver.invoke(); // send the heartbeat now
     }
     count(nowNs);
     return work;
   }
 
-  /** Whether this node, or one that it sends records to, is behind. */
+  /** Returns whether this node is catching up, or is helping another node to catch up. */
   private boolean isCatchingUp() {
     return !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
   }
@@ -156,8 +162,9 @@ final class ReplicaAgent implements Agent {
   }
 
   /**
-   * Client messages are urgent for the primary, for an observer, and for a standby that relays
-   * them. Any other standby only stores them, and is woken by the record that follows.
+   * Chooses which ports wake this thread. Client messages are urgent for the primary, for an
+   * observer, and for a standby that relays them. Any other standby only stores them, and is woken
+   * by the record that follows.
    */
   private void chooseWhatWakes(long nowNs) {
     NodeRole role = node.protocol().role();
@@ -188,7 +195,7 @@ final class ReplicaAgent implements Agent {
         protocol.committed(),
         node.applied(),
         protocol.watchdogSilentNs(nowNs));
-    if (!registration.isTurnedAway()) { // else it has told why
+    if (!registration.isTurnedAway()) { // a refused node has already reported the reason
       notices.look(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),
@@ -198,7 +205,10 @@ final class ReplicaAgent implements Agent {
     }
   }
 
-  /** A node outside the view does not receive every member's heartbeats, so it cannot tell. */
+  /**
+   * Returns whether a member is silent. A node outside the view does not receive every member's
+   * heartbeats, so it returns false.
+   */
   private static boolean isMemberSilent(ReplicaProtocol protocol, long nowNs) {
     if (protocol.role() != NodeRole.PRIMARY && protocol.role() != NodeRole.HOT) {
       return false;

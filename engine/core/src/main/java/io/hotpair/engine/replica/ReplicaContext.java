@@ -22,8 +22,8 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * What a {@link Replica} is launched with: settings, and the engine that it carries. Filled by one
- * thread; {@link #conclude} checks it, and nothing may be changed after that.
+ * The settings, the service and the listeners for launching a {@link Replica}. Do not change a
+ * context after the launch. Not thread-safe.
  */
 public final class ReplicaContext {
   Settings settings = Settings.defaults();
@@ -36,7 +36,7 @@ public final class ReplicaContext {
   final List<FollowedLink.Source> links = new ArrayList<>();
   final List<String> feeding = new ArrayList<>();
 
-  /** What the node shares with others; null if it is alone in its process. */
+  /** The resources shared with other replicas, or null if this replica is alone in its process. */
   HostProcess process;
 
   boolean isDriven;
@@ -45,20 +45,20 @@ public final class ReplicaContext {
   EpochNanoClock clock;
 
   /**
-   * Has the node take its place as soon as it can: it does not listen for another pair of its name,
-   * nor does it rehearse failovers or wait until its code is warm, which spares clients some
-   * milliseconds.
+   * Makes the node take its role as soon as possible. The node then does not listen for another
+   * cluster with the same name, skips the warm-up, and does not wait for its code to become warm.
+   * In production, the last two steps save clients a few milliseconds.
    */
   boolean isInTest;
 
-  /** Null until it is concluded. */
+  /** The validated settings. Null until {@link #conclude} has run. */
   ReplicaSettings checked;
 
-  /** Whether the replica opened its event log, and so closes it. */
+  /** Whether the replica opened the event log itself, and so must close it. */
   boolean isOwnEventLog;
 
   /**
-   * Creates one with the default settings, overridden by system properties.
+   * Creates a context with the default settings, overridden by system properties.
    *
    * @throws IllegalStateException if the JVM lacks options that a replica needs.
    */
@@ -70,34 +70,21 @@ public final class ReplicaContext {
     System.err.println("hotpair: this replica has stopped: " + failure.getMessage());
   }
 
-  /**
-   * Sets all settings.
-   *
-   * @param value for instance what {@link Settings#load} gave.
-   * @return this.
-   */
+  /** Replaces all settings, for example with the result of {@link Settings#load}. */
   public ReplicaContext settings(Settings value) {
     settings = value;
     return this;
   }
 
-  /**
-   * Sets one setting.
-   *
-   * @param setting to be set.
-   * @param value its value.
-   * @return this.
-   */
+  /** Sets one setting, and keeps the others. */
   public ReplicaContext set(Setting setting, Object value) {
     settings = settings.with(setting, value);
     return this;
   }
 
   /**
-   * Sets the service; there is no default.
-   *
-   * @param value the engine that the replica carries.
-   * @return this.
+   * Sets the service that the replica runs. Either a service or a {@link #serviceFactory} is
+   * required.
    */
   public ReplicaContext service(ReplicatedService value) {
     service = value;
@@ -105,12 +92,12 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets where instances of the service come from: one is carried, another one, beside it, takes
-   * snapshots from the journal. Without it the replica takes no snapshots.
+   * Sets a factory for the service. The replica runs one instance, and replays its journal into a
+   * second instance to take snapshots. Without a factory, the replica takes no snapshots.
    *
-   * @param value returns a new, empty instance on every call; instances must share no mutable
-   *     state. It is called twice at launch, which fails if it returns the same instance twice.
-   * @return this.
+   * @param value returns a new, empty instance on every call. Instances must not share mutable
+   *     state. The launch calls the factory twice, and fails if it gets the same instance both
+   *     times.
    */
   public ReplicaContext serviceFactory(Supplier<ReplicatedService> value) {
     serviceFactory = value == null ? null : new CheckedServiceFactory(value);
@@ -118,14 +105,14 @@ public final class ReplicaContext {
   }
 
   /**
-   * Takes what another component says on a stream as operations, each exactly once and in order,
-   * whatever dies on either side. All replicas of this component are given the same links.
+   * Adds a link, which feeds the outputs on another component's stream to this service as
+   * operations. Each output arrives exactly once and in order, even if nodes of either component
+   * fail. Configure the same links on all replicas of this component.
    *
-   * @param component that says it, as the service knows it by {@link
-   *     io.hotpair.engine.service.ServiceContext#link}.
-   * @param stream on which it does.
-   * @param source settings of that component, as for a client.
-   * @return this.
+   * @param component the name of the source component, as {@link
+   *     io.hotpair.engine.service.ServiceContext#link} will report it.
+   * @param stream the name of the source's stream.
+   * @param source the client settings for the source component.
    */
   public ReplicaContext link(String component, String stream, Settings source) {
     links.add(new FollowedLink.Source(component, stream, source));
@@ -133,12 +120,12 @@ public final class ReplicaContext {
   }
 
   /**
-   * Keeps what this component says on a stream until another one, which is linked to it, has taken
-   * it, however long that is away.
+   * Declares that another component has a {@link #link} from one of this service's streams. This
+   * replica then keeps the stream's outputs until that component has consumed them, however long
+   * that component is down.
    *
-   * @param stream that feeds the other one.
-   * @param component settings of the other one, as for a client.
-   * @return this.
+   * @param stream the name of this service's stream.
+   * @param component the client settings for the consuming component.
    */
   public ReplicaContext feeds(String stream, Settings component) {
     feeding.add(LinkHolds.nameOf(stream, component.get(Setting.CLUSTER)));
@@ -146,10 +133,8 @@ public final class ReplicaContext {
   }
 
   /**
-   * Has the replica share a process with those of other components; by default it is alone.
-   *
-   * @param value closed after the replica.
-   * @return this.
+   * Runs the replica in a {@link ReplicaHost}, which it shares with replicas of other components.
+   * By default, the replica shares nothing. Close the host after the replica.
    */
   public ReplicaContext host(ReplicaHost value) {
     process = value == null ? null : value.process();
@@ -157,33 +142,26 @@ public final class ReplicaContext {
   }
 
   /**
-   * Has the program's own loop do all duties, for engines that own their thread: it calls {@link
-   * Replica#doWork} again and again, at least every millisecond, from one thread. That takes {@code
+   * Lets your own loop run the replica's duty cycle, instead of a Hotpair thread. Call {@link
+   * Replica#doWork} from one thread, at least once per millisecond. This mode requires {@code
    * hotpair.threads = shared}.
-   *
-   * @return this.
    */
   public ReplicaContext drivenByCaller() {
     isDriven = true;
     return this;
   }
 
-  /**
-   * Sets who makes the replica's threads.
-   *
-   * @param value by default they are plain ones.
-   * @return this.
-   */
+  /** Sets the factory for the replica's threads. The default creates plain threads. */
   public ReplicaContext threadFactory(ThreadFactory value) {
     threadFactory = value;
     return this;
   }
 
   /**
-   * Sets what duty threads do while there is nothing to do, in place of {@code hotpair.idle}.
+   * Sets the idle strategy of the duty threads, which overrides {@code hotpair.idle}.
    *
-   * @param value gives a new one for each thread. An exception from a strategy raises a notice.
-   * @return this.
+   * @param value supplies a new strategy for each thread. An exception from a strategy raises a
+   *     notice.
    */
   public ReplicaContext idleStrategy(Supplier<IdleStrategy> value) {
     idleStrategy = value;
@@ -191,12 +169,12 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets where operations get their time from while this replica is primary. What it says is taken
-   * as it is, though the clocks of the other hosts may differ.
+   * Sets the clock that timestamps operations while this replica is primary. Hotpair trusts this
+   * clock, and does not check it against the other hosts' clocks. If the clock throws an exception,
+   * Hotpair raises a notice and uses the last reading.
    *
-   * @param value by default the host's clock, unless the other hosts' clocks show that it is wrong.
-   *     If it throws, Hotpair raises a notice and uses its last reading.
-   * @return this.
+   * <p>By default, the replica uses the host's clock, unless the other hosts' clocks show that it
+   * is wrong.
    */
   public ReplicaContext clock(EpochNanoClock value) {
     clock = value;
@@ -204,11 +182,8 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets the event log; by default {@code events.jsonl} in the replica's directory. Whoever opened
-   * it closes it.
-   *
-   * @param value the log.
-   * @return this.
+   * Sets the event log. The caller remains responsible for closing it. By default, the replica
+   * opens and closes {@code events.jsonl} in its directory.
    */
   public ReplicaContext eventLog(EventLog value) {
     eventLog = value;
@@ -216,12 +191,12 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets who hears of what is refused or degraded while the replica runs, such as a watchdog that
-   * is silent or a disk that is nearly full. By default that goes to the event log only: a library
-   * says nothing on its host's standard error unasked.
+   * Sets the listener for notices. A notice reports a refusal or a degraded state, such as an
+   * unreachable watchdog or a nearly full disk. By default, notices go only to the event log, and
+   * are not printed to standard error.
    *
-   * @param value called by the event log's thread. An exception from it raises a notice.
-   * @return this.
+   * @param value the listener, which runs on the event log's thread. An exception from the listener
+   *     raises a notice.
    */
   public ReplicaContext noticeListener(NoticeListener value) {
     noticeListener = value;
@@ -229,10 +204,8 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets who is told of the replica's place: primary, hot, catching up, dropped, diverged.
-   *
-   * @param value called by a thread that neither sequences nor applies.
-   * @return this.
+   * Sets the listener for role changes, view changes, catch-up progress and divergence. The
+   * listener runs on a background thread, so it does not delay operations.
    */
   public ReplicaContext roleListener(RoleListener value) {
     roleListener = value;
@@ -240,13 +213,13 @@ public final class ReplicaContext {
   }
 
   /**
-   * Sets what is told when the replica can no longer carry on: its journal cannot be written, its
-   * state diverged ({@link DivergenceException}), its service threw. The replica has fallen silent
-   * by then and is to be closed.
+   * Sets the handler for fatal errors. For example, the journal cannot be written, the state has
+   * diverged ({@link DivergenceException}), or the service threw an exception. The replica has
+   * already stopped when the handler runs, but you must still close it. The default handler prints
+   * the message to standard error.
    *
-   * @param value called once, on a thread of its own. It may block, close the replica, or call
-   *     {@code System.exit}. By default the message goes to standard error.
-   * @return this.
+   * @param value the handler, which is called once, on its own thread. It may block, close the
+   *     replica, or call {@code System.exit}.
    */
   public ReplicaContext failureHandler(Consumer<Throwable> value) {
     failureHandler = value;
@@ -254,12 +227,12 @@ public final class ReplicaContext {
   }
 
   /**
-   * Checks the settings and their relations.
+   * Validates the settings, individually and in combination. {@link Replica#launch} calls this
+   * method, so do not call it on a context that you will launch.
    *
-   * @return this.
-   * @throws SettingsException if one of them cannot be used.
+   * @throws SettingsException if a setting is invalid.
    * @throws IllegalStateException if there is no service, if the service factory does not return
-   *     new instances, or if the context was concluded before.
+   *     new instances, or if this method was called before.
    */
   public ReplicaContext conclude() {
     if (checked != null) {

@@ -5,9 +5,9 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.internal.host.HostProcess;
 
 /**
- * One process for a replica of each of several components. They share a media driver and, with
- * {@code hotpair.threads = shared}, one duty thread; each keeps its own journal and its own place,
- * and one that fails leaves the others serving.
+ * Lets replicas of several components run in one process. The replicas share a media driver. With
+ * {@code hotpair.threads = shared}, they also share one duty thread. Each replica has its own
+ * journal and its own role. If one replica fails, the others keep serving.
  *
  * <pre>{@code
  * try (ReplicaHost host = ReplicaHost.launch(system.common(), 2);
@@ -25,12 +25,13 @@ public final class ReplicaHost implements AutoCloseable {
   }
 
   /**
-   * Starts what the replicas share.
+   * Starts the shared resources.
    *
-   * @param settings that all of them have in common: network, driver and threads.
-   * @param components how many replicas there will be.
-   * @return to be given to each replica's context, and closed after the last of them.
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
+   * @param settings the network, driver and thread settings that all replicas have in common.
+   * @param components the number of replicas that will use this host.
+   * @return the host. Pass it to each replica's {@link ReplicaContext#host}, and close it after the
+   *     last replica.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid.
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started.
    */
   public static ReplicaHost launch(Settings settings, int components) {

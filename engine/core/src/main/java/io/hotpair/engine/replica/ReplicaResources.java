@@ -6,7 +6,7 @@ import io.hotpair.journal.JournalException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** What a replica has opened, to be closed in reverse order. One thread at a time. */
+/** The resources that a replica has opened. They are closed in reverse order. Not thread-safe. */
 final class ReplicaResources {
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
@@ -16,8 +16,10 @@ final class ReplicaResources {
   }
 
   /**
-   * Closes everything, whatever fails, and logs each failure. Returns the first failure of a
-   * journal, whose last records may then not be on the disk, or null.
+   * Closes all resources, even if some fail to close, and logs each failure.
+   *
+   * @return the first journal failure, or null. After such a failure, the journal's last records
+   *     may not be on the disk.
    */
   JournalException closeAll(EventLog log) {
     JournalException unsynced = null;

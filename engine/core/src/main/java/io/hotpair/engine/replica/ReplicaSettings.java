@@ -16,25 +16,33 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 
-/** What the settings say about a replica: read and checked once, before anything is started. */
+/** A replica's settings, which are read and validated once, before anything is started. */
 final class ReplicaSettings {
   private static final int PENDING_CAPACITY = 1 << 21;
   private static final long SEND_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-  /** A duty cycle has some stages, and a heartbeat is due behind it. */
+  /**
+   * Limits each stage of a duty cycle to a fraction of the heartbeat interval, because the
+   * heartbeat is sent only after several stages.
+   */
   private static final int STAGES_IN_HEARTBEAT = 2;
 
   private static final long LONGEST_STAGE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** Nobody waits for an observer, and all nodes hear its heartbeats. */
+  /**
+   * Observers send heartbeats less often. Nothing waits for an observer, and every node has to
+   * process its heartbeats.
+   */
   private static final long OBSERVER_HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** What the media driver, the journal and the rest take beside the heap, where the ring is. */
+  /**
+   * The off-heap memory for everything except the ring, such as the media driver and the journal.
+   */
   private static final long REST_MIB = 256;
 
   private static final int LEAST_SLOTS = 64;
 
-  /** For what only one part reads. */
+  /** The raw settings, for values that only one component reads. */
   final Settings all;
 
   final Host host;
@@ -42,7 +50,7 @@ final class ReplicaSettings {
   final String clusterName;
   final Path directory;
 
-  /** Whether the node only watches the others (P12). */
+  /** Whether this node is an observer, which is never a member (P12). */
   final boolean isObserver;
 
   final PipelineSettings pipeline;
@@ -51,12 +59,17 @@ final class ReplicaSettings {
   final int applyCore;
   final long heartbeatIntervalNs;
 
-  /** After how many records, and how long, the journal is forced in the background; 0: never. */
+  /**
+   * The record count and the delay that trigger a background fsync. A value of 0 disables that
+   * trigger.
+   */
   final long forceRecords;
 
   final long forceIntervalNs;
 
-  /** So many are written to the disk at a time where nothing forces the journal; 0: none. */
+  /**
+   * The chunk size for background write-back when nothing fsyncs the journal, or 0 to disable it.
+   */
   final long writeBehindBytes;
 
   ReplicaSettings(Settings settings, Host host) {
@@ -101,7 +114,10 @@ final class ReplicaSettings {
             Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT)));
   }
 
-  /** Where nobody set it, the ring takes half the room at most. */
+  /**
+   * Returns the ring size. Unless the size is set explicitly, the ring uses at most half of the
+   * off-heap memory.
+   */
   private int readRingSize(int maxLength) {
     int slots = all.getInt(Setting.RING_SIZE);
     if (!all.isGiven(Setting.RING_SIZE)) {
@@ -122,7 +138,10 @@ final class ReplicaSettings {
     return value;
   }
 
-  /** The ring is the one part of a node's memory that two settings multiply. */
+  /**
+   * Creates the error for a ring that does not fit. The ring is the only memory whose size is the
+   * product of two settings.
+   */
   private SettingsException refuseRing() {
     long needed = (ringBytes() >> 20) + 1;
     return all.refuse(
@@ -139,7 +158,9 @@ final class ReplicaSettings {
             + "m");
   }
 
-  /** Explains why a launch ran out of memory. Only direct memory has to do with the ring. */
+  /**
+   * Explains why a launch ran out of memory. The ring is mentioned only if direct memory ran out.
+   */
   RuntimeException outOfMemory(OutOfMemoryError error) {
     String message = "node " + nodeId + " cannot start: " + OutOfMemory.describe(error);
     if (OutOfMemory.of(error) != OutOfMemory.DIRECT) {
@@ -168,7 +189,7 @@ final class ReplicaSettings {
     return given > 0 ? given : Runtime.getRuntime().maxMemory();
   }
 
-  /** For a journal of this node, wherever it is kept. */
+  /** Returns the options for a journal of this node in the given directory. */
   ChronicleJournal.Context journalIn(Path place) {
     return new ChronicleJournal.Context()
         .directory(place)

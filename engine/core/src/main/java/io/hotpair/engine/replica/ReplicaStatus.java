@@ -11,8 +11,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable snapshot of a {@link Replica}, for health checks and metrics. Role and view belong
- * together, and {@code applied() <= committed() <= appended()}.
+ * The status of a {@link Replica} at one moment, for health checks and metrics. The role and the
+ * view are consistent with each other, and {@code applied() <= committed() <= appended()}.
+ * Immutable.
  */
 @NullMarked
 public final class ReplicaStatus {
@@ -41,7 +42,8 @@ public final class ReplicaStatus {
     role = isRunning ? membership.role().told() : ReplicaRole.RECOVERING;
     view = isRunning ? membership.view() : View.NONE;
     isRedundant = view.members().size() > 1 && !shared.isMemberSilent();
-    // Different threads publish the positions at different times. Each bounds the next from below.
+    // Different threads publish the positions at different times, so raise each position to at
+    // least the previous one.
     applied = node.applied();
     committed = Math.max(applied, shared.committed());
     appended = Math.max(committed, journalEnd.getAsLong());
@@ -50,103 +52,87 @@ public final class ReplicaStatus {
     this.failure = failure;
   }
 
-  /**
-   * This node's id.
-   *
-   * @return the value of {@code hotpair.node.id}.
-   */
+  /** Returns this node's {@code hotpair.node.id}. */
   public int nodeId() {
     return nodeId;
   }
 
   /**
-   * Whether the replica has neither failed nor been closed.
-   *
-   * @return as {@link Replica#isRunning}.
+   * Returns whether the replica has neither failed nor been closed. See {@link Replica#isRunning}.
    */
   public boolean isRunning() {
     return isRunning;
   }
 
   /**
-   * This node's role.
-   *
-   * @return {@link ReplicaRole#RECOVERING} once the replica has stopped.
+   * Returns this node's role. The role is {@link ReplicaRole#RECOVERING} once the replica has
+   * stopped.
    */
   public ReplicaRole role() {
     return role;
   }
 
   /**
-   * The latest view that this node has installed.
-   *
-   * @return {@link View#NONE} before the first view, and once the replica has stopped.
+   * Returns the latest view that this node has installed. The result is {@link View#NONE} before
+   * the first view, and once the replica has stopped.
    */
   public View view() {
     return view;
   }
 
   /**
-   * Whether the cluster has a hot standby. A member that has been silent for a second does not
-   * count, even if no watchdog is there to drop it. A failover also needs a watchdog: see {@link
-   * #notices}.
+   * Returns whether the cluster has a hot standby. This is the case if the view has two or more
+   * members, and no member is known to be silent. A member counts as silent after one second, even
+   * if no watchdog is running to drop it.
    *
-   * @return true if the view has two or more members, and none is known to be silent.
+   * <p>A failover also needs a watchdog. If the watchdog is unreachable, {@link #notices} reports
+   * that.
    */
   public boolean isRedundant() {
     return isRedundant;
   }
 
   /**
-   * The append position, as from {@link Replica#held}.
-   *
-   * @return the sequence of the last record in this node's journal, or 0.
+   * Returns the append position, which is the sequence number of the last record in this node's
+   * journal, or 0. See {@link Replica#held}.
    */
   public long appended() {
     return appended;
   }
 
   /**
-   * The commit position, as far as this node knows.
-   *
-   * @return the sequence of the last record that every member has appended, or 0.
+   * Returns the commit position, as far as this node knows it. This is the sequence number of the
+   * last record that every member has appended, or 0.
    */
   public long committed() {
     return committed;
   }
 
-  /**
-   * The apply position.
-   *
-   * @return the sequence of the last record that this node's service has applied, or 0.
-   */
+  /** Returns the sequence number of the last record that this node's service has applied, or 0. */
   public long applied() {
     return applied;
   }
 
   /**
-   * Whether the warm-up has finished. Until then, a failover to this node runs code that is not
-   * compiled yet, and takes longer. A warm-up that fails raises a notice and never finishes.
-   *
-   * @return true from then on. Always true for nodes without a warm-up: observers and test nodes.
+   * Returns whether the warm-up has finished. Until then, a failover to this node takes longer,
+   * because it runs code that is not compiled yet. If the warm-up fails, it raises a notice and the
+   * result stays false. Observers and test nodes have no warm-up, and always return true.
    */
   public boolean isWarm() {
     return isWarm;
   }
 
   /**
-   * The conditions that need an operator's attention.
-   *
-   * @return the active notices, oldest first.
+   * Returns the active notices, oldest first. Each notice is a condition that needs an operator's
+   * attention.
    */
   public List<Notice> notices() {
     return notices;
   }
 
   /**
-   * Why the replica has stopped by itself.
-   *
-   * @return what the failure handler receives, or null if the replica has not failed.
+   * Returns the error that stopped the replica, or null if the replica has not failed. The failure
+   * handler receives the same error.
    */
   public @Nullable Throwable failure() {
     return failure;

@@ -29,12 +29,15 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** The threads of a replica: which agent runs on which. Closing it ends them, the last first. */
+/**
+ * Assigns a replica's agents to threads. Closing this object stops the threads in the reverse order
+ * of their start.
+ */
 final class ReplicaThreads implements AutoCloseable {
   static final long UPKEEP_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
   static final long BACKGROUND_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Often enough for the pages that are ready to last at any rate. */
+  /** Short enough that the supply of pre-touched pages lasts at any append rate. */
   private static final long PAGES_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final ReplicaContext context;
@@ -48,10 +51,12 @@ final class ReplicaThreads implements AutoCloseable {
   /** Keeps another thread from closing the replica during {@link #doWork}. */
   private final UseGuard callerTurns = new UseGuard();
 
-  /** Ends the turns on a thread that is not this replica's own; null if there are none. */
+  /**
+   * Removes this replica's agents from a shared thread. Null if the replica uses no shared thread.
+   */
   private AutoCloseable shared;
 
-  /** Null unless the embedding program drives it. */
+  /** Null unless the application drives the duty cycle. */
   private AgentInvoker invoker;
 
   ReplicaThreads(
@@ -64,7 +69,7 @@ final class ReplicaThreads implements AutoCloseable {
     settings = context.checked;
   }
 
-  /** The two duty cycles of the pipeline, on one thread or on one each. */
+  /** Starts the sequencing and apply duty cycles, either on one thread or on one thread each. */
   void startDuties(Agent sequencingAgent, Agent applyAgent) {
     Agent sequencing = duties.watch(sequencingAgent);
     Agent applying = duties.watch(applyAgent);
@@ -115,7 +120,8 @@ final class ReplicaThreads implements AutoCloseable {
   }
 
   /**
-   * Whether the caller is inside {@link #doWork}, and so must not wait for the replica to close.
+   * Returns whether the caller is inside {@link #doWork}, and so must not wait for the replica to
+   * close.
    */
   boolean isInCallerTurn() {
     return callerTurns.isEnteredByCaller();
@@ -133,7 +139,9 @@ final class ReplicaThreads implements AutoCloseable {
     startInBackground(new IsolatedAgent(agent, faults), idleNs);
   }
 
-  /** The same for a task that must end when the replica fails. */
+  /**
+   * Repeats a background task until the replica fails. A failure of the task only raises a notice.
+   */
   void repeatIsolated(String name, IntSupplier work, long idleNs) {
     startIsolated(new Repeated(name, work, failure), idleNs);
   }
@@ -143,12 +151,15 @@ final class ReplicaThreads implements AutoCloseable {
     start(new SleepingIdleStrategy(idleNs), agent);
   }
 
-  /** The same for work that must end when the replica fails. */
+  /** Repeats slow background work until the replica fails. Any exception stops the replica. */
   void repeat(String name, IntSupplier work, long idleNs) {
     startInBackground(new Repeated(name, work, failure), idleNs);
   }
 
-  /** Lets the watchdogs see at once that this process is gone. */
+  /**
+   * Starts the liveness connections, which let the watchdogs detect at once that this process has
+   * exited.
+   */
   void holdLifelines(ClusterId cluster, SharedRole sharedRole) {
     for (InetSocketAddress watchdog : settings.host.lifelines()) {
       String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
@@ -166,7 +177,7 @@ final class ReplicaThreads implements AutoCloseable {
     }
   }
 
-  /** Makes the journal's pages ready, and brings what was written to the disk. */
+  /** Starts the tasks that pre-touch the journal's pages and flush its records to the disk. */
   void keepJournal(ChronicleJournal journal) {
     if (settings.pipeline.durability() == Durability.FORCED) {
       return; // appending waits for the disk anyway
@@ -211,7 +222,8 @@ final class ReplicaThreads implements AutoCloseable {
     @Override
     public void onMissing(String why) {
       log.event("noLifeline", "why", why);
-      // While the watchdog is started again there is none either.
+      // Delay the notice, because the connection is also down during a normal restart of the
+      // watchdog.
       log.notices()
           .raise(
               NoticeCode.LIVENESS_CONNECTION_DOWN,

@@ -104,7 +104,7 @@ final class ReplicaWiring {
   private Node newNode() {
     ProtocolSettings protocol =
         context.isInTest ? ProtocolSettings.DEFAULT.withoutSettling() : ProtocolSettings.DEFAULT;
-    // For measuring: a service that wants to see the stages says so itself.
+    // For measurements, a service can implement StageObserver to observe the pipeline's stages.
     StageObserver stages = context.service instanceof StageObserver own ? own : StageObserver.NONE;
     return new Node(
         new NodeSettings(settings.nodeId, protocol, settings.pipeline),
@@ -152,7 +152,8 @@ final class ReplicaWiring {
             repair.trigger(node, files),
             new RoleNotices(log.notices(), topology.watchdogs()),
             failure);
-    // Closed once no thread touches the state any more, and before anything else is closed.
+    // These three run at close, after the threads have stopped and before the earlier resources are
+    // closed.
     opened(this::logStop);
     opened(this::takeLastSnapshot);
     opened(node::endInProcess); // in case a duty thread is in System.exit, and so never ends
@@ -222,7 +223,7 @@ final class ReplicaWiring {
     return transport;
   }
 
-  /** What a replica does beside its duty cycles: each on a thread of its own. */
+  /** Starts the background tasks, each on its own thread. */
   private void startBackground(
       ReplicaThreads threads,
       NodeOutputs outputs,
@@ -261,7 +262,7 @@ final class ReplicaWiring {
     threads.startIsolated(probe, DiskProbe.IDLE_NS);
   }
 
-  /** A node whose times cannot be shown serves all the same. */
+  /** Opens the file that publishes wait times. If that fails, the node serves without the file. */
   private LongConsumer waitTimes() {
     try {
       return opened(WaitTimes.create(Path.of(driver.directory()), name(), group()))::add;
@@ -275,7 +276,9 @@ final class ReplicaWiring {
     return "node-" + settings.nodeId;
   }
 
-  /** By which the node's counters are told apart, where the driver has those of several. */
+  /**
+   * Returns the label that distinguishes this node's counters when several replicas share a driver.
+   */
   private String group() {
     return context.process == null ? "" : settings.clusterName;
   }
@@ -292,7 +295,7 @@ final class ReplicaWiring {
     log.event("stopped", "applied", node.applied(), "digest", digest);
   }
 
-  /** Uses the media driver's client, which others of this process may be using, too. */
+  /** Opens a resource through the Aeron client, which other replicas in this process may share. */
   private <T extends AutoCloseable> T openOnDriver(Supplier<T> opening) {
     return opened(context.process == null ? opening.get() : context.process.call(opening::get));
   }

@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
-/** Tells the embedding program of the node's role, on a thread that nobody waits for. */
+/**
+ * Calls the application's {@link RoleListener} on a separate thread, so that a slow listener delays
+ * no operations.
+ */
 final class RoleAgent implements Agent {
   private static final long PROGRESS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -23,7 +26,7 @@ final class RoleAgent implements Agent {
   private final EventLog log;
   private final NanoClock clock;
 
-  /** There are few, so it needs no bound. */
+  /** Unbounded, because view changes are rare. */
   private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
 
   private NodeRole told = NodeRole.RECOVERING;
@@ -48,7 +51,9 @@ final class RoleAgent implements Agent {
     this.clock = clock;
   }
 
-  /** A view was adopted. Sequencing thread, which never waits. */
+  /**
+   * Queues a newly installed view. The sequencing thread calls this method, so it must not block.
+   */
   void onView(NodeRole role, View view) {
     changes.add(new Change(role, view));
   }
@@ -63,7 +68,7 @@ final class RoleAgent implements Agent {
     return 0;
   }
 
-  /** The replica has failed or is closing, so the listener must not keep its last role. */
+  /** Reports that the replica has no role any more, because it has failed or is closing. */
   @Override
   public void onClose() {
     tellChanges();
@@ -111,7 +116,10 @@ final class RoleAgent implements Agent {
     }
   }
 
-  /** Whatever the embedding program throws is its own affair. */
+  /**
+   * Calls the listener. An exception from the application raises a notice and does not stop the
+   * replica.
+   */
   private void tell(Runnable call) {
     try {
       call.run();

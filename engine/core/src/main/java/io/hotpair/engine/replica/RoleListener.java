@@ -5,27 +5,31 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Told of its replica's place among the others, for the program that embeds it: to open a gateway
- * on the primary, say, or to alert somebody.
+ * Receives a replica's role changes. Use it, for example, to open a gateway on the primary or to
+ * raise an alert.
  *
- * <p>One thread of the replica's own calls all methods, in the order of what happened and soon
- * after it; {@link Replica#role()} may be further by then. A listener may take its time: neither
- * sequencing nor applying waits for it, only {@link Replica#close()} does. If a method throws,
- * Hotpair raises a notice and keeps serving; the call is not repeated.
+ * <p>One background thread of the replica calls all methods, in the order of the events. A call
+ * comes shortly after its event, so {@link Replica#role()} may already have changed again. A
+ * listener may be slow, because it does not delay operations. Only {@link Replica#close()} waits
+ * for it.
+ *
+ * <p>If a method throws an exception, Hotpair raises a notice and keeps serving. The call is not
+ * repeated.
  */
 public interface RoleListener {
   /**
-   * The replica's role has changed. When the replica fails or is closed, the last call passes
-   * {@link ReplicaRole#RECOVERING} and {@link View#NONE}.
+   * Called when the replica's role has changed. When the replica fails or is closed, the last call
+   * passes {@link ReplicaRole#RECOVERING} and {@link View#NONE}.
    *
-   * @param role that it has now.
-   * @param view that gave it the role: who else is a member, and who is primary.
+   * @param role the new role.
+   * @param view the view that assigned the role. It lists the members and the primary.
    */
   default void onRoleChange(ReplicaRole role, View view) {}
 
   /**
-   * The replica has installed a view, whether or not its role has changed. For example, a primary
-   * learns here that its standby was dropped or has rejoined. Called after {@link #onRoleChange}.
+   * Called when the replica has installed a view, whether or not its role has changed. For example,
+   * a primary learns here that its standby was dropped or has rejoined. If the role has changed,
+   * {@link #onRoleChange} is called first.
    *
    * @param role the replica's role in the view.
    * @param view the new view. With fewer than two members, there is no standby.
@@ -34,27 +38,29 @@ public interface RoleListener {
   default void onViewChange(ReplicaRole role, View view) {}
 
   /**
-   * The replica was hot or primary and is not in the view any more: the watchdog took it for dead,
-   * or the others could not reach it. It catches up and comes back by itself. Called before the
-   * change of role.
+   * Called when the replica has been removed from the view while it was the primary or a hot
+   * standby. Either the watchdog suspected that it had failed, or the other nodes could not reach
+   * it. The replica catches up and rejoins automatically. This call comes before {@link
+   * #onRoleChange}.
    *
-   * @param view that goes on without it.
+   * @param view the new view, which does not contain this replica.
    */
   default void onDropped(View view) {}
 
   /**
-   * The replica catches up; called twice a second while it gets on.
+   * Reports the progress of a replica that is catching up. Called twice a second while there is
+   * progress.
    *
-   * @param applied last record that it has applied.
-   * @param of last record that the primary was heard to have.
+   * @param applied the sequence number of the last record that the replica has applied.
+   * @param of the sequence number of the primary's last record, as far as this replica knows.
    */
   default void onCatchingUp(long applied, long of) {}
 
   /**
-   * The replica's state differs from the primary's. It has fallen silent and is to be closed; the
-   * failure handler is told as well.
+   * Called when the replica's state differs from the primary's state. The replica has stopped, and
+   * you must close it. The failure handler is called as well.
    *
-   * @param sequence of the record at which the two were compared.
+   * @param sequence the sequence number of the record after which the digests differed.
    */
   default void onDiverged(long sequence) {}
 }

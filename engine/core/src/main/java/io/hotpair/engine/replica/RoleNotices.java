@@ -7,8 +7,9 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * Notes what keeps a node from its place, or the pair from a failover: nobody else knows it of a
- * node that is not heard. Sequencing thread; allocates only when something begins or ends.
+ * Raises notices when a node cannot get its role, or the cluster cannot fail over. The node must
+ * report this itself, because other processes cannot report on a node that they cannot reach. Use
+ * this class on the sequencing thread. It allocates only when a notice is raised or cleared.
  */
 final class RoleNotices {
   private static final String WATCHDOG = "watchdog";
@@ -28,8 +29,9 @@ final class RoleNotices {
   }
 
   /**
-   * Looks at the node's role. {@code primarySilentNs} is of another node that is primary, 0 if
-   * there is none; who moves on in what it has applied lacks nothing.
+   * Updates the notices. A node that is still applying records gets no notice about its role.
+   *
+   * @param primarySilentNs how long the primary has been silent, or 0 if no other node is primary.
    */
   void look(
       NodeRole role, long watchdogSilentNs, long primarySilentNs, long appliedTo, long nowNs) {

@@ -8,16 +8,17 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The settings of snapshots and retention, checked.
+ * The validated settings for snapshots and journal retention.
  *
- * @param schedule when snapshots are due on a hot node.
- * @param primaryFactor by how much later on a primary; 0: never.
- * @param cpuPercent share of a core for taking snapshots.
- * @param keep how many snapshots are kept.
- * @param policy what becomes of old segments.
- * @param archive where they go, or null.
- * @param holdRecords most records that are kept for a follower.
- * @param diskLowBytes free space below which intake stops.
+ * @param schedule when snapshots are due on a hot standby.
+ * @param primaryFactor the factor by which the primary stretches the schedule, or 0 if the primary
+ *     takes no snapshots.
+ * @param cpuPercent the share of one core that taking a snapshot may use.
+ * @param keep the number of snapshots to keep.
+ * @param policy what happens to old journal segments.
+ * @param archive the directory for archived segments, or null.
+ * @param holdRecords the maximum number of records that are kept for a joining replica.
+ * @param diskLowBytes the free disk space below which intake is paused.
  */
 record SnapshotSettings(
     SnapshotSchedule schedule,
@@ -32,19 +33,21 @@ record SnapshotSettings(
   private static final long MAX_SEGMENT_BYTES = 1 << 30;
 
   /**
-   * So many records are sent, journaled and applied while a snapshot comes and the rest follows.
+   * A multiple of the replay target. About this many records could be sent, journaled and applied
+   * in the time that it takes to transfer a snapshot and the records after it.
    */
   private static final int RECORDS_TO_REPLAY = 5;
 
   /**
-   * Records that a follower must miss to get a snapshot instead. Not where the journal is kept: it
-   * would miss them for good.
+   * Returns how many records a joining replica must be behind to get a snapshot instead of the
+   * records. Returns 0, which disables the shortcut, if old segments are kept or archived. The
+   * replica's journal would otherwise lack those records permanently.
    */
   long shortcutRecords() {
     return policy == RetentionPolicy.DELETE ? RECORDS_TO_REPLAY * schedule.replayRecords() : 0;
   }
 
-  /** Target size of a journal segment: the journal is pruned in whole segments only. */
+  /** Returns the target size of a journal segment. The journal is pruned only in whole segments. */
   long segmentBytes() {
     long quarter = schedule.bytes() == 0 ? MAX_SEGMENT_BYTES : schedule.bytes() / 4;
     return Math.max(MIN_SEGMENT_BYTES, Math.min(quarter, MAX_SEGMENT_BYTES));

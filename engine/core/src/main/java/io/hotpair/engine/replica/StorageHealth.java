@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Reports background storage work that fails while the node keeps serving: as an event, a notice
- * and a counter. Any thread.
+ * Reports failures of background storage work that do not stop the node. A failure shows as an
+ * event, a notice and a counter. Thread-safe.
  */
 final class StorageHealth {
   static final String SNAPSHOT_NOTICE = "snapshot";
@@ -84,7 +84,10 @@ final class StorageHealth {
     log.notices().clear(SNAPSHOT_NOTICE);
   }
 
-  /** A task failed. Repeated failures are reported once, as some tasks run ten times a second. */
+  /**
+   * Reports a failed task. Repeated failures are reported only once, because some tasks run ten
+   * times a second.
+   */
   void onFailed(Task task, String why) {
     if (failing.add(task)) {
       log.event("storageTaskFailed", "task", task.notice, "message", why);
@@ -109,7 +112,9 @@ final class StorageHealth {
     }
   }
 
-  /** Reports corrupt files that the node can serve without. Null means that they are gone. */
+  /**
+   * Reports corrupt files that the node does not need in order to serve. Null clears the report.
+   */
   void onCorruption(RuntimeException corruption) {
     if (corruption == null) {
       log.notices().clear(CORRUPTION_NOTICE);

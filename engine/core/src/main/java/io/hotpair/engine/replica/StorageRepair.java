@@ -103,7 +103,10 @@ final class StorageRepair {
     }
   }
 
-  /** A request counts once, so that a node starts normally after an operator has restored it. */
+  /**
+   * Handles a repair request and deletes it, so that the node starts normally after an operator has
+   * restored its files.
+   */
   private void serveRequest(String text) {
     boolean isFatal = text.startsWith(FATAL);
     String cause = isFatal ? text.substring(FATAL.length()) : text;

@@ -9,19 +9,23 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * A replica that a test can kill, pause and cut off within its own process: what the test kit's
- * {@code TestPair} is made of. It has a media driver and one duty thread of its own, and takes its
- * place without the waits that spare clients some milliseconds. One thread at a time.
+ * A replica that a test can kill, pause and partition within the test's own process. The test kit's
+ * {@code TestPair} is built on this class.
+ *
+ * <p>A test replica has its own media driver and one duty thread. It skips the warm-up and the
+ * startup delays, so that it gets its role quickly. Not thread-safe.
  */
 public final class TestReplica implements AutoCloseable {
   private final ReplicaContext context;
   private final ReplicaHost host;
   private final Replica replica;
 
-  /** Ends the pause; null if there is none. */
+  /** Closing this ends the pause. Null while the replica is not paused. */
   private AutoCloseable standing;
 
-  /** Starts one, as {@link Replica#launch} does; that takes {@code hotpair.threads = shared}. */
+  /**
+   * Starts a replica, as {@link Replica#launch} does. Requires {@code hotpair.threads = shared}.
+   */
   public TestReplica(ReplicaContext context) {
     this.context = context;
     host = ReplicaHost.launch(context.settings, 1);
@@ -34,22 +38,25 @@ public final class TestReplica implements AutoCloseable {
     }
   }
 
-  /** The replica itself; closed with this. */
+  /** Returns the underlying replica, which is closed together with this object. */
   public Replica replica() {
     return replica;
   }
 
-  /** What is refused or degraded at the moment. */
+  /** Returns the replica's active notices. */
   public List<Notice> notices() {
     return context.eventLog.notices().current();
   }
 
-  /** From the next turn of its thread on nobody hears anything of it; it is yet to be closed. */
+  /**
+   * Simulates a crash. The replica sends nothing from its next duty cycle on. You must still close
+   * it.
+   */
   public void kill() {
     replica.fallSilent();
   }
 
-  /** Has its duty thread stand still until {@link #resume}. */
+  /** Pauses the replica's duty thread until {@link #resume} is called. */
   public void pause() {
     if (standing == null) {
       CountDownLatch end = new CountDownLatch(1);
@@ -62,18 +69,23 @@ public final class TestReplica implements AutoCloseable {
     }
   }
 
-  /** Whether its duty thread stands still. */
+  /** Returns whether the replica's duty thread is paused. */
   public boolean isPaused() {
     return standing != null;
   }
 
-  /** Ends a pause, if there is one. */
+  /** Resumes the duty thread. Does nothing if the thread is not paused. */
   public void resume() {
     CloseHelper.close(standing);
     standing = null;
   }
 
-  /** Loses what comes to these UDP ports, or hears it again. */
+  /**
+   * Simulates or heals a network partition.
+   *
+   * @param isCut true to drop all datagrams that arrive on the ports, false to receive them again.
+   * @param ports the UDP ports.
+   */
   public void cut(boolean isCut, int... ports) {
     HostProcess process = host.process();
     process.call(
@@ -91,7 +103,7 @@ public final class TestReplica implements AutoCloseable {
     CloseHelper.closeAll(replica, host);
   }
 
-  /** Holds the thread that it has a turn on, as a pause of the collector or of the host does. */
+  /** Blocks the thread that runs it, as a garbage collection pause or a stalled host would. */
   private record Standstill(CountDownLatch end) implements Agent {
     @Override
     public int doWork() throws InterruptedException {

@@ -14,8 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a replica needs every tenth of a second whatever else goes on, a snapshot of minutes
- * included: a look at the disk, the journal's next segment, and an operator's word.
+ * Periodic maintenance that must run every 100 ms, even during a snapshot that takes minutes. It
+ * checks the free disk space, preallocates the journal's next segment, and serves operator
+ * requests.
  */
 final class Upkeep {
   private static final String NOTICE = "disk";
@@ -59,12 +60,15 @@ final class Upkeep {
     return 0;
   }
 
-  /** Stops intake while it is nearly full, so that what is in flight can still be committed. */
+  /**
+   * Pauses intake while the disk is nearly full, so that operations in flight can still be
+   * committed.
+   */
   private void lookAtDisk() {
     try {
       freeBytes = disk.getUsableSpace();
     } catch (IOException e) {
-      return; // the journal meets the same trouble, and names it
+      return; // the journal will hit the same error and report it
     }
     boolean isLow = freeBytes < lowBytes;
     if (isLow == isDiskLow) {
@@ -98,7 +102,10 @@ final class Upkeep {
     }
   }
 
-  /** An operator says that newer rules need not wait for nodes that are gone for good. */
+  /**
+   * Handles an operator's order to activate a newer rules version without waiting for nodes that
+   * are permanently lost.
+   */
   private String raiseRules(RuleVersions next, long without) {
     if (node.sharedRole().role() != NodeRole.PRIMARY) {
       return "not raised: this node is not the primary. Run the command on the primary's host";
@@ -111,7 +118,7 @@ final class Upkeep {
     return "the upgrade to rules version " + next + " no longer waits for the nodes that you named";
   }
 
-  /** Shows what is on the disk. Sequencing thread. */
+  /** Publishes the storage counters. Call this on the sequencing thread. */
   void show(NodeCounters counters, long newestSnapshot) {
     counters.storage(journal.firstSequence(), newestSnapshot, freeBytes, isDiskLow);
     health.show(counters);

@@ -3,9 +3,9 @@ package io.hotpair.engine.replica;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ports of a node whose datagrams end a wait of its thread while they are urgent, and for a second
- * after that. To change it takes calls to the kernel, and when a primary has just lost its place
- * there is no time for them.
+ * Controls whether datagrams on some of a node's ports wake its duty thread. They wake the thread
+ * while they are urgent, and for one second afterwards. The delay exists because a change needs
+ * system calls, and there is no time for those just after a primary has lost its role.
  */
 final class WakingPorts {
   private static final long AFTERWARDS_NS = TimeUnit.SECONDS.toNanos(1);
@@ -15,9 +15,9 @@ final class WakingPorts {
   private boolean isWaking = true;
   private long urgentNs;
 
-  /** Who waits. */
+  /** The media driver in which the duty thread waits. */
   interface Driver {
-    /** Whether what comes to a port ends a wait; it does at the start. */
+    /** Sets whether a datagram on the port wakes the thread. Initially it does. */
     void endWaitsOn(int port, boolean isWaking);
   }
 

@@ -1,5 +1,6 @@
 /**
- * Embeds a replica, one of the two hot nodes, in a trading engine:
+ * Runs a replica inside your application. A replica is one node of the cluster, and acts as the
+ * primary or as a hot standby:
  *
  * <pre>{@code
  * ReplicaContext context =
@@ -11,8 +12,8 @@
  * }
  * }</pre>
  *
- * <p>The package-private classes give a node its network, journal and threads. The adapters are in
- * {@code internal.adapter}:
+ * <p>The package-private classes connect a node to its network, journal and threads. The adapters
+ * are in {@code internal.adapter}:
  *
  * <pre>
  *   NodeTransport ──▶ PeerAdapter ────▶ Node ──▶ TransportPeerOutput ──▶ NodeTransport
@@ -21,7 +22,7 @@
  *   ApplyAgent applies ─────────────────┘
  * </pre>
  *
- * <p>Nothing here may ever decide what the protocol decides; it carries messages and drives duty
- * cycles.
+ * <p>This package only passes messages and runs duty cycles. It must never make the protocol's
+ * decisions.
  */
 package io.hotpair.engine.replica;

@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** An outbox with a window of four, whose answers come in any order. */
+/** Tests an outbox with a window of four, whose answers arrive out of order. */
 class EarlyAnswersTest implements Outbox.Sender, AnswerListener {
   private final Outbox outbox = new Outbox(4, Long.MAX_VALUE, Long.MAX_VALUE, this, this);
   private final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);

@@ -11,8 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Against a primary that takes the operations in their order only, as {@code IngressFeed} does, and
- * answers a while later. One turn is a tenth of a millisecond.
+ * Tests the outbox against a fake primary. Like {@code IngressFeed}, the fake accepts operations
+ * only in order, and answers after a delay. One turn is 100 microseconds.
  */
 class OutboxTest implements Outbox.Sender, AnswerListener {
   private static final long TURN_NS = 100_000;
@@ -70,7 +70,10 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
     return outbox.offer(bytes, 0, Long.BYTES, nowNs) == clientSequence;
   }
 
-  /** Each turn offers an operation; all that were taken are answered, but those of late. */
+  /**
+   * Offers one operation per turn, and answers all accepted operations except the last {@code
+   * lateness}.
+   */
   private void run(int turns, int lateness) {
     for (int i = 0; i < turns; i++) {
       nowNs += TURN_NS;

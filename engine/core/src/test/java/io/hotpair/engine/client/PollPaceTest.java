@@ -20,7 +20,7 @@ class PollPaceTest {
   @Test
   void shouldLookAtIntervalsWhileManyAreUnanswered() {
     assertTrue(pace.isDue(PollPace.MANY, START_NS), "the first time");
-    long nextNs = START_NS + PollPace.INTERVAL_NS; // the clock may turn over
+    long nextNs = START_NS + PollPace.INTERVAL_NS; // the clock may overflow
     assertFalse(pace.isDue(PollPace.MANY, START_NS));
     assertFalse(pace.isDue(PollPace.MANY, nextNs - 1));
     assertTrue(pace.isDue(PollPace.MANY, nextNs));

@@ -30,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A client on a network with two pairs, whose nodes are played by what is needed of them here. */
+/** Tests a client on a network with two clusters, whose nodes are minimal fakes. */
 class TwoPairsTest implements AnswerListener {
   private static final int PAIR_LENGTH = 600;
   private static final int CLIENT_LENGTH = 4096;
@@ -132,7 +132,10 @@ class TwoPairsTest implements AnswerListener {
     lost.add(reason);
   }
 
-  /** Opens a session for whoever does not name another cluster, and answers. */
+  /**
+   * A fake node. It opens a session for any client that does not name another cluster, and answers
+   * operations.
+   */
   private final class PlayedNode implements IngressHandler, AutoCloseable {
     private final String name;
     private final UnsafeBuffer terms = new UnsafeBuffer(new byte[2 * Integer.BYTES]);

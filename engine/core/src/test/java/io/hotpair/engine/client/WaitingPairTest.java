@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who finds no pair is told why by a node that runs, and need not look at the network. */
+/**
+ * If the cluster is not serving, a running node reports the reason to clients, so that users need
+ * not debug the network.
+ */
 @Tag("slow")
 class WaitingPairTest {
   private static final AnswerListener NOBODY =

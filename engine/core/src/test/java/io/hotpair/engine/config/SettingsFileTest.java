@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings as people write and save them: a value that is misread starts an empty node. */
+/** Tests settings as people write and save them. A misread directory would start an empty node. */
 class SettingsFileTest {
   private static final String HOME = System.getProperty("user.home");
 

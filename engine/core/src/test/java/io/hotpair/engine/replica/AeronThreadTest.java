@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node's heartbeats wait for nothing that Aeron's client takes down. */
+/** A node's heartbeats must not wait while the Aeron client releases resources. */
 @Tag("slow")
 class AeronThreadTest {
   private static final int NODES = 2;

@@ -207,7 +207,7 @@ class CallbacksIT {
             .listener(listener));
   }
 
-  /** This type of exception is otherwise a warning about the network. */
+  /** An exception of this type would otherwise count as a network warning. */
   @Test
   void shouldGiveUpTheRoleAndSettleItsOperationsWhenTheServiceThrows() {
     RuntimeException serviceFailure = new AeronException("thrown by the service");

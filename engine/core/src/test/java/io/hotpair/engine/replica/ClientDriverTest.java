@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients of one program share a media driver, which lasts as long as any of them. */
+/** Clients in one process share a media driver, which runs until the last client is closed. */
 @Tag("slow")
 class ClientDriverTest {
   @TempDir private Path directory;

@@ -6,13 +6,13 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
-/** Counts operations, and does at one of them what no service may: it reads a clock. */
+/** A non-deterministic service. It counts operations, and reads a clock during one operation. */
 final class ClockReadingService implements ReplicatedService {
   private final long clockReadAt;
   private long count;
   private long state;
 
-  /** Reads the clock at the operation of that number. */
+  /** Creates a service that reads the clock during the operation with the given number. */
   ClockReadingService(long clockReadAt) {
     this.clockReadAt = clockReadAt;
   }

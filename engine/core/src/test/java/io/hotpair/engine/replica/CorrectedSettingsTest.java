@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node is started with settings that the pair refuses, and with right ones after that. */
+/** Starts a node with settings that the cluster refuses, and then with corrected settings. */
 @Tag("slow")
 class CorrectedSettingsTest {
   private static final long PATIENCE_NS = 500_000_000;
@@ -53,7 +53,7 @@ class CorrectedSettingsTest {
     }
   }
 
-  /** A setting on which all must agree is changed on one node first, then on both. */
+  /** Changes a cluster-wide setting, first on one node and then on both. */
   @Test
   void shouldRefuseANodeByTheSettingThatDiffersAndTakeTheNewOneFromAll() {
     try (PairHarness pair = wholePair()) {

@@ -8,8 +8,8 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Counts what another component says, which must be 1, 2, 3, ..., and tells a client how far it is;
- * -1 once a value came out of turn.
+ * Counts the outputs of a linked component, whose values must be 1, 2, 3 and so on. Answers a
+ * client with the count, or with -1 once a value has arrived out of order.
  */
 final class CountingService implements ReplicatedService {
   static final String SOURCE = "crier." + CrierService.STREAM;

@@ -8,7 +8,10 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
-/** Says the value of each operation to its owner, and on a stream. An operation is two longs. */
+/**
+ * Publishes each operation's value to its owner and on a stream. An operation consists of two
+ * longs.
+ */
 final class CrierService implements ReplicatedService {
   static final String STREAM = "cries";
   private Outputs outputs;

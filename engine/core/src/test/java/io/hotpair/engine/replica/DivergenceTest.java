@@ -28,14 +28,14 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service that is not deterministic is found out. */
+/** The nodes detect a service that is not deterministic. */
 @Tag("slow")
 class DivergenceTest {
   private static final int DIGEST_INTERVAL = 4;
   private static final long CLOCK_READ_AT = 100;
   private static final int WINDOW = 32;
 
-  /** No more than these: it is found out from the digests that heartbeats repeat. */
+  /** No further operations are needed, because heartbeats repeat the digests. */
   private static final long OFFERED = CLOCK_READ_AT + 2 * DIGEST_INTERVAL + WINDOW;
 
   @TempDir private Path directory;
@@ -86,7 +86,7 @@ class DivergenceTest {
       Map<String, Object> found = divergences(hot).get(0);
       checkEvidence(found, primary);
       assertEquals(found.get("sequence"), divergedAt.get(hot));
-      // The hot node's last heartbeat: what it found is what the primary must have seen, too.
+      // The standby's last heartbeat lets the primary detect the same divergence.
       List<Map<String, Object>> seen = divergences(primary);
       checkEvidence(
           seen.stream()
@@ -99,7 +99,10 @@ class DivergenceTest {
     }
   }
 
-  /** The difference is found with the first digest after it, and says where to look for it. */
+  /**
+   * Checks that the first digest after the divergence detected it, and that the event gives the
+   * range to search.
+   */
   private static void checkEvidence(Map<String, Object> event, int peerId) {
     long sequence = (Long) event.get("sequence");
     long agreed = (Long) event.get("agreedSequence");
@@ -158,7 +161,10 @@ class DivergenceTest {
         : replicas[1].role() == ReplicaRole.PRIMARY ? 1 : -1;
   }
 
-  /** A node that has ended never will be in its place: then its reason is the test's. */
+  /**
+   * Returns whether the cluster is fully redundant. A failed node would never get its role, so its
+   * failure fails the test.
+   */
   private boolean isWhole(Replica[] replicas) {
     for (int id = 0; id < replicas.length; id++) {
       Throwable failure = failures.get(id);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Engines that own their loop drive the replica with it. */
+/** Tests a replica that the application drives from its own loop. */
 @Tag("slow")
 class DrivenReplicaTest {
   private static final long REST_NS = 20_000;

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a program embeds is shown, and moved, as what the commands serve. */
+/**
+ * Status and switchover work for embedded processes as they do for processes that the commands
+ * started.
+ */
 @Tag("slow")
 class EmbeddedStatusTest {
   @TempDir private Path directory;
@@ -90,7 +93,7 @@ class EmbeddedStatusTest {
                     .settings(pair.settings(0))
                     .service(new TallyService())
                     .drivenByCaller())) {
-      driven.doWork(); // and never again, as if its thread had stopped
+      driven.doWork(); // no further updates, as if its thread had stopped
       PairHarness.await(
           "its age is seen", () -> node(pair, 0).own().role().equals(NodeStatus.SILENT));
       String trouble = String.join("; ", node(pair, 0).troubles());

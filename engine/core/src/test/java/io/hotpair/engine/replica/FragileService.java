@@ -34,7 +34,7 @@ final class FragileService implements ReplicatedService {
     return 0;
   }
 
-  /** An empty query returns a length that cannot be right. */
+  /** An empty query returns an invalid length. */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     if (length == 0) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seen from outside: by the sockets that a node's media driver has. */
+/** Checks when a node receives client traffic, by looking at the sockets of its media driver. */
 @Tag("slow")
 class HearingClientsTest {
   @TempDir private Path directory;

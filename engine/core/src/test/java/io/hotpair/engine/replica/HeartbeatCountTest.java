@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the watchdog proves by (P10), from two real nodes, as a second listener hears it. */
+/**
+ * Listens to two real nodes, and checks the heartbeat counts that the watchdog uses as evidence
+ * (P10).
+ */
 @Tag("slow")
 class HeartbeatCountTest implements ControlHandler {
   private static final int ENOUGH = 100;

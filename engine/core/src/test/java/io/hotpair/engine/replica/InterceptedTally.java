@@ -4,7 +4,7 @@ import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.samples.TallyService;
 import java.lang.reflect.Proxy;
 
-/** A {@link TallyService} of whose methods one does something else first. */
+/** Creates a {@link TallyService} that runs a given step before one of its methods. */
 final class InterceptedTally {
   private InterceptedTally() {}
 
@@ -22,7 +22,7 @@ final class InterceptedTally {
             });
   }
 
-  /** What is done first, by the thread that calls the method. */
+  /** The step, which runs on the thread that calls the method. */
   interface Step {
     void run() throws Exception;
   }

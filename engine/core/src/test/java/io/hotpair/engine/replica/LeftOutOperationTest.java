@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operation on which the service throws stops the pair, until an operator leaves it out. */
+/**
+ * An operation that makes the service throw stops the cluster, until an operator skips the
+ * operation.
+ */
 @Tag("slow")
 class LeftOutOperationTest implements AnswerListener {
   private static final long POISON = -1;
@@ -35,7 +38,7 @@ class LeftOutOperationTest implements AnswerListener {
   private final LongArrayList answers = new LongArrayList();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[Long.BYTES]);
 
-  /** Adds up, and changes half of its state before it throws. */
+  /** Sums operations. For the poison operation, it changes half of its state and then throws. */
   private final class Fragile implements ReplicatedService {
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
     private long sum;

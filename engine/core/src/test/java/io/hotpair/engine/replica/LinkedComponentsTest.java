@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two components on two hosts, one of which feeds the other, in one process. */
+/** Runs two linked components on two simulated hosts, in one process. */
 @Tag("slow")
 class LinkedComponentsTest {
   private static final int OPERATIONS = 3_000;
@@ -35,7 +35,7 @@ class LinkedComponentsTest {
   private SystemSettings system;
   private long value;
 
-  /** What one host runs. Closing it ends all of it, the last first. */
+  /** The resources of one host. They are closed in reverse order. */
   private final class Host implements AutoCloseable {
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
 
@@ -153,7 +153,7 @@ class LinkedComponentsTest {
 
       try (Host again = new Host("a")) {
         PairHarness.await("all are whole again", () -> isWhole(watchdog));
-        // As the command does it that an operator gives on the watchdog's host.
+        // This is what the operator's command on the watchdog's host does.
         Path ofWatchdog = Path.of(system.common().get(Setting.DIR)).resolve("watchdog");
         String answer = OperatorRequests.ofDrains(ofWatchdog).ask("drained", "b", 20);
         assertTrue(answer.startsWith("drained: no primary is on host b"), answer);
@@ -174,7 +174,7 @@ class LinkedComponentsTest {
   }
 
   private static List<String> carriedBy(SystemWatchdog watchdog) {
-    // Both prefer host a, and are there from the start or go there later.
+    // Both components prefer host a. Their primaries start there or move there later.
     PairHarness.await("host a carries both", () -> watchdog.primariesOn("a").size() == 2);
     return watchdog.primariesOn("a");
   }

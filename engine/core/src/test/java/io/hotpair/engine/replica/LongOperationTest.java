@@ -21,7 +21,9 @@ class LongOperationTest {
 
   @TempDir private Path directory;
 
-  /** Also to a node that comes back and lacks them, from a client that is set to short ones. */
+  /**
+   * Also covers a restarted node that must catch up, and a client whose own length limit is lower.
+   */
   @Test
   void shouldCarryOperationsOfTheGreatestLength() {
     try (PairHarness pair =
@@ -42,7 +44,8 @@ class LongOperationTest {
         client.awaitOpen(10_000);
         offer(client);
         assertEquals(OPERATIONS, tally.get());
-        // A node that had no core under that load may have been dropped, and is on its way back.
+        // A node that was starved of CPU under this load may have been dropped, and may still be
+        // rejoining.
         pair.await("both are members", pair::isWhole);
         int hot = 1 - pair.primary();
         pair.stop(hot);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot that does not end before it may. */
+/** Tests a node during a snapshot that blocks until the test releases it. */
 @Tag("slow")
 class LongSnapshotTest {
   private static final int SEGMENT_RECORDS = 2000;
@@ -31,7 +31,7 @@ class LongSnapshotTest {
         HotpairClient client = pair.connect(load);
         AutoCloseable release = mayEnd::countDown) {
       awaitSnapshot(pair, client);
-      // The first segment may have been made before the snapshot began, the second was not.
+      // The first segment may have been created before the snapshot began, but the second was not.
       load.offer(client, 2 * SEGMENT_RECORDS);
       load.awaitAnswers(client);
       Path segments = pair.journal(1 - pair.primary()).resolve("segments");

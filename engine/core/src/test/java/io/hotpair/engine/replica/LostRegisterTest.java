@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A watchdog without a register goes on from what the nodes keep. */
+/** A watchdog without a register rebuilds it from the views that the nodes have stored. */
 @Tag("slow")
 class LostRegisterTest {
   private static final int COUNT = 500;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The primary's place goes to and fro under load, and nothing is lost or applied twice. */
+/** Repeated switchovers under load neither lose an operation nor apply one twice. */
 @Tag("slow")
 class MoveUnderLoadTest {
   private static final int MOVES = 6;

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that only watches answers questions, and nobody misses it. */
+/** An observer answers queries, and its failure does not affect the cluster. */
 @Tag("slow")
 class ObserverTest implements AnswerListener {
   private static final int OBSERVER = 7;
   private static final int ROUNDS = 50;
 
-  /** Not even a busy machine is to change the view here. */
+  /** Long enough that a busy machine does not cause a view change. */
   private static final long PATIENCE_NS = 1_000_000_000L;
 
   @TempDir private Path directory;
@@ -48,7 +48,7 @@ class ObserverTest implements AnswerListener {
                 .failureHandler(Throwable::printStackTrace));
   }
 
-  /** Each question is asked when all that was offered is answered. */
+  /** Sends each query only after all offered operations have been answered. */
   private void addAndAsk(HotpairClient client) {
     for (int i = 0; i < ROUNDS; i++) {
       add(client);

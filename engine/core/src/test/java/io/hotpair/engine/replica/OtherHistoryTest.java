@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that served while the other one was away comes back after an operator forced that one. */
+/**
+ * A node serves alone and stops. An operator forces the promotion of the other node, and then the
+ * first node returns.
+ */
 @Tag("slow")
 class OtherHistoryTest {
   private static final int COUNT = 3_000;
@@ -82,7 +85,8 @@ class OtherHistoryTest {
       pair.stop(LATE);
       pair.start(LATE);
       PairHarness.await("node 1 is hot again", pair::isWhole);
-      offer(pair); // the first answer is 1 again: what was answered meanwhile is lost
+      // the first answer is 1 again, because the forced promotion lost the acknowledged operations
+      offer(pair);
       PairHarness.await(
           "both have applied the same",
           () -> pair.replica(FORCED).applied() == pair.replica(LATE).applied());

@@ -71,7 +71,7 @@ class OutputRetentionTest {
     return log.usage().stream().mapToLong(SegmentUsage::bytes).sum();
   }
 
-  /** Deleted files of the log that this process still has mapped or open. */
+  /** Returns the deleted log files that this process still has mapped or open. */
   private List<String> deletedButHeld() throws IOException {
     List<String> held = new ArrayList<>(Files.readAllLines(Path.of("/proc/self/maps")));
     try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {

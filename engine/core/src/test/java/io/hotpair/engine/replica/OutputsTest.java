@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a service says unasked reaches whom it concerns once, in order, whoever dies. */
+/** Outputs reach their recipients once and in order, whichever node fails. */
 @Tag("slow")
 class OutputsTest implements AnswerListener {
   private static final long OWNER = 17;
@@ -30,7 +30,7 @@ class OutputsTest implements AnswerListener {
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[2 * Long.BYTES]);
   private long value;
 
-  /** Takes outputs, and holds each against the one that must come next. */
+  /** Checks each output against the expected next output. */
   private static final class Taker implements OutputListener {
     private final LongArrayList repeats = new LongArrayList();
     private long number;
@@ -232,7 +232,7 @@ class OutputsTest implements AnswerListener {
     }
   }
 
-  /** The answers are of no interest here. */
+  /** This test does not need the answers. */
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pair that is given more than it can do. */
+/** Tests a cluster under more load than it can process. */
 @Tag("slow")
 class OverloadTest {
   private static final int COUNT = 3_000;
   private static final long OPERATION_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** Half as long as the last operation waits for its answer. */
+  /** Half of the time that the last operation waits for its answer. */
   private static final long SEND_AGAIN_NS = COUNT * OPERATION_NS / 2;
 
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);

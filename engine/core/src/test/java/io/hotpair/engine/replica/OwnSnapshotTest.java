@@ -49,7 +49,7 @@ class OwnSnapshotTest {
         settings ->
             settings
                 .with(Setting.SNAPSHOT_REPLAY_RECORDS, 50)
-                .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 0); // none while it serves
+                .with(Setting.SNAPSHOT_PRIMARY_FACTOR, 0); // no snapshots while the node serves
     try (PairHarness pair = PairHarness.ofPruningNodes(directory, changes).startAll();
         HotpairClient client = pair.connect(load)) {
       PairHarness.await("both nodes in their places", client, pair::isWhole);

@@ -35,8 +35,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * A whole pair on loopback in one process: a watchdog, two replicas, each with a media driver of
- * its own.
+ * Runs a complete cluster on loopback in one process. It has a watchdog and two replicas, each with
+ * its own media driver.
  */
 public final class PairHarness implements AutoCloseable {
   private static final long TIMEOUT_NS = 120_000_000_000L;
@@ -99,13 +99,15 @@ public final class PairHarness implements AutoCloseable {
         Throwable::printStackTrace);
   }
 
-  /** The watchdog is gone with its disk, and another one starts with an empty directory. */
+  /**
+   * Simulates the loss of the watchdog and its disk. A new watchdog starts with an empty directory.
+   */
   void loseRegister() {
     watchdog.close();
     watchdog = launchWatchdog(directory.resolve("other"), false);
   }
 
-  /** Another watchdog stands by, and the first one ends. */
+  /** Starts a standby watchdog, and then stops the active watchdog. */
   void succeedWatchdog() {
     RunningWatchdog next = launchWatchdog(directory.resolve("other"), false);
     await("it knows the pair", () -> next.view().equals(watchdog.view()));
@@ -113,12 +115,12 @@ public final class PairHarness implements AutoCloseable {
     watchdog = next;
   }
 
-  /** The view in the watchdog's register. */
+  /** Returns the view in the watchdog's register. */
   View view() {
     return watchdog.view();
   }
 
-  /** A pair with short journal segments, which are soon pruned behind snapshots. */
+  /** Creates a cluster with short journal segments, which are pruned soon after a snapshot. */
   static PairHarness ofPruningNodes(Path directory, UnaryOperator<Settings> changes) {
     return new PairHarness(
         directory,
@@ -137,7 +139,8 @@ public final class PairHarness implements AutoCloseable {
         .with(Setting.SNAPSHOT_KEEP, 1)
         .with(Setting.SNAPSHOT_CPU_PERCENT, 100)
         .with(Setting.DIGEST_INTERVAL, 256)
-        // Nobody polls the client while a node is emptied, which takes long on a busy disk.
+        // The client is not polled while a node's directory is deleted, which is slow on a busy
+        // disk.
         .with(Setting.SESSION_TIMEOUT_MS, 600_000);
   }
 
@@ -149,14 +152,14 @@ public final class PairHarness implements AutoCloseable {
     return this;
   }
 
-  /** What every frame of the pair carries. */
+  /** Returns the cluster id that every frame carries. */
   ClusterId cluster() {
     ClusterId cluster = new ClusterId((other, source) -> {});
     cluster.set(watchdog.clusterId());
     return cluster;
   }
 
-  /** The settings of a node, or of a client. */
+  /** Returns the settings for a node. A client can use them too. */
   public Settings settings(int nodeId) {
     return settings
         .with(Setting.NODE_ID, nodeId)
@@ -168,7 +171,7 @@ public final class PairHarness implements AutoCloseable {
     failure.printStackTrace();
   }
 
-  /** Why a replica stopped by itself; null if it did not. */
+  /** Returns the failure that stopped a replica, or null. */
   Throwable failure(int nodeId) {
     return failures.get(nodeId);
   }
@@ -177,12 +180,12 @@ public final class PairHarness implements AutoCloseable {
     start(nodeId, UnaryOperator.identity());
   }
 
-  /** Starts a replica whose settings are not those of the pair. */
+  /** Starts a replica with modified settings. */
   void start(int nodeId, UnaryOperator<Settings> changes) {
     launch(nodeId, new ReplicaContext().settings(changes.apply(settings(nodeId))));
   }
 
-  /** Starts a replica, and has somebody told of its place. */
+  /** Starts a replica with a role listener. */
   public void start(int nodeId, RoleListener listener) {
     launch(nodeId, new ReplicaContext().settings(settings(nodeId)).roleListener(listener));
   }
@@ -199,17 +202,17 @@ public final class PairHarness implements AutoCloseable {
     replicas[nodeId] = null;
   }
 
-  /** The other node becomes primary while both live, as soon as both are members. */
+  /** Performs a switchover as soon as both nodes are members. */
   void move(HotpairClient client) {
     await("the primary moves", client, () -> isDone(watchdog.move(-1, -1)));
   }
 
-  /** An operator has a node carry on alone, as soon as it is heard. */
+  /** Performs a forced promotion as soon as the watchdog receives the node's heartbeats. */
   void force(int nodeId) {
     await("node " + nodeId + " is forced", () -> isDone(watchdog.force(nodeId)));
   }
 
-  /** Whether an operator's word was carried out; false if it is too early. */
+  /** Returns whether an operator's command was carried out, or false if it came too early. */
   private static boolean isDone(CompletableFuture<View> word) {
     try {
       word.join();
@@ -230,7 +233,7 @@ public final class PairHarness implements AutoCloseable {
     return directory.resolve("node-" + nodeId);
   }
 
-  /** A node's disk is replaced by an empty one. */
+  /** Empties a node's directory, as if its disk were replaced. */
   void empty(int nodeId) throws IOException {
     List<Path> all;
     try (Stream<Path> files = Files.walk(journal(nodeId))) {
@@ -241,7 +244,7 @@ public final class PairHarness implements AutoCloseable {
     }
   }
 
-  /** The oldest record that a node still has in its journal. */
+  /** Returns the sequence number of the oldest record in a node's journal. */
   long firstSequence(int nodeId) {
     try (Stream<Path> segments = Files.list(journal(nodeId).resolve("segments"))) {
       return segments
@@ -255,7 +258,7 @@ public final class PairHarness implements AutoCloseable {
     }
   }
 
-  /** Whether a node has said that something happened since it was emptied last. */
+  /** Returns whether a node has logged an event since its directory was last emptied. */
   boolean hasEvent(int nodeId, String event) {
     try {
       return Files.readString(journal(nodeId).resolve("events.jsonl"))
@@ -266,8 +269,8 @@ public final class PairHarness implements AutoCloseable {
   }
 
   /**
-   * Stops a pair whose two nodes have applied the same records, and compares their states, answers
-   * included.
+   * Waits until both nodes have applied the same records. Then stops them, and compares their
+   * digests, which cover the state and the answers.
    */
   void stopInSameState(HotpairClient client) throws IOException {
     await(
@@ -276,14 +279,14 @@ public final class PairHarness implements AutoCloseable {
         () -> isWhole() && replicas[0].applied() == replicas[1].applied());
     int primary = primary();
     long applied = replicas[primary].applied();
-    // The primary last: without it the other one would be promoted, and begin an epoch.
+    // Stop the primary last. Otherwise the standby would be promoted and start a new epoch.
     stop(1 - primary);
     stop(primary);
     assertEquals(stopped(0), stopped(1));
     assertTrue(stopped(0).contains("\"applied\":" + applied));
   }
 
-  /** What a node said when it was stopped last: its last record, and the digest after it. */
+  /** Returns the last applied record and the digest from a node's latest "stopped" event. */
   private String stopped(int nodeId) throws IOException {
     String last = last(nodeId, "stopped");
     return last.substring(last.indexOf("\"applied\""));
@@ -295,7 +298,10 @@ public final class PairHarness implements AutoCloseable {
         .reduce("", (before, line) -> line);
   }
 
-  /** A number in the last event of that name which a node has written; 0 if there is none yet. */
+  /**
+   * Returns a numeric field of a node's latest event with this name, or 0 if there is no such event
+   * yet.
+   */
   long lastNumber(int nodeId, String event, String field) {
     try {
       String last = last(nodeId, event);
@@ -331,7 +337,7 @@ public final class PairHarness implements AutoCloseable {
         adjust.apply(new ClientContext().settings(settings).listener(listener)));
   }
 
-  /** Those of the nodes, but for the longest operation. */
+  /** Returns the nodes' settings with a different maximum operation length. */
   Settings clientSettings(int operationMaxLength) {
     return settings.with(Setting.OPERATION_MAX_LENGTH, operationMaxLength);
   }

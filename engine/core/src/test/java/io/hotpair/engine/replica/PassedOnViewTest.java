@@ -20,7 +20,7 @@ class PassedOnViewTest {
   @Test
   void shouldMoveThePrimaryToANodeThatHearsOfItFromItsPeerOnly() {
     TallyLoad load = new TallyLoad();
-    // So patient that it is not the watchdog which ends the standstill.
+    // The timeout is so long that the watchdog cannot be what ends the stall.
     long patienceNs = TimeUnit.SECONDS.toNanos(30);
     try (PairHarness pair =
             new PairHarness(

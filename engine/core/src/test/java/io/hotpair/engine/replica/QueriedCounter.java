@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Counts operations. A question is one byte: {@link #COUNT}, or what goes wrong with its answer.
+ * Counts operations. A query is one byte, which is either {@link #COUNT} or selects a way to fail.
  */
 final class QueriedCounter implements ReplicatedService {
   static final byte COUNT = 0;

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Questions beside the log see what their client has seen, whichever node answers. */
+/**
+ * Queries that bypass the journal reflect everything that their client has seen, whichever node
+ * answers.
+ */
 @Tag("slow")
 class QueryTest implements AnswerListener {
   private static final int OPERATIONS = 2_000;

@@ -16,9 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a properties file of the first release says is taken for as long as there are releases. */
+/** A properties file for the first release must be accepted by every later release. */
 class ReleasedSettingsTest {
-  /** How threads share cores, which no program and no other process notices; and a directory. */
+  /**
+   * Settings whose defaults may change. Apart from the directory, they only affect how threads
+   * share cores, which neither programs nor other processes can observe.
+   */
   private static final Set<Setting> FREE =
       EnumSet.of(Setting.DIR, Setting.IDLE, Setting.WATCHDOG_IDLE, Setting.ACK_HOLD_US);
 

@@ -17,7 +17,7 @@ class ReplicaPairTest {
       PairHarness.await("both nodes in their places", pair::isWhole);
       try (HotpairClient client = pair.connect(load)) {
         client.awaitOpen(10_000);
-        load.offer(client, 10); // nothing is on the wire before the client polls
+        load.offer(client, 10); // nothing is sent until the client polls
         pair.stop(0);
         pair.stop(1);
         for (int i = 0; i < 1000; i++) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class RoleListenerTest {
-  /** Nobody is to be dropped because the machine is busy. */
+  /** Long enough that a busy machine does not get a node dropped. */
   private static final long PATIENCE_NS = 1_000_000_000;
 
   @TempDir private Path directory;

@@ -22,7 +22,7 @@ class RoleNoticesTest {
               InetSocketAddress.createUnresolved("10.0.0.4", 1)));
   private long nowNs;
 
-  /** What is noted after a while in which nothing was applied. */
+  /** Returns the notices after a period in which nothing was applied. */
   private List<Notice> afterAWhile(NodeRole role, long watchdogSilentNs, long primarySilentNs) {
     for (int i = 0; i < 2; i++) {
       place.look(role, watchdogSilentNs, primarySilentNs, 7, nowNs);
@@ -39,8 +39,7 @@ class RoleNoticesTest {
 
   @Test
   void shouldNoteAWatchdogThatIsNotHeardUntilItIs() {
-    assertOne(
-        afterAWhile(NodeRole.PRIMARY, Long.MAX_VALUE, 0), "watchdog", "10.0.0.3 or 10.0.0.4");
+    assertOne(afterAWhile(NodeRole.PRIMARY, Long.MAX_VALUE, 0), "watchdog", "10.0.0.3 or 10.0.0.4");
     assertOne(afterAWhile(NodeRole.PRIMARY, LONG_NS, 0), "watchdog", "no failover");
     assertEquals(List.of(), afterAWhile(NodeRole.PRIMARY, 1, 0));
   }

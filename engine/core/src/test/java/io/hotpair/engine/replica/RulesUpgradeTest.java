@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pair whose nodes are given a build with newer rules, and the older one back. */
+/** Upgrades a cluster's nodes to a build with a newer service version, and rolls them back. */
 @Tag("slow")
 class RulesUpgradeTest {
   private static final long PATIENCE_NS = 500_000_000;
@@ -29,7 +29,7 @@ class RulesUpgradeTest {
   private volatile int build = 1;
   private volatile int inForce;
 
-  /** Answers by any rules; that it can apply them is all that is new. */
+  /** A service that supports the given version. It answers the same under every version. */
   private final class Built implements ReplicatedService {
     private final TallyService tally = new TallyService();
     private final int version = build;
@@ -73,7 +73,7 @@ class RulesUpgradeTest {
 
   private void restart(PairHarness pair, int nodeId, HotpairClient client, int nextBuild) {
     pair.stop(nodeId);
-    // Alone for a while: whatever the other one could decide by then, it has.
+    // The node runs alone for a while, so the other node has made any decision that it could.
     PairHarness.await(
         "node " + (1 - nodeId) + " alone", client, () -> pair.primary() == 1 - nodeId);
     serve(client);

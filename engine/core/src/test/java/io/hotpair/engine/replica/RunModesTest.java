@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * All that a pair is for, with each way to spread its work over threads and each way to idle:
- * remote clients and one in the primary's process, a promotion with operations in flight, and the
- * return of a node that has lost its disk. More threads may spin here than there are cores: slow,
- * but right.
+ * Tests the main features in every threading mode and with every idle strategy. It covers remote
+ * and in-process clients, a failover with operations in flight, and the return of a node that has
+ * lost its disk. There may be more spinning threads than cores, which is slow but must still be
+ * correct.
  */
 @Tag("slow")
 class RunModesTest {
@@ -33,7 +33,7 @@ class RunModesTest {
 
   @TempDir private Path directory;
 
-  /** Every mode, over multicast and unicast in turn. */
+  /** Returns every mode, alternating between multicast and unicast. */
   static Stream<Arguments> modes() {
     return Stream.of(ThreadingMode.values())
         .flatMap(
@@ -89,7 +89,10 @@ class RunModesTest {
     }
   }
 
-  /** Adds nothing to the tally, so that remote clients' answers stay what they expect. */
+  /**
+   * Offers an operation that adds zero, so that the remote client still gets the answers that it
+   * expects.
+   */
   private static void offerInProcess(Replica primary, HotpairClient client) {
     AtomicInteger answered = new AtomicInteger();
     InProcessAnswers answers =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A primary that takes nothing from clients says so to them. */
+/** A primary whose intake is paused reports the reason to its clients. */
 @Tag("slow")
 class StandstillTest implements AnswerListener {
   private static final long PATIENCE_NS = 50_000_000;

@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What the only client of a {@link io.hotpair.samples.TallyService} offers: each operation is 1, so
- * the answer to operation n must be n. The client's thread.
+ * The load for the only client of a {@link io.hotpair.samples.TallyService}. Each operation adds 1,
+ * so the answer to operation n must be n. Use this class on the client's thread.
  */
 final class TallyLoad implements AnswerListener {
   private final UnsafeBuffer one = new UnsafeBuffer(new byte[Long.BYTES]);
@@ -21,7 +21,7 @@ final class TallyLoad implements AnswerListener {
     one.putLong(0, 1);
   }
 
-  /** Offers operations, and waits for room, but for no answer. */
+  /** Offers operations. Waits for space, but not for the answers. */
   void offer(HotpairClient client, int count) {
     for (int i = 0; i < count; i++) {
       PairHarness.await("room", client, () -> client.offer(one, 0, Long.BYTES) > 0);
@@ -29,7 +29,7 @@ final class TallyLoad implements AnswerListener {
     }
   }
 
-  /** Waits until all that was offered is answered, and answered rightly. */
+  /** Waits for all answers, and checks that they are correct. */
   void awaitAnswers(HotpairClient client) {
     PairHarness.await("every answer", client, () -> answered == offered);
     assertEquals(null, error);

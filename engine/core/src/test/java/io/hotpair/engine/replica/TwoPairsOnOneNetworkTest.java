@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two pairs with the same settings, as when a test pair comes to the network of another one. */
+/**
+ * Runs two clusters with the same settings, as when a test cluster is started on another cluster's
+ * network.
+ */
 @Tag("slow")
 class TwoPairsOnOneNetworkTest implements AnswerListener {
   private static final long PATIENCE_NS = 50_000_000;
@@ -49,7 +52,7 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
           offer(client);
           assertEquals(held, second.replica(second.primary()).held());
 
-          // Again where a pair without a core was heard too late.
+          // Retry if a cluster that was starved of CPU responded too late.
           while (lost.isEmpty()) {
             try (HotpairClient other = second.connect(this)) {
               PairHarness.await("it decides", other, () -> other.isOpen() || !lost.isEmpty());
