@@ -138,9 +138,7 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
     }
 
     private void rejoinEmptied(int nodeId) {
-      pair.node(nodeId).kill();
-      pair.node(nodeId).close();
-      IoUtil.delete(pair.directoryOf(nodeId).toFile(), false);
+      pair.killAndEmpty(nodeId);
       pair.start(nodeId);
       step("rejoin", pair.node(nodeId), pair::isWhole);
       if (new SnapshotStore(pair.directoryOf(nodeId)).list().isEmpty()) {

@@ -4,6 +4,9 @@ import io.hotpair.engine.harness.ChildProcess;
 import io.hotpair.engine.harness.JavaCommand;
 import io.hotpair.engine.harness.NodeProgress;
 import io.hotpair.engine.harness.Site;
+import io.hotpair.journal.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +44,22 @@ public final class BackupProcesses extends HotpairProcesses {
   /** Returns a node's {@code hotpair.dir}. */
   public Path directoryOf(int nodeId) {
     return site.pair().directoryOf(nodeId);
+  }
+
+  /** Kills a node and deletes its files, except for the event log that this process is reading. */
+  public void killAndEmpty(int nodeId) {
+    node(nodeId).kill();
+    node(nodeId).close();
+    Path events = site.pair().eventsOf(Site.nameOf(nodeId));
+    try {
+      for (Path entry : DurableFiles.list(directoryOf(nodeId))) {
+        if (!entry.equals(events)) {
+          DurableFiles.deleteTree(entry);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the target of {@link #startBackup}. */
