@@ -13,19 +13,21 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Offers a counterparty's messages to the pair in the order of their numbers. While a gap is being
- * filled, those behind it wait here: a counterparty may send new ones between those that it sends
- * again. If the gateway dies with them, the pair asks for them once more.
+ * Offers a counterparty's messages to the cluster in MsgSeqNum order. While a gap is being filled, messages after the gap are buffered here, because a counterparty may send new messages between the resent ones. If the gateway dies and the buffer is lost, the cluster requests those messages again.
  */
 final class Arrivals {
   private static final int MOST_EARLY = 1 << 14;
   private static final int MAX_EARLY_BYTES = 1 << 23;
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Offers a message to the pair. */
+  /**
+   * Offers a message to the cluster.
+   */
   @FunctionalInterface
   interface Offer {
-    /** Returns false if that is not possible now. */
+    /**
+     * Returns false if the message cannot be offered now.
+     */
     boolean offer(DirectBuffer buffer, int offset, int length);
   }
 
@@ -41,10 +43,9 @@ final class Arrivals {
   }
 
   /**
-   * The session is open.
-   *
-   * @param expected number of the next message, as the pair knows it.
-   * @param hasAsked whether the pair has just asked for messages to be sent again.
+   * Starts ordering messages after the session has opened.
+   * @param expected the MsgSeqNum that the cluster expects next
+   * @param hasAsked whether the cluster has just sent a ResendRequest
    */
   void begin(long expected, boolean hasAsked, long nowNs) {
     next = expected;
@@ -53,9 +54,8 @@ final class Arrivals {
   }
 
   /**
-   * A message has come.
-   *
-   * @return false if it must be given again later.
+   * Handles a received message.
+   * @return false if the caller must pass the same message again later
    */
   boolean take(FIXMessage message, DirectBuffer buffer, int offset, int length, long nowNs) {
     long sequence = Fields.wholeOrNone(message, MsgSeqNum);
@@ -73,7 +73,7 @@ final class Arrivals {
       return true;
     }
     if (!isAsked || nowNs - progressNs > PATIENCE_NS) {
-      // The pair sees the gap, and asks for what is missing.
+      // Offering the message makes the cluster detect the gap and send a ResendRequest.
       if (!offer.offer(buffer, offset, length)) {
         return false;
       }
@@ -96,17 +96,14 @@ final class Arrivals {
   }
 
   /**
-   * The message that came early and is next now.
-   *
-   * @return null if there is none.
+   * Returns the buffered message that is next in sequence, or null if there is none.
    */
   UnsafeBuffer early() {
     return early.get(next);
   }
 
   /**
-   * Counts as the pair does: a reset goes where it says, whatever its own number is, but never
-   * back.
+   * Advances the expected MsgSeqNum in the same way as the cluster. A SequenceReset in reset mode applies regardless of its own MsgSeqNum, but never lowers the expected number.
    */
   private void advance(FIXMessage message, boolean isReset, long nowNs) {
     long before = next;

@@ -10,7 +10,9 @@ final class BackgroundThreads {
 
   private BackgroundThreads() {}
 
-  /** One daemon thread, started by the first task. */
+  /**
+   * Creates an executor with one daemon thread, which starts with the first task.
+   */
   static ExecutorService create(String name) {
     return Executors.newSingleThreadExecutor(
         task -> {

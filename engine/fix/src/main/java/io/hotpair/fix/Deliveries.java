@@ -12,13 +12,14 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends a session's outputs to its counterparty: each as it comes, and again what it asks for, one
- * request after the other. Of these, what the session layer said is skipped with gap fills.
+ * Sends a session's outputs to its counterparty, and serves ResendRequests one at a time. A resend replaces session-level messages with gap fills.
  */
 final class Deliveries implements OutputListener {
   private static final int MOST_REQUESTS = 64;
 
-  /** A ResendRequest: its first and its last number. */
+  /**
+   * The first and last MsgSeqNum of a ResendRequest.
+   */
   private record Range(long from, long to) {}
 
   private final FixSender sender;
@@ -27,7 +28,9 @@ final class Deliveries implements OutputListener {
   private long sent;
   private long sentEpoch;
 
-  /** What is being sent again; null if nothing is. */
+  /**
+   * The range that is being resent, or null.
+   */
   private Range again;
 
   private long gapFrom;
@@ -36,10 +39,8 @@ final class Deliveries implements OutputListener {
   private String stopped;
 
   /**
-   * Creates it.
-   *
-   * @param sender writes.
-   * @param connection number of the message that answers the Logon, and the first one here.
+   * Creates the delivery state for one connection.
+   * @param connection the MsgSeqNum of the Logon response, which is the first message to send
    */
   Deliveries(FixSender sender, long connection) {
     this.sender = sender;
@@ -47,16 +48,17 @@ final class Deliveries implements OutputListener {
     sent = connection - 1;
   }
 
-  /** Whether so much is asked for that no further request can be taken now. */
+  /**
+   * Returns whether the queue of ResendRequests is full.
+   */
   boolean isFull() {
     return asked.size() >= MOST_REQUESTS;
   }
 
   /**
-   * The counterparty asks for messages. What cannot be meant is refused by the pair.
-   *
-   * @param from the first one.
-   * @param to the last one; 0 for all.
+   * Queues a ResendRequest. An invalid range is ignored here, because the cluster rejects it.
+   * @param from the first MsgSeqNum
+   * @param to the last MsgSeqNum, or 0 for all messages sent so far
    */
   void again(long from, long to) {
     if (from >= 1 && from <= sent && (to == 0 || to >= from)) {
@@ -65,9 +67,8 @@ final class Deliveries implements OutputListener {
   }
 
   /**
-   * Where to go on: behind the number that it returns.
-   *
-   * @param number of the last output that has come.
+   * Returns the output number after which the subscriber should continue reading.
+   * @param number the number of the last output received
    */
   long next(long number) {
     if (again == null && !asked.isEmpty()) {
@@ -78,7 +79,9 @@ final class Deliveries implements OutputListener {
     return again == null ? Math.max(number, sent) : number;
   }
 
-  /** Epoch of the output behind which to go on; 0 if it is not known. */
+  /**
+   * Returns the epoch of the output with the given number, or 0 if the epoch is unknown.
+   */
   long epochOf(long number) {
     return number == sent ? sentEpoch : 0;
   }
@@ -147,22 +150,30 @@ final class Deliveries implements OutputListener {
     stopped = reason;
   }
 
-  /** Whether the message that answers the Logon has been passed to the sender. */
+  /**
+   * Returns whether the Logon response has been passed to the sender.
+   */
   boolean hasAnsweredLogon() {
     return sent >= connection;
   }
 
-  /** Whether the counterparty was told that the connection ends. */
+  /**
+   * Returns whether a Logout has been passed to the sender.
+   */
   boolean isLoggedOut() {
     return isLoggedOut;
   }
 
-  /** What was asked for and nobody has any more; null if nothing. */
+  /**
+   * Returns a description of requested messages that are no longer retained, or null.
+   */
   String gone() {
     return gone;
   }
 
-  /** Why nothing more comes; null if more does. */
+  /**
+   * Returns the reason why delivery has stopped, or null if delivery continues.
+   */
   String stopped() {
     return stopped;
   }

@@ -37,17 +37,18 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXTimestamp;
 import java.util.concurrent.TimeUnit;
 
-/** Says what becomes of orders: to the session of each, and to those that get copies. */
+/**
+ * Sends execution reports to the order's session and to all drop-copy sessions.
+ */
 final class ExecutionReports {
   /**
-   * What a report says beside the state of its order.
-   *
-   * @param type ExecType.
-   * @param clOrdId that it answers; null for the order's last one.
-   * @param originalId OrigClOrdID; null for none.
-   * @param quantity LastQty; 0 for none.
-   * @param reasonTag of the field that gives the reason as a code; 0 for none.
-   * @param text for people; null for none.
+   * The fields of a report that do not come from the order's state.
+   * @param type the ExecType
+   * @param clOrdId the ClOrdID of the request, or null to use the order's latest ClOrdID
+   * @param originalId the OrigClOrdID, or null
+   * @param quantity the LastQty, or 0 if there is none
+   * @param reasonTag the tag of the field that holds the reason code, or 0 if there is none
+   * @param text a human-readable explanation, or null
    */
   private record Event(
       char type,
@@ -64,7 +65,9 @@ final class ExecutionReports {
   private final FIXTimestamp time = new FIXTimestamp();
   private boolean isFix44;
 
-  /** How many there were; ExecID. */
+  /**
+   * The number of reports so far, which is also the latest ExecID.
+   */
   private long count;
 
   ExecutionReports(FixOutput output, FixSessions sessions) {
@@ -76,7 +79,9 @@ final class ExecutionReports {
     time.setEpochMilli(TimeUnit.NANOSECONDS.toMillis(timestampNs));
   }
 
-  /** Whether reports have the codes that FIX 4.4 asks for. */
+  /**
+   * Sets whether reports include the reason codes that FIX 4.4 requires.
+   */
   void fix44(boolean isInForce) {
     isFix44 = isInForce;
   }
@@ -89,7 +94,9 @@ final class ExecutionReports {
     count = value;
   }
 
-  /** An order is new, was replaced, cancelled, or refused. */
+  /**
+   * Reports that an order was accepted, replaced, cancelled or rejected.
+   */
   void status(FixOrder order, char status, String originalId, String text) {
     if (status == Canceled || status == Rejected) {
       order.end = status;
@@ -101,28 +108,33 @@ final class ExecutionReports {
     tell(order, new Event(Trade, null, null, quantity, price, 0, 0, null));
   }
 
-  /** Something was taken off an order. */
+  /**
+   * Reports that an order's quantity was reduced.
+   */
   void restated(FixOrder order, String text) {
     int tag = isFix44 ? ExecRestatementReason : 0;
     tell(order, new Event(Restated, null, null, 0, 0, tag, Market, text));
   }
 
   /**
-   * An order is refused.
-   *
-   * @param reason OrdRejReason.
+   * Reports that an order was rejected.
+   * @param reason the OrdRejReason
    */
   void refused(FixOrder order, int reason, String text) {
     order.end = Rejected;
     tell(order, new Event(Rejected, null, null, 0, 0, OrdRejReason, reason, text));
   }
 
-  /** An order is refused, as this one has its ClOrdID. */
+  /**
+   * Rejects a new order because the given existing order already uses its ClOrdID.
+   */
   void duplicate(FixOrder order, String clOrdId, String text) {
     tell(order, new Event(Rejected, clOrdId, null, 0, 0, OrdRejReason, DuplicateOrder, text));
   }
 
-  /** What became of an order, for a session that is not sure that its request has arrived. */
+  /**
+   * Sends an order's current status to a session that has resent a request with PossResend.
+   */
   void state(FixOrder order, String clOrdId) {
     write(order, false, new Event(OrderStatus, clOrdId, null, 0, 0, 0, 0, null));
     output.send(order.session);
@@ -182,11 +194,10 @@ final class ExecutionReports {
   }
 
   /**
-   * A cancel or a replace is refused.
-   *
-   * @param order that it is about; null if there is none.
-   * @param to CxlRejResponseTo: what is refused.
-   * @param reason CxlRejReason.
+   * Rejects a cancel or replace request.
+   * @param order the order that the request refers to, or null if the order is unknown
+   * @param to the CxlRejResponseTo, which identifies the type of the request
+   * @param reason the CxlRejReason
    */
   void cancelRejected(
       FixSession session,

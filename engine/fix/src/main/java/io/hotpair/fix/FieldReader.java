@@ -107,7 +107,9 @@ final class FieldReader {
     return number;
   }
 
-  /** Tags that identify or control the session must be unambiguous. Others repeat in groups. */
+  /**
+   * Returns a distinct bit for each tag that identifies or controls the session and must therefore be unique. Returns 0 for other tags, which may repeat in groups.
+   */
   private static int bitOfUniqueTag(int tag) {
     return switch (tag) {
       case MsgType -> 1;
@@ -125,7 +127,9 @@ final class FieldReader {
     };
   }
 
-  /** The data field whose length a tag gives, or 0. */
+  /**
+   * Returns the tag of the data field that belongs to a length tag, or 0 for any other tag.
+   */
   private static int dataTagOf(int lengthTag) {
     return switch (lengthTag) {
       case 93 -> 89; // Signature
@@ -136,7 +140,9 @@ final class FieldReader {
     };
   }
 
-  /** Whether the current field is a data field, or gives the length of one. */
+  /**
+   * Returns whether the current field is a data field or the length field that belongs to one.
+   */
   boolean isData() {
     return dataTagOf(tag) != 0 || tag == dataTagOf(tag - 1) || tag == dataTagOf(93);
   }
@@ -149,7 +155,9 @@ final class FieldReader {
     return fieldOffset;
   }
 
-  /** Length of the current field, including its tag and delimiter. */
+  /**
+   * Returns the length of the current field, including its tag and delimiter.
+   */
   int fieldLength() {
     return nextOffset - fieldOffset;
   }
@@ -162,7 +170,9 @@ final class FieldReader {
     return nextOffset - 1 - valueOffset;
   }
 
-  /** Why reading stopped early, or null. Never quotes a value, which could be a password. */
+  /**
+   * Returns the reason why reading stopped early, or null. The text never quotes a value, because the value could be a password.
+   */
   String defect() {
     return defect;
   }

@@ -8,11 +8,12 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 
 /**
- * Reads fields that must be there and be right. The codec leaves that to its user: it reads an
- * empty number as 0, and misses none.
+ * Reads and validates FIX fields. The codec does no validation: it reads an empty number as 0 and does not report missing fields.
  */
 final class Fields {
-  /** Of the order book: 10000ths. */
+  /**
+   * The number of decimal places in the order book's prices.
+   */
   static final int DECIMALS = 4;
 
   static final long ONE = 10_000;
@@ -38,7 +39,9 @@ final class Fields {
     return value.charAt(0);
   }
 
-  /** A decimal of 0 or more, in 10000ths. */
+  /**
+   * Returns a required, non-negative decimal field, in units of 1/10,000.
+   */
   static long decimal(FIXMessage message, int tag) throws Refusal {
     FIXValue value = required(message, tag);
     try {
@@ -64,7 +67,9 @@ final class Fields {
     }
   }
 
-  /** A whole number of 0 or more; it may be written with decimals that are 0. */
+  /**
+   * Returns a required, non-negative integer field. Decimal places are allowed if they are zero.
+   */
   static long whole(FIXMessage message, int tag) throws Refusal {
     long number = decimal(message, tag);
     if (number % ONE != 0) {
@@ -73,7 +78,9 @@ final class Fields {
     return number / ONE;
   }
 
-  /** A whole number where it decides about the session: -1 if it is missing or malformed. */
+  /**
+   * Returns a non-negative integer field, or -1 if the field is missing or malformed.
+   */
   static long wholeOrNone(FIXMessage message, int tag) {
     try {
       return whole(message, tag);
@@ -87,7 +94,9 @@ final class Fields {
     return value != null && value.length() == 1 && value.charAt(0) == 'Y';
   }
 
-  /** MsgType, if it has one character, as all have that are understood here; else 0. */
+  /**
+   * Returns the MsgType, or 0 unless it is a single character. All supported message types are single characters.
+   */
   static char type(FIXMessage message) {
     FIXValue type = message.getMsgType();
     return type != null && type.length() == 1 ? type.charAt(0) : 0;

@@ -34,7 +34,9 @@ import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
 
-/** Orders as FIX 4.4 has them, volumes 4 and 6 with its order state changes. */
+/**
+ * Handles orders as specified in FIX 4.4, volumes 4 and 6, including the order state changes.
+ */
 final class Fix44OrderRules implements OrderRules {
   private static final String ID_IS_USED = "this ClOrdID was used on this trading day";
 
@@ -156,10 +158,9 @@ final class Fix44OrderRules implements OrderRules {
   }
 
   /**
-   * The live order that a request is about.
-   *
-   * @param to CxlRejResponseTo: what the request is.
-   * @return null if the request is answered: it is refused, or was taken already.
+   * Returns the live order that a cancel or replace request refers to.
+   * @param to the CxlRejResponseTo, which identifies the type of the request
+   * @return null if this method has already responded, because the request is invalid or was processed before
    */
   private FixOrder orderToChange(FixSession session, FIXMessage message, char to) throws Refusal {
     Fields.required(message, TransactTime);

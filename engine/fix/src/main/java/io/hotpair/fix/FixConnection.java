@@ -22,9 +22,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An authenticated connection: offers the counterparty's messages to the pair, and sends the
- * session's outputs to the counterparty. Whatever ends it, the next connection goes on from what
- * the pair knows.
+ * An authenticated connection. It offers the counterparty's messages to the cluster, and sends the session's outputs to the counterparty. However a connection ends, the next connection resumes from the session state in the cluster.
  */
 final class FixConnection implements AutoCloseable {
   private static final long ANSWER_TIMEOUT_S = 60;
@@ -46,10 +44,14 @@ final class FixConnection implements AutoCloseable {
   private FixSender sender;
   private Deliveries deliveries;
 
-  /** Opened by another thread: it takes a while, in which other counterparties must not wait. */
+  /**
+   * The subscriber to the session's outputs. A background thread opens it, because opening is slow and must not delay other counterparties.
+   */
   private CompletableFuture<StreamFollower> follower = CompletableFuture.completedFuture(null);
 
-  /** 0 if the counterparty wants no heartbeats. */
+  /**
+   * The heartbeat interval, or 0 if the counterparty wants no heartbeats.
+   */
   private final long heartbeatNs;
 
   private long receivedNs;
@@ -74,10 +76,9 @@ final class FixConnection implements AutoCloseable {
   }
 
   /**
-   * Does what is due.
-   *
-   * @return how much was done.
-   * @throws IOException if the connection is over, with the reason.
+   * Runs one duty cycle.
+   * @return the amount of work done
+   * @throws IOException if the connection has ended; the message gives the reason
    */
   int poll(long nowNs) throws IOException {
     int work = frames.read(channel);
@@ -113,20 +114,22 @@ final class FixConnection implements AutoCloseable {
     return name;
   }
 
-  /** Whether the answer to the Logon is still to be sent. */
+  /**
+   * Returns whether the Logon response is still to be sent.
+   */
   boolean isLoggingOn() {
     return deliveries == null || !deliveries.hasAnsweredLogon();
   }
 
   /**
-   * The pair has answered the Logon.
-   *
-   * @throws IOException if it is refused.
+   * Handles the cluster's answer to the Logon.
+   * @throws IOException if the cluster refused the Logon
    */
   void onLogon(LogonAnswer answer, long nowNs) throws IOException {
     sender = new FixSender(gateway.options().compId(), name);
     if (!answer.refusal().isEmpty()) {
-      // Outside the session: with a number that was used already, so that none is lacked later.
+      // This Logout is not part of the session. It reuses a MsgSeqNum, so that the counterparty
+      // sees no gap later.
       UnsafeBuffer logout = ascii("35=5\00158=" + answer.refusal() + '\001');
       sender.send(answer.connection(), logout, 0, logout.capacity());
       sender.flush(channel);
@@ -182,7 +185,8 @@ final class FixConnection implements AutoCloseable {
         }
         frames.take();
         if (Fields.type(message) == ResendRequest) {
-          // At once, also if there is a gap before it: else two that both have one would wait.
+          // Serve the request at once, even if a gap precedes it. Otherwise two sides that both
+          // have a gap would wait for each other.
           long from = Fields.wholeOrNone(message, BeginSeqNo);
           deliveries.again(from, Fields.wholeOrNone(message, EndSeqNo));
         }
@@ -192,7 +196,9 @@ final class FixConnection implements AutoCloseable {
     return count;
   }
 
-  /** Has the pair log the counterparty out, which ends the connection. */
+  /**
+   * Asks the cluster to log the counterparty out, which ends the connection.
+   */
   private void endSession(String reason) {
     UnsafeBuffer text = ascii(reason);
     isEnding |= offer(Kind.GONE, text, 0, text.capacity());
@@ -250,12 +256,14 @@ final class FixConnection implements AutoCloseable {
     }
   }
 
-  /** What cannot be read is refused by the pair, in its turn. */
+  /**
+   * Parses as much of a message as possible. The cluster rejects an unreadable message when that message is next in sequence.
+   */
   private void parse(UnsafeBuffer buffer, int offset, int length) {
     try {
       message.get(ByteBuffer.wrap(buffer.byteArray(), offset, length));
     } catch (IOException e) {
-      // The fields before it are there, MsgSeqNum among them.
+      // The fields before the error have been parsed, including MsgSeqNum.
     }
   }
 
@@ -264,7 +272,9 @@ final class FixConnection implements AutoCloseable {
     return name;
   }
 
-  /** Tells the pair that nobody is there any more. */
+  /**
+   * Notifies the cluster that the counterparty has disconnected, and closes the connection.
+   */
   void end() {
     if (session != null) {
       offer(Kind.CLOSED, NOTHING, 0, 0);
@@ -276,7 +286,7 @@ final class FixConnection implements AutoCloseable {
   public void close() {
     isClosed = true;
     CloseHelper.quietClose(channel);
-    // That thread runs its tasks in order, so the follower has been opened by then.
+    // The executor runs tasks in order, so the subscriber is open when this task runs.
     gateway
         .followerThread()
         .execute(() -> CloseHelper.quietClose(follower.exceptionally(failure -> null).join()));

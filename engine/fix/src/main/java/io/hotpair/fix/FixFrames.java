@@ -8,11 +8,12 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds whole messages in what a connection brings. What is garbled is skipped up to the next
- * beginning of a message, as FIX wants it: the gap in the numbers shows it.
+ * Splits a connection's byte stream into complete FIX messages. As FIX requires, garbled bytes are skipped up to the start of the next message. The loss then shows as a gap in MsgSeqNum.
  */
 final class FixFrames {
-  /** Longest body; a message that says more is garbled. */
+  /**
+   * The maximum BodyLength. A message that declares a longer body is treated as garbled.
+   */
   static final int MAX_BODY_LENGTH = 1 << 14;
 
   private static final byte[] BEGIN = "8=FIX.4.4\0019=".getBytes(StandardCharsets.US_ASCII);
@@ -30,7 +31,9 @@ final class FixFrames {
   private int bodyLength;
   private boolean hasSkippedBytes;
 
-  /** Takes what has come, if there is room; -1 at the end of the stream. */
+  /**
+   * Reads the available bytes if there is room. Returns their count, or -1 at the end of the stream.
+   */
   int read(ReadableByteChannel channel) throws IOException {
     if (bodyLength == 0 && start > 0) {
       unread.flip().position(start);
@@ -40,7 +43,9 @@ final class FixFrames {
     return unread.hasRemaining() ? channel.read(unread) : 0;
   }
 
-  /** Whether a whole message is there. It stays the next one until it is taken. */
+  /**
+   * Returns whether a complete message is available. It remains current until {@link #take}.
+   */
   boolean hasNext() {
     int end = unread.position();
     while (bodyLength == 0 && end - start >= BEGIN.length) {
@@ -56,7 +61,9 @@ final class FixFrames {
     return bodyLength > 0;
   }
 
-  /** Whether anything garbled has arrived so far. */
+  /**
+   * Returns whether any garbled bytes have been skipped so far.
+   */
   boolean hasSkippedBytes() {
     return hasSkippedBytes;
   }
@@ -65,7 +72,9 @@ final class FixFrames {
     return Arrays.equals(bytes, offset, offset + text.length, text, 0, text.length);
   }
 
-  /** 0: garbled; 1: more must come; -1: found. */
+  /**
+   * Looks for a message at the current position. Returns 0 if the bytes are garbled, 1 if more bytes are needed, and -1 if a message was found.
+   */
   private int find(int end) {
     int at = start + BEGIN.length;
     int length = 0;
@@ -87,7 +96,8 @@ final class FixFrames {
       return 0;
     }
     if (!hasChecksum(trailer)) {
-      // Skip all of it: to sum the same bytes again for each header nested in it takes too long.
+      // Skip the entire frame. Recomputing the checksum for each header nested in it would take too
+      // long.
       start = trailer;
       return 0;
     }
@@ -112,7 +122,9 @@ final class FixFrames {
         && bytes[trailer + 6] == SOH;
   }
 
-  /** Goes on behind the message. */
+  /**
+   * Advances past the current message.
+   */
   void take() {
     start = bodyOffset + bodyLength + TRAILER_LENGTH;
     bodyLength = 0;
@@ -122,12 +134,16 @@ final class FixFrames {
     return buffer;
   }
 
-  /** Where the message's fields begin, with MsgType. */
+  /**
+   * Returns the offset of the current message's body, which starts with MsgType.
+   */
   int offset() {
     return bodyOffset;
   }
 
-  /** Length of the fields, up to the checksum. */
+  /**
+   * Returns the length of the current message's body, excluding the checksum.
+   */
   int length() {
     return bodyLength;
   }

@@ -24,13 +24,14 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Takes FIX connections for a pair that carries a {@link FixService}. It keeps nothing: when it is
- * killed, start it again, here or on another host, and counterparties go on where they were. The
- * thread that calls {@link #poll} serves all sessions; background threads authenticate new
- * connections.
+ * Accepts FIX connections for a cluster that runs a {@link FixService}. The gateway stores no session state. If it is killed, restart it on any host, and counterparties resume their sessions.
+ *
+ * <p>The thread that calls {@link #poll} serves all sessions. Background threads authenticate new connections.
  */
 public final class FixGateway implements AnswerListener, AutoCloseable {
-  /** An operation may always be as long as this. */
+  /**
+   * An operation length that every cluster configuration allows.
+   */
   private static final int SHORT = 500;
 
   private static final long COMPLAINT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
@@ -68,12 +69,10 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Begins to listen.
-   *
-   * @param settings of the pair, as a client needs them.
-   * @param options where to listen, and to whom.
-   * @return the gateway; {@link #poll} does its work.
-   * @throws IOException if it cannot listen there.
+   * Starts a gateway. Call {@link #poll} repeatedly to run it.
+   * @param settings the settings for a client of the cluster
+   * @param options the address to listen on and the permitted counterparties
+   * @throws IOException if the gateway cannot listen on that address
    */
   public static FixGateway launch(Settings settings, GatewayOptions options) throws IOException {
     return new FixGateway(settings, options);
@@ -88,10 +87,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Does what is due.
-   *
-   * @return how much was done; 0 if the caller may idle.
-   * @throws IOException if it can take no connections any more.
+   * Runs one duty cycle.
+   * @return the amount of work done; 0 means that the caller may idle
+   * @throws IOException if the gateway can no longer accept connections
    */
   public int poll() throws IOException {
     int work = client.poll();
@@ -121,7 +119,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     return work;
   }
 
-  /** One Logon per CompID is in progress at a time, which bounds the number of connections. */
+  /**
+   * Adds a connection. Only one Logon per CompID may be in progress, which bounds the number of connections.
+   */
   private void add(Authenticated authenticated, long nowNs) {
     String compId = authenticated.logon().compId();
     if (connections.stream().anyMatch(each -> each.compId().equals(compId) && each.isLoggingOn())) {
@@ -133,16 +133,14 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Whether counterparties can log on. Until then they wait.
-   *
-   * @return whether the pair has opened a session for this gateway.
+   * Returns whether the gateway has a session with the cluster. Counterparties cannot log on until it has, and their connections wait.
    */
   public boolean isOpen() {
     return client.isOpen();
   }
 
   /**
-   * Says at once what a node says, else after a while that none is heard, and again each minute.
+   * Logs why counterparties have to wait, and repeats the message every minute. A reason that a node reports is logged at once. If no node responds, the first message is logged after a delay.
    */
   private void complain(long nowNs) {
     String why = client.standstill();
@@ -178,7 +176,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     loggingOn.clear();
   }
 
-  /** Opens and closes the connections' followers, one at a time: each has a media driver. */
+  /**
+   * Returns the executor that opens and closes the connections' subscribers. It handles one subscriber at a time, because each has its own media driver.
+   */
   Executor followerThread() {
     return followerThread;
   }
@@ -187,7 +187,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     return options;
   }
 
-  /** Offers a Logon; its answer goes to the connection. False if that is not possible now. */
+  /**
+   * Offers a Logon, and routes its answer to the given connection. Returns false if the Logon cannot be offered now.
+   */
   boolean logOn(FixConnection connection, Kind kind, DirectBuffer text) {
     long sequence = offer(kind, 0, options.dayEnd().toSecondOfDay(), text, 0, text.capacity());
     if (sequence > 0) {
@@ -196,7 +198,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     return sequence > 0;
   }
 
-  /** Offers something to the pair; the result is that of {@link HotpairClient#offer}. */
+  /**
+   * Offers an operation to the cluster, and returns the result of {@link HotpairClient#offer}.
+   */
   long offer(Kind kind, long owner, long connection, DirectBuffer text, int offset, int length) {
     FixOperation.begin(operation, kind, owner, connection);
     operation.putBytes(FixOperation.TEXT, text, offset, length);
@@ -260,11 +264,9 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Runs one until it is killed.
-   *
-   * @param arguments none: system properties say it, see {@link GatewayOptions} and the pair's
-   *     settings.
-   * @throws IOException if it cannot listen.
+   * Runs a gateway until the process is killed.
+   * @param arguments ignored; system properties supply the {@link GatewayOptions} and the cluster's settings
+   * @throws IOException if the gateway cannot listen on its address
    */
   public static void main(String[] arguments) throws IOException {
     GatewayOptions options = GatewayOptions.ofSystemProperties();

@@ -4,15 +4,16 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 
-/** A node that carries the order book with its FIX sessions. */
+/**
+ * A node that runs the order book with its FIX sessions.
+ */
 public final class FixNode {
   private FixNode() {}
 
   /**
-   * Runs one until it is killed, and prints its role whenever that changes.
-   *
-   * @param arguments none: the settings are system properties.
-   * @throws InterruptedException if it is told to end.
+   * Runs a node until the process is killed, and prints each role change.
+   * @param arguments ignored; system properties supply the settings
+   * @throws InterruptedException if the main thread is interrupted
    */
   public static void main(String[] arguments) throws InterruptedException {
     ReplicaContext context = new ReplicaContext().serviceFactory(FixService::new);

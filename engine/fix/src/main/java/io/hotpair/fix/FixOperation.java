@@ -4,34 +4,52 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * What the gateway offers to the pair: three letters that no operation of the order book begins
- * with, what it is, the session, its connection, and text. The text of a message runs from MsgType
- * up to the checksum, after {@link MessageFilter} or {@link LogonRequest}.
+ * Encodes the operations that the gateway offers to the cluster. An operation consists of the marker {@code FIX}, the kind, the session's owner id, the connection id and a text. No order book operation starts with that marker.
+ *
+ * <p>For a FIX message, the text is the body from MsgType up to the checksum, as produced by {@link MessageFilter} or {@link LogonRequest}.
  */
 final class FixOperation {
-  /** Where the text begins. */
+  /**
+   * The offset of the text.
+   */
   static final int TEXT = 4 + 2 * Long.BYTES;
 
   private static final int MARK = 'F' << 16 | 'I' << 8 | 'X';
   private static final int OWNER = 4;
   private static final int CONNECTION = OWNER + Long.BYTES;
 
-  /** What an operation of the gateway is. */
+  /**
+   * The type of a gateway operation.
+   */
   enum Kind {
-    /** A Logon; answered with {@link LogonAnswer}. */
+    /**
+     * A Logon. The answer is a {@link LogonAnswer}.
+     */
     LOGON,
-    /** A Logon of a session that gets copies of all executions. */
+    /**
+     * A Logon for a drop-copy session, which receives copies of all execution reports.
+     */
     DROP_COPY_LOGON,
     MESSAGE,
-    /** The first fields of a message that is longer than an operation may be. */
+    /**
+     * The first fields of a message that exceeds the maximum operation length.
+     */
     TOO_LONG,
-    /** Nothing was sent for as long as the counterparty asked for. */
+    /**
+     * The gateway has sent nothing for the counterparty's heartbeat interval.
+     */
     HEARTBEAT_DUE,
-    /** The counterparty has said nothing for too long. */
+    /**
+     * The counterparty has been silent for too long, so a TestRequest is due.
+     */
     TEST_DUE,
-    /** Messages that were asked for are no longer kept; the text says which. */
+    /**
+     * The counterparty requested messages that are no longer retained. The text names them.
+     */
     GONE,
-    /** The connection is over; from version 3 of the rules on. */
+    /**
+     * The connection has closed. Supported since service version 3.
+     */
     CLOSED;
 
     private static final Kind[] ALL = values();
@@ -40,10 +58,8 @@ final class FixOperation {
   private FixOperation() {}
 
   /**
-   * Writes all but the text.
-   *
-   * @param connection see {@link LogonAnswer#connection}; of a Logon, which has none yet, at which
-   *     second after midnight UTC the session's trading days end.
+   * Writes the header of an operation, which is everything except the text.
+   * @param connection the {@link LogonAnswer#connection} id. A Logon has no such id yet, and instead passes the end of the trading day, in seconds after midnight UTC.
    */
   static void begin(MutableDirectBuffer buffer, Kind kind, long owner, long connection) {
     for (int i = 0; i < 3; i++) {
@@ -55,9 +71,8 @@ final class FixOperation {
   }
 
   /**
-   * Whether an operation is the gateway's.
-   *
-   * @param last kind that the rules in force know.
+   * Returns whether the bytes are a gateway operation.
+   * @param last the last kind that the active service version supports
    */
   static boolean isOne(DirectBuffer buffer, int offset, int length, Kind last) {
     return length >= TEXT

@@ -4,34 +4,50 @@ import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusVa
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.New;
 import static com.paritytrading.philadelphia.fix44.FIX44Enumerations.OrdStatusValues.PartiallyFilled;
 
-/** An order of a FIX session: live, or done on this trading day. */
+/**
+ * An order of a FIX session that is live or was completed on the current trading day.
+ */
 final class FixOrder {
-  /** In the book, and OrderID. */
+  /**
+   * The order's id in the book, which is also its OrderID.
+   */
   final long id;
 
   final FixSession session;
 
-  /** As the counterparty wrote it; that of a live order is its number in the book. */
+  /**
+   * The Symbol as the counterparty sent it. For a live order, this is the book's symbol id.
+   */
   final String symbol;
 
   final char side;
 
-  /** The last one: each replace and cancel brings another. */
+  /**
+   * The latest ClOrdID. Each replace or cancel request assigns a new ClOrdID.
+   */
   String clOrdId;
 
-  /** As the counterparty gave it; null for none. */
+  /**
+   * The Account as the counterparty sent it, or null.
+   */
   String account;
 
-  /** In 10000ths; 0 for a market order. */
+  /**
+   * The limit price in units of 1/10,000, or 0 for a market order.
+   */
   long price;
 
   long quantity;
   long filled;
 
-  /** The sum of quantity times price of all fills. */
+  /**
+   * The sum of quantity times price over all fills.
+   */
   double paid;
 
-  /** OrdStatus of an order that ended without being filled; else 0. */
+  /**
+   * The final OrdStatus if the order ended without being filled, otherwise 0.
+   */
   char end;
 
   FixOrder(long id, FixSession session, String clOrdId, String symbol, char side) {
@@ -46,12 +62,16 @@ final class FixOrder {
     return end != 0 || filled == quantity;
   }
 
-  /** LeavesQty. */
+  /**
+   * Returns the LeavesQty.
+   */
   long left() {
     return end == 0 ? quantity - filled : 0;
   }
 
-  /** OrdStatus. */
+  /**
+   * Returns the OrdStatus.
+   */
   char status() {
     if (end != 0) {
       return end;

@@ -16,9 +16,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** The live orders of FIX sessions: takes them to the book, and follows what becomes of them. */
+/**
+ * Submits the orders of FIX sessions to the book, and tracks them while they are live.
+ */
 final class FixOrders {
-  /** Order ids from here on are orders of FIX sessions. */
+  /**
+   * The first order id for FIX sessions. All higher ids also belong to FIX sessions.
+   */
   static final long FIRST_ID = 1L << 52;
 
   private final ReplicatedService book;
@@ -40,7 +44,9 @@ final class FixOrders {
     return nextId++;
   }
 
-  /** Offers an order to the book; the result says whether it was refused, and why. */
+  /**
+   * Submits a new order to the book. Returns the reject reason, or {@code NONE} if accepted.
+   */
   RejectReason enter(Operation source, FixOrder order, Side side, OrderType type, long price) {
     int symbolId = Integer.parseInt(order.symbol);
     return offer(
@@ -54,12 +60,16 @@ final class FixOrders {
     remove(order);
   }
 
-  /** Takes quantity off an order, which keeps its place in line. */
+  /**
+   * Reduces an order's quantity. The order keeps its time priority.
+   */
   void reduce(Operation source, FixOrder order, long quantity) {
     offer(source, commands.reduceOrder(operation.command, 0, order.id, quantity));
   }
 
-  /** Enters an order anew; what is left of it is the quantity. */
+  /**
+   * Replaces an order, which loses its time priority. The given quantity is the new open quantity.
+   */
   RejectReason replace(Operation source, FixOrder order, long price, long quantity) {
     return offer(
         source, commands.replaceOrder(operation.command, 0, order.id, order.id, price, quantity));
@@ -71,7 +81,9 @@ final class FixOrders {
     return report.rejectReason();
   }
 
-  /** The book has answered an operation of another client, which may concern orders here. */
+  /**
+   * Handles the book's answer to a non-FIX client, whose operation may have affected FIX orders.
+   */
   void onOthersAnswer(DirectBuffer bytes) {
     if (orders.isEmpty() || header.wrap(bytes, 0).templateId() != OrderReportDecoder.TEMPLATE_ID) {
       return;
@@ -96,9 +108,8 @@ final class FixOrders {
   }
 
   /**
-   * Tells of all fills in the book's last report.
-   *
-   * @param taker whose order the operation was; null if it is none of FIX.
+   * Sends execution reports for all fills in the book's last answer.
+   * @param taker the incoming order, or null if that order did not come from a FIX session
    */
   void follow(FixOrder taker) {
     for (OrderReportDecoder.FillsDecoder fill : report.fills()) {
@@ -127,7 +138,9 @@ final class FixOrders {
     reports.fill(order, quantity, price);
   }
 
-  /** Adds an order that rests, or may. */
+  /**
+   * Starts tracking an order that may rest in the book.
+   */
   void add(FixOrder order) {
     orders.put(order.id, order);
     order.session.orders.put(order.clOrdId, order);
@@ -138,7 +151,9 @@ final class FixOrders {
     order.session.orders.remove(order.clOrdId);
   }
 
-  /** A replace was done: the order has other terms, and another ClOrdID. */
+  /**
+   * Updates an order's ClOrdID, price and quantity after a successful replace.
+   */
   void change(FixOrder order, String clOrdId, long price, long quantity) {
     remove(order);
     order.clOrdId = clOrdId;
@@ -151,7 +166,9 @@ final class FixOrders {
     return nextId;
   }
 
-  /** What a snapshot says; its orders come next. */
+  /**
+   * Clears all orders and sets the next id from a snapshot. The caller then adds the orders.
+   */
   void restore(long next) {
     nextId = next;
     orders.clear();

@@ -8,11 +8,12 @@ import io.hotpair.engine.service.Outputs;
 import java.nio.ByteBuffer;
 
 /**
- * Says messages to FIX sessions. Each is one output of the session's owner, whose number is the
- * MsgSeqNum and whose time the SendingTime: the gateway adds these with the rest of the header.
+ * Publishes messages to FIX sessions. Each message is one output to the session's owner. The output's number is the MsgSeqNum, and its timestamp is the original sending time. The gateway adds the FIX header.
  */
 final class FixOutput {
-  /** A value holds one character less. */
+  /**
+   * The capacity of a field value. The longest value is one character shorter.
+   */
   static final int VALUE_CAPACITY = 256;
 
   private static final int MOST_FIELDS = 32;
@@ -31,7 +32,9 @@ final class FixOutput {
     return message;
   }
 
-  /** Adds a text, as much of it as a value holds. */
+  /**
+   * Adds a Text field, truncated to the maximum length of a value.
+   */
   void text(String text) {
     message
         .addField(Text)
@@ -39,9 +42,8 @@ final class FixOutput {
   }
 
   /**
-   * Sends the message that was begun.
-   *
-   * @return its MsgSeqNum; 0 if not all nodes carry outputs yet.
+   * Publishes the current message.
+   * @return its MsgSeqNum, or 0 if some nodes do not support outputs yet
    */
   long send(FixSession to) {
     bytes.clear();

@@ -3,17 +3,18 @@ package io.hotpair.fix;
 import java.io.IOException;
 import java.nio.CharBuffer;
 
-/** Makes a line for the file of {@code fix.passwords}. */
+/**
+ * A command that prints an entry for the password file ({@code fix.passwords}).
+ */
 public final class FixPassword {
   private static final int LEAST = 12;
 
   private FixPassword() {}
 
   /**
-   * Asks for the password, or reads it from standard input, and prints the line.
-   *
-   * @param arguments the counterparty's CompID and its Username.
-   * @throws IOException if the password cannot be read without showing it.
+   * Prompts for the password, or reads it from standard input, and prints the entry.
+   * @param arguments the counterparty's CompID and Username
+   * @throws IOException if the password cannot be read without echoing it
    */
   public static void main(String[] arguments) throws IOException {
     if (arguments.length != 2 || String.join("", arguments).matches(".*\\s.*")) {

@@ -19,12 +19,18 @@ import java.nio.channels.WritableByteChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Gives messages their header and checksum, and writes them as fast as the connection takes it. */
+/**
+ * Adds the header and checksum to messages, and buffers them until the connection accepts them.
+ */
 final class FixSender {
-  /** With so much unwritten no more should come. */
+  /**
+   * The buffer length in bytes above which the caller should stop adding messages.
+   */
   private static final int ENOUGH = 1 << 18;
 
-  /** Where a text has its MsgType, and where the fields behind it begin. */
+  /**
+   * The offset of the MsgType value in a message text.
+   */
   private static final int TYPE = "35=".length();
 
   private static final int FIELDS = "35=0\001".length();
@@ -44,9 +50,8 @@ final class FixSender {
   }
 
   /**
-   * Sends a message.
-   *
-   * @param text its MsgType, and the fields behind the header.
+   * Queues a message.
+   * @param text the MsgType field, followed by the body fields
    */
   void send(long number, DirectBuffer text, int offset, int length) {
     begin((char) text.getByte(offset + TYPE), number, false);
@@ -54,9 +59,8 @@ final class FixSender {
   }
 
   /**
-   * Sends a message that the counterparty may have.
-   *
-   * @param madeMs when it was made: by the pair's time, which may be ahead of this host's.
+   * Queues a resent message, with PossDupFlag set.
+   * @param madeMs the message's original timestamp in cluster time, which may be ahead of this host's clock
    */
   void sendAgain(long number, long madeMs, DirectBuffer text, int offset, int length) {
     begin((char) text.getByte(offset + TYPE), number, true);
@@ -65,7 +69,9 @@ final class FixSender {
     frame(text, offset + FIELDS, length - FIELDS);
   }
 
-  /** Tells the counterparty to go on at a number, as nothing for it is before. */
+  /**
+   * Queues a gap fill, which tells the counterparty to skip to the MsgSeqNum {@code next}.
+   */
   void fillGap(long from, long next) {
     begin(SequenceReset, from, true);
     header.addField(OrigSendingTime).setTimestampMillis(time);
@@ -110,7 +116,9 @@ final class FixSender {
     out.putByte(end++, (byte) 1);
   }
 
-  /** Writes what the connection takes now; returns how many bytes. */
+  /**
+   * Writes as many bytes as the connection accepts now, and returns their count.
+   */
   int flush(WritableByteChannel channel) throws IOException {
     if (isEmpty()) {
       return 0;

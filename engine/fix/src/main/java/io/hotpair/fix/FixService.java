@@ -33,30 +33,33 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The order book with its FIX sessions. Messages of counterparties are operations, as FIX text
- * without credentials; messages to them are outputs to the session's owner, numbered as FIX wants
- * it. Other clients use the order book beside them, as if there were no FIX.
+ * The order book, extended with replicated FIX sessions. Each message from a counterparty is an operation that holds the FIX text without credentials. Each message to a counterparty is an output to the session's owner, and the output's number is its MsgSeqNum. Non-FIX clients can use the order book at the same time, with its usual operations.
  */
 public final class FixService implements ReplicatedService {
   /**
-   * From this version of the rules on sessions and orders are as FIX 4.4 has them. Those before are
-   * the order book's own.
+   * The first service version in which sessions and orders conform to FIX 4.4. Earlier versions match the order book's own service versions.
    */
   private static final int FIX_44 = 3;
 
-  /** From this version on, a malformed message is rejected as such, and so is an empty Account. */
+  /**
+   * The first service version that rejects a malformed message as malformed, and rejects an empty Account.
+   */
   private static final int STRICT = 4;
 
   private static final int MOST_FIELDS = 64;
 
-  /** Whether all fields of a message could be read, and if not, why. */
+  /**
+   * Whether all fields of a message could be parsed and, if not, why.
+   */
   private enum Form {
     COMPLETE,
     TOO_LONG,
     MALFORMED
   }
 
-  /** The book asks for the outputs, and both say theirs. */
+  /**
+   * Captures the {@link Outputs} that the book opens, so that FIX sessions can publish through them too.
+   */
   private final class SharedContext implements ServiceContext {
     private final ServiceContext context;
 
@@ -100,7 +103,9 @@ public final class FixService implements ReplicatedService {
   private Kind lastKind;
   private OrderRules orderRules;
 
-  /** A service without sessions and orders. */
+  /**
+   * Creates a service with no sessions and no orders.
+   */
   public FixService() {
     onRulesVersion(1);
   }
@@ -119,7 +124,8 @@ public final class FixService implements ReplicatedService {
   public void onRulesVersion(int version) {
     book.onRulesVersion(Math.min(version, book.rulesVersion()));
     if (!isFix44 && version >= FIX_44) {
-      // Nobody has said which of those that logged on before are still there.
+      // Earlier versions do not record disconnects, so assume that every session that has connected
+      // is still logged on.
       sessions.all().forEach(session -> session.isLoggedOn = session.connection > 0);
     }
     isFix44 = version >= FIX_44;
@@ -149,7 +155,9 @@ public final class FixService implements ReplicatedService {
     }
     FixSession session = sessions.of(FixOperation.owner(buffer, offset));
     if (session == null || session.connection != FixOperation.connection(buffer, offset)) {
-      return 0; // out of a connection that another one has replaced: it is sent again there
+      // The message came from a replaced connection. The counterparty resends it on the new
+      // connection.
+      return 0;
     }
     switch (kind) {
       case HEARTBEAT_DUE -> rules.heartbeat(session);
@@ -163,12 +171,16 @@ public final class FixService implements ReplicatedService {
     return 0;
   }
 
-  /** What is known of the session whose messages are an owner's outputs. */
+  /**
+   * Returns the session with the given owner id, or null.
+   */
   FixSession session(long owner) {
     return sessions.of(owner);
   }
 
-  /** Reads the text's fields, as far as possible. */
+  /**
+   * Parses as many fields of the operation's text as possible.
+   */
   private Form read(DirectBuffer buffer, int offset, int operationLength) {
     int length = operationLength - FixOperation.TEXT;
     if (length > text.capacity()) {
@@ -190,7 +202,7 @@ public final class FixService implements ReplicatedService {
     FixSession session = sessions.of(message.valueOf(SenderCompID).toString());
     String refusal = rules.whyRefused(session, message);
     if (refusal != null && isFix44 && session.isLoggedOn) {
-      // Whoever is logged on neither hears of it, nor lacks a number.
+      // Publish nothing, so that the logged-on connection sees neither a Logout nor a gap.
       return new LogonAnswer(session.owner, session.connection, session.next, refusal)
           .write(answer);
     }
@@ -265,7 +277,9 @@ public final class FixService implements ReplicatedService {
     output.send(session);
   }
 
-  /** What is said to sessions is in Hotpair's own digest. */
+  /**
+   * Returns the digest of the state. Hotpair's own digest covers the messages sent to sessions.
+   */
   @Override
   public long digest() {
     return 31 * (31 * book.digest() + orders.nextId()) + reports.count();

@@ -4,28 +4,39 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the pair knows of a FIX session: all that must outlive the gateway. Its own next number is
- * that of the owner's next output, which Hotpair keeps.
+ * The replicated state of a FIX session, which is everything that must survive a gateway restart. The outgoing MsgSeqNum is not stored here: it is the owner's output number, which Hotpair maintains.
  */
 final class FixSession {
   final String compId;
 
-  /** Whose outputs the session's messages are. */
+  /**
+   * The owner id to which the session's outgoing messages are published.
+   */
   final long owner;
 
-  /** Gets copies of all executions. */
+  /**
+   * Whether the session receives copies of all execution reports.
+   */
   boolean isDropCopy;
 
-  /** The number that the counterparty's next message must have. */
+  /**
+   * The MsgSeqNum expected in the counterparty's next message.
+   */
   long next = 1;
 
-  /** See {@link LogonAnswer#connection}. */
+  /**
+   * The id of the current connection. See {@link LogonAnswer#connection}.
+   */
   long connection;
 
-  /** Whether that connection is logged on, as far as a gateway has said. */
+  /**
+   * Whether the current connection is logged on, according to the gateway's last report.
+   */
   boolean isLoggedOn;
 
-  /** Its live orders by ClOrdID. */
+  /**
+   * The session's live orders, by ClOrdID.
+   */
   final Map<String, FixOrder> orders = new HashMap<>();
 
   final UsedIds ids = new UsedIds(UsedIds.MOST);
@@ -35,7 +46,9 @@ final class FixSession {
     this.owner = owner;
   }
 
-  /** The order that a ClOrdID is about: a live one, or one of this day; null if there is none. */
+  /**
+   * Returns the order with a ClOrdID, if the order is live or from this trading day. Otherwise returns null.
+   */
   FixOrder known(String clOrdId) {
     FixOrder live = orders.get(clOrdId);
     return live == null ? ids.get(clOrdId) : live;

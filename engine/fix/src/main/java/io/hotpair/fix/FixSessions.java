@@ -3,15 +3,21 @@ package io.hotpair.fix;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The FIX sessions that ever logged on, in the order in which they did first. */
+/**
+ * All FIX sessions that have ever logged on, in the order of their first Logon.
+ */
 final class FixSessions {
-  /** Owners from here on are FIX sessions; those of other clients' orders are below. */
+  /**
+   * The first owner id for FIX sessions. Other clients use lower owner ids.
+   */
   static final long FIRST_OWNER = 1L << 32;
 
   private final List<FixSession> all = new ArrayList<>();
   private final List<FixSession> dropCopies = new ArrayList<>();
 
-  /** The session of a counterparty, which is made when it logs on first. */
+  /**
+   * Returns a counterparty's session, and creates the session on first use.
+   */
   FixSession of(String compId) {
     for (FixSession session : all) {
       if (session.compId.equals(compId)) {
@@ -23,7 +29,9 @@ final class FixSessions {
     return session;
   }
 
-  /** The session of an owner; null if there is none. */
+  /**
+   * Returns the session with the given owner id, or null.
+   */
   FixSession of(long owner) {
     long index = owner - FIRST_OWNER;
     return index >= 0 && index < all.size() ? all.get((int) index) : null;
@@ -36,7 +44,9 @@ final class FixSessions {
     }
   }
 
-  /** Those that get copies of all executions. */
+  /**
+   * Returns the sessions that receive copies of all execution reports.
+   */
   List<FixSession> dropCopies() {
     return dropCopies;
   }

@@ -10,9 +10,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The sessions and their orders in a snapshot: a frame that says how many there are, one for each
- * session, one for each order, and one for each ClOrdID of the day. While the rules of the first
- * gateway are in force, it is one that the first gateway's nodes can read: it has no such ClOrdIDs.
+ * Writes and reads the snapshot of the FIX sessions and their orders. A header frame holds the counts. One frame follows for each session, each order and each ClOrdID of the trading day.
+ *
+ * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it. That format has no frames for the day's ClOrdIDs.
  */
 final class FixSnapshot {
   private static final long FIRST_FORMAT = 0x4649_5801;
@@ -87,7 +87,8 @@ final class FixSnapshot {
       text(order.symbol);
       text(order.account == null ? "" : order.account);
       if (order.account != null && order.account.isEmpty()) {
-        // Reports tell an empty Account from none. Older readers ignore the rest of a frame.
+        // Reports distinguish an empty Account from a missing Account. Older readers ignore the
+        // rest of a frame.
         longs(HAS_EMPTY_ACCOUNT);
       }
     }

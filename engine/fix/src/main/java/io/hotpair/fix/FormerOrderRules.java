@@ -33,8 +33,7 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
 
 /**
- * What the first gateway's orders were answered by. For journals that hold them; nothing here may
- * change.
+ * Handles orders as service versions 1 and 2 did. Existing journals are replayed with this class, so its behavior must not change.
  */
 final class FormerOrderRules implements OrderRules {
   private final FixOrders orders;

@@ -9,18 +9,20 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * What counterparties have to show, and what they are shown.
- *
- * @param passwords file with a line of {@link FixPassword} for each who may log on; null if no
- *     password is asked for.
- * @param keystore PKCS12 file with the gateway's key and certificate, for TLS; null for plain TCP.
- * @param keystorePassword file whose first line opens it; null if it has no password.
+ * The gateway's authentication and TLS options.
+ * @param passwords a file with one {@link FixPassword} entry for each permitted user, or null if no password is required
+ * @param keystore a PKCS12 file with the gateway's TLS key and certificate, or null for plain TCP
+ * @param keystorePassword a file whose first line is the keystore's password, or null if the keystore has no password
  */
 public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword) {
-  /** No password, no TLS. */
+  /**
+   * Requires no password and uses no TLS.
+   */
   public static final GatewayAccess OPEN = new GatewayAccess(null, null, null);
 
-  /** That of the properties {@code fix.passwords}, {@code fix.keystore} and its password's file. */
+  /**
+   * Reads the system properties {@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}.
+   */
   static GatewayAccess ofSystemProperties() {
     return new GatewayAccess(
         path("fix.passwords"), path("fix.keystore"), path("fix.keystore.password.file"));
@@ -31,7 +33,9 @@ public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword
     return value.isEmpty() ? null : Path.of(value);
   }
 
-  /** Null for plain TCP. */
+  /**
+   * Returns the TLS context, or null for plain TCP.
+   */
   SSLContext tls() throws IOException {
     if (keystore == null) {
       return null;

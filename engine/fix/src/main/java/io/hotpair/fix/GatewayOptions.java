@@ -7,15 +7,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Where a gateway listens, and to whom.
- *
- * @param host address to listen on.
- * @param port to listen on.
- * @param compId the gateway's own CompID.
- * @param sessions CompIDs of those that may log on to trade.
- * @param dropCopies CompIDs of those that may log on, and get copies of all executions.
- * @param dayEnd when trading days end, in UTC: on one day no ClOrdID may come twice.
- * @param access what they have to show.
+ * A gateway's address and its permitted counterparties.
+ * @param host the address to listen on
+ * @param port the port to listen on
+ * @param compId the gateway's own CompID
+ * @param sessions the CompIDs that may log on to trade
+ * @param dropCopies the CompIDs that may log on to receive copies of all execution reports
+ * @param dayEnd the end of the trading day, in UTC. A ClOrdID must be unique within a trading day.
+ * @param access the authentication and TLS options
  */
 public record GatewayOptions(
     String host,
@@ -26,14 +25,7 @@ public record GatewayOptions(
     LocalTime dayEnd,
     GatewayAccess access) {
   /**
-   * Options without passwords and TLS.
-   *
-   * @param host address to listen on.
-   * @param port to listen on.
-   * @param compId the gateway's own CompID.
-   * @param sessions CompIDs of those that may log on to trade.
-   * @param dropCopies CompIDs of those that may log on, and get copies of all executions.
-   * @param dayEnd when trading days end, in UTC.
+   * Creates options without passwords or TLS.
    */
   public GatewayOptions(
       String host,
@@ -46,13 +38,7 @@ public record GatewayOptions(
   }
 
   /**
-   * Options with trading days that end at midnight UTC.
-   *
-   * @param host address to listen on.
-   * @param port to listen on.
-   * @param compId the gateway's own CompID.
-   * @param sessions CompIDs of those that may log on to trade.
-   * @param dropCopies CompIDs of those that may log on, and get copies of all executions.
+   * Creates options without passwords or TLS, and with a trading day that ends at midnight UTC.
    */
   public GatewayOptions(
       String host, int port, String compId, Set<String> sessions, Set<String> dropCopies) {
@@ -60,12 +46,16 @@ public record GatewayOptions(
   }
 
   /**
-   * Those that system properties give.
-   *
-   * @return {@code fix.host} (127.0.0.1), {@code fix.port} (9880), {@code fix.comp.id} (HOTPAIR),
-   *     {@code fix.sessions} and {@code fix.drop.copies}, with commas between, and {@code
-   *     fix.day.end} (00:00), and those of {@link GatewayAccess}.
-   * @throws IllegalArgumentException if nobody may log on, or a value is malformed.
+   * Reads the options from these system properties.
+   * <ul>
+   * <li>{@code fix.host}, 127.0.0.1 by default
+   * <li>{@code fix.port}, 9880 by default
+   * <li>{@code fix.comp.id}, HOTPAIR by default
+   * <li>{@code fix.sessions} and {@code fix.drop.copies}, which are comma-separated CompIDs
+   * <li>{@code fix.day.end}, 00:00 by default
+   * <li>{@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}; see {@link GatewayAccess}
+   * </ul>
+   * @throws IllegalArgumentException if no counterparty is configured, or a value is malformed
    */
   public static GatewayOptions ofSystemProperties() {
     GatewayOptions options =

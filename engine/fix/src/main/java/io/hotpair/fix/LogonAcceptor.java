@@ -28,9 +28,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
- * Accepts connections and authenticates their Logons on a thread of its own, so that nothing an
- * unauthenticated peer does takes time from the thread that serves the sessions. The number of such
- * peers is bounded, and so is the time that each has for its Logon.
+ * Accepts connections and authenticates their Logons on a dedicated thread, so that unauthenticated peers cannot slow down the thread that serves the sessions. Both the number of unauthenticated peers and the time allowed for a Logon are bounded.
  */
 class LogonAcceptor implements AutoCloseable {
   private static final int SPARE_PENDING = 256;
@@ -59,7 +57,9 @@ class LogonAcceptor implements AutoCloseable {
   private final ServerSocketChannel server;
   private final SelectionKey serverKey;
 
-  /** Oldest first. */
+  /**
+   * The unauthenticated connections, oldest first.
+   */
   private final List<PendingConnection> pending = new ArrayList<>();
 
   private final Queue<Authenticated> authenticated =
@@ -100,8 +100,7 @@ class LogonAcceptor implements AutoCloseable {
   }
 
   /**
-   * Room for all counterparties to connect at once, but at most a quarter of the process's file
-   * descriptors: sessions need the rest.
+   * Returns the limit on unauthenticated connections. The limit lets all counterparties connect at once, but is at most a quarter of the process's file descriptors, because sessions need the rest.
    */
   static int maxPending(GatewayOptions options) {
     int wanted = SPARE_PENDING + options.sessions().size() + options.dropCopies().size();
@@ -120,7 +119,9 @@ class LogonAcceptor implements AutoCloseable {
     return server.socket().getLocalPort();
   }
 
-  /** While this is off, as it is at first, new connections wait in the kernel's backlog. */
+  /**
+   * Turns accepting on or off. It is off initially. While it is off, new connections wait in the kernel's backlog.
+   */
   void accepting(boolean isOn) {
     if (isAccepting != isOn) {
       isAccepting = isOn;
@@ -152,7 +153,8 @@ class LogonAcceptor implements AutoCloseable {
           acceptSome(nowNs);
         }
         selector.selectedKeys().clear();
-        // All are polled, ready or not: that also drives timeouts and blocked handshake writes.
+        // Poll every connection, even if it is not ready, to drive timeouts and blocked handshake
+        // writes.
         pending.removeIf(connection -> advance(connection, nowNs));
         if (passwords != null) {
           passwords.poll(selector::wakeup);
@@ -166,13 +168,15 @@ class LogonAcceptor implements AutoCloseable {
     }
   }
 
-  /** Tests override this to fail as a process without free file descriptors does. */
+  /**
+   * Accepts a connection. Tests override this method to simulate running out of file descriptors.
+   */
   SocketChannel accept() throws IOException {
     return server.accept();
   }
 
   private void acceptSome(long nowNs) {
-    // Fewer than there is room for, so that each connection is read before it can be evicted.
+    // Accept fewer connections than the limit, so that each is read before it can be evicted.
     for (int i = Math.min(ACCEPTS_PER_ROUND, Math.max(1, maxPending / 4)); i > 0; i--) {
       SocketChannel socket;
       try {

@@ -5,19 +5,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The pair's answer to a Logon.
- *
- * @param owner whose outputs are the session's messages.
- * @param connection by which the pair knows this connection from an earlier one: the number of the
- *     message that answers the Logon. Where it is refused while another connection is logged on,
- *     that of the other one.
- * @param next the number that the counterparty's next message must have.
- * @param refusal why another connection stays the one that is logged on; empty if it does not.
+ * The cluster's answer to a Logon.
+ * @param owner the owner id to which the session's outgoing messages are published
+ * @param connection the connection id, which is the MsgSeqNum of the Logon response. If the Logon is refused while another connection is logged on, this is the id of that other connection.
+ * @param next the MsgSeqNum expected in the counterparty's next message
+ * @param refusal the reason if the Logon is refused while another connection stays logged on, otherwise empty
  */
 record LogonAnswer(long owner, long connection, long next, String refusal) {
   private static final int LENGTH = 3 * Long.BYTES;
 
-  /** One that is about the connection that asks. */
+  /**
+   * Creates an answer that makes the requesting connection the session's current connection.
+   */
   LogonAnswer(long owner, long connection, long next) {
     this(owner, connection, next, "");
   }
@@ -30,9 +29,8 @@ record LogonAnswer(long owner, long connection, long next, String refusal) {
   }
 
   /**
-   * Reads one.
-   *
-   * @throws IOException if it is none, with the reason.
+   * Decodes an answer.
+   * @throws IOException if the bytes are not an answer to a Logon; the message gives the reason
    */
   static LogonAnswer read(DirectBuffer buffer, int offset, int length) throws IOException {
     if (length == 0) {

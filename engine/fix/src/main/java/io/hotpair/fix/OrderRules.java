@@ -3,7 +3,9 @@ package io.hotpair.fix;
 import com.paritytrading.philadelphia.FIXMessage;
 import io.hotpair.engine.service.Operation;
 
-/** What counterparties may do to orders, and what they are told, by one version of the rules. */
+/**
+ * Validates and executes counterparties' order requests according to one service version.
+ */
 interface OrderRules {
   void onNewOrder(FixSession session, FIXMessage message, Operation source) throws Refusal;
 

@@ -27,11 +27,15 @@ import com.paritytrading.philadelphia.FIXValue;
 import com.paritytrading.philadelphia.fix44.FIX44Tags;
 import io.hotpair.engine.orderbook.sbe.OrderType;
 
-/** Which terms of an order the book knows. Others are refused by name: none may be passed over. */
+/**
+ * Checks that the book supports all instructions of an order. An unsupported instruction is never ignored: the order is rejected with a text that names the field.
+ */
 final class OrderTerms {
   private OrderTerms() {}
 
-  /** Why a new order cannot be had here; null if it can. */
+  /**
+   * Returns the reason why a new order is unsupported, or null if it is supported.
+   */
   static String whyUnsupported(FIXMessage message) throws Refusal {
     char side = Fields.character(message, FIX44Tags.Side);
     if (side != Buy && side != Sell) {
@@ -59,7 +63,9 @@ final class OrderTerms {
     return null;
   }
 
-  /** What would have an order traded in another way than the book does. */
+  /**
+   * Returns the name of a tag that requests unsupported execution behavior, or null for other tags.
+   */
   private static String nameIfUnsupported(int tag) {
     return switch (tag) {
       case MinQty -> "MinQty";
@@ -80,7 +86,9 @@ final class OrderTerms {
     return message.valueOf(tag) == null ? otherwise : Fields.character(message, tag);
   }
 
-  /** Why a request cannot be about an order, whose side and symbol stay; null if it can. */
+  /**
+   * Returns the reason why a cancel or replace request is invalid for an order, or null if it is valid. The order's side and symbol cannot change.
+   */
   static String whyOther(FIXMessage message, FixOrder order, boolean isReplace) throws Refusal {
     FIXValue side = message.valueOf(FIX44Tags.Side);
     if (side != null && !side.contentEquals(order.side)) {
@@ -93,7 +101,9 @@ final class OrderTerms {
     return isReplace ? whyUnsupported(message, false) : null;
   }
 
-  /** Whether a symbol is a number as the book has them, written as it will be in reports. */
+  /**
+   * Returns whether a Symbol is a non-negative integer in canonical form, as reports will print it.
+   */
   static boolean isSymbol(String text) {
     try {
       int number = Integer.parseInt(text);
@@ -103,7 +113,9 @@ final class OrderTerms {
     }
   }
 
-  /** The book's type of a new order. What is left of a market order never rests. */
+  /**
+   * Returns the book's order type for a new order. The remainder of a market order never rests.
+   */
   static OrderType type(FIXMessage message) throws Refusal {
     boolean isMarket = Fields.character(message, OrdType) == Market;
     return switch (optional(message, TimeInForce, Day)) {

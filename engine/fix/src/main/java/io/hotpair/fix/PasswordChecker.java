@@ -9,9 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the deliberately slow password checks one at a time, so that they take at most one core.
- * Each combination of address and CompID gets a turn: a flood of guesses delays another
- * counterparty by one check. Called by the acceptor's thread only.
+ * Runs the deliberately slow password checks one at a time, so that they use at most one core. Combinations of address and CompID take turns, so a flood of guesses delays another counterparty by only one check. Call this class only on the acceptor's thread.
  */
 final class PasswordChecker {
   /** Checks one password; see {@link Passwords#areRight}. */

@@ -9,8 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a password from standard input without showing it. {@link Console} alone cannot: there is
- * none once standard output is redirected, as it is to append to the password file.
+ * Reads a password from standard input without echoing it. {@link Console} is not sufficient, because it is unavailable when standard output is redirected, for example to append to the password file.
  */
 final class PasswordPrompt {
   private static final String PROMPT = "Password: ";
@@ -28,7 +27,7 @@ final class PasswordPrompt {
     if (!isTerminal) {
       return readLine();
     }
-    // A hook, so that Ctrl-C restores the terminal too.
+    // Use a shutdown hook, so that Ctrl-C also restores the terminal.
     Runtime.getRuntime().addShutdownHook(new Thread(PasswordPrompt::restoreEcho));
     System.err.print(PROMPT);
     char[] password = readLine();

@@ -13,8 +13,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Who may log on as whom, out of a file with a salted hash a line. It is read anew for each logon,
- * so a new password needs no restart; while both lines are there, the old one is right, too.
+ * Checks credentials against a file with one salted hash per line. The file is reread for each Logon, so changing a password needs no restart. While the file has both the old and the new line, both passwords are accepted.
  */
 final class Passwords {
   private static final String KDF = "PBKDF2WithHmacSHA256";
@@ -25,7 +24,9 @@ final class Passwords {
 
   private final Path file;
 
-  /** Refuses a file that cannot be read now. */
+  /**
+   * Reads the file once, so that an unreadable or malformed file is reported at startup.
+   */
   Passwords(Path file) throws IOException {
     this.file = file;
     entries();
@@ -49,7 +50,7 @@ final class Passwords {
                 base64.decode(fields[3]),
                 base64.decode(fields[4]));
       } catch (IllegalArgumentException e) {
-        // Without the cause, which quotes the field: the line may hold a password in plain text.
+        // Omit the cause, which quotes the field: the line may hold a password in plain text.
         throw new IllegalArgumentException("its iteration count, salt or hash is malformed");
       }
       if (entry.iterations < 1 || entry.salt.length == 0) {
@@ -63,7 +64,9 @@ final class Passwords {
     }
   }
 
-  /** A line for the file. */
+  /**
+   * Returns a line for the password file, with a new random salt.
+   */
   static String line(String compId, String user, char[] password) {
     byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
@@ -82,7 +85,7 @@ final class Passwords {
       PBEKeySpec spec = new PBEKeySpec(password, salt, iterations, HASH_BITS);
       return SecretKeyFactory.getInstance(KDF).generateSecret(spec).getEncoded();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e); // every Java has it
+      throw new IllegalStateException(e); // Every JDK provides this algorithm.
     }
   }
 
@@ -114,7 +117,9 @@ final class Passwords {
     return entries;
   }
 
-  /** Takes some 50 ms of a core, on purpose. */
+  /**
+   * Returns whether the credentials match an entry. This deliberately takes about 50 ms of CPU time.
+   */
   boolean areRight(String compId, String user, char[] password) throws IOException {
     for (Entry entry : entries()) {
       if (entry.compId.equals(compId) && entry.user.equals(user) && entry.fits(password)) {

@@ -12,17 +12,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
-/** A connection from its accept until its Logon is authenticated. */
+/**
+ * An accepted connection whose Logon has not been authenticated yet.
+ */
 final class PendingConnection implements AutoCloseable {
-  /** Counted from the accept, so that sending a byte now and then does not extend it. */
+  /**
+   * The time allowed for the Logon. It runs from the accept, so a peer cannot extend it by trickling bytes.
+   */
   static final long LOGON_TIMEOUT_S = 10;
 
   private static final Pattern PRINTABLE = Pattern.compile("[\\w .:/@-]{0,64}");
 
   /**
-   * What the gateway's thread takes over.
-   *
-   * @param frames holds whatever has arrived after the Logon.
+   * An authenticated connection, to be handed over to the gateway's thread.
+   * @param frames the buffer that holds any bytes received after the Logon
    */
   record Authenticated(ByteChannel channel, FixFrames frames, LogonRequest logon) {}
 
@@ -32,7 +35,9 @@ final class PendingConnection implements AutoCloseable {
   private final long deadlineNs;
   private final FixFrames frames = new FixFrames();
 
-  /** Both null until a Logon for a configured session has arrived. */
+  /**
+   * Null until a Logon for a configured session has arrived, as is {@link #passwordCheck}.
+   */
   private LogonRequest logon;
 
   private CompletableFuture<Boolean> passwordCheck;
@@ -114,7 +119,9 @@ final class PendingConnection implements AutoCloseable {
     return parsed;
   }
 
-  /** An unknown CompID may hold control characters or, after a lost delimiter, a password. */
+  /**
+   * Truncates an unknown CompID for logging. It may hold control characters or, if a delimiter is missing, a password.
+   */
   private static String printable(String compId) {
     Matcher start = PRINTABLE.matcher(compId);
     return start.lookingAt() && start.end() < compId.length() ? start.group() + "..." : compId;

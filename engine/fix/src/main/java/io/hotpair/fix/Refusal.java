@@ -1,6 +1,8 @@
 package io.hotpair.fix;
 
-/** Why a message is rejected. */
+/**
+ * Signals that a message must be answered with a session-level Reject.
+ */
 final class Refusal extends Exception {
   private static final long serialVersionUID = 1;
 
@@ -8,11 +10,10 @@ final class Refusal extends Exception {
   private final int reason;
 
   /**
-   * Creates one.
-   *
-   * @param tag of the field that is wrong; 0 for none.
-   * @param reason SessionRejectReason.
-   * @param text for people.
+   * Creates a refusal.
+   * @param tag the tag of the invalid field, or 0 if no single field is at fault
+   * @param reason the SessionRejectReason
+   * @param text a human-readable explanation
    */
   Refusal(int tag, int reason, String text) {
     super(text, null, false, false);

@@ -28,8 +28,7 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 
 /**
- * The session layer as far as it is replicated: which message of a counterparty is the next one,
- * and what the layer answers. Resends are the gateway's, as outputs are kept.
+ * The replicated part of the FIX session layer. It checks incoming sequence numbers and responds to session-level messages. The gateway serves resends by itself, from the retained outputs.
  */
 final class SessionRules {
   private final FixOutput output;
@@ -39,12 +38,16 @@ final class SessionRules {
     this.output = output;
   }
 
-  /** Whether the rules in force are those of FIX 4.4, or those of the first gateway. */
+  /**
+   * Sets whether FIX 4.4 behavior applies, instead of that of service versions 1 and 2.
+   */
   void fix44(boolean isInForce) {
     isFix44 = isInForce;
   }
 
-  /** Why a Logon is refused; null if it is not. */
+  /**
+   * Returns the reason for refusing a Logon, or null if the Logon is acceptable.
+   */
   String whyRefused(FixSession session, FIXMessage message) {
     long sequence = Fields.wholeOrNone(message, MsgSeqNum);
     int leastHeartbeat = isFix44 ? 0 : 1;
@@ -61,9 +64,8 @@ final class SessionRules {
   }
 
   /**
-   * A connection begins.
-   *
-   * @return number of the Logon that answers it; 0 if the pair cannot answer yet.
+   * Accepts a Logon and publishes the response.
+   * @return the MsgSeqNum of the response, or 0 if the cluster cannot publish outputs yet
    */
   long logon(FixSession session, FIXMessage message) {
     FIXMessage logon = output.begin(Logon);
@@ -82,9 +84,8 @@ final class SessionRules {
   }
 
   /**
-   * Takes a message if it is the next one, and answers it if it is the session layer's.
-   *
-   * @return whether it is the next one, and the application's.
+   * Checks a message's MsgSeqNum, and handles the message if it is a session-level message.
+   * @return true if the message is next in sequence and is an application message
    */
   boolean takes(FixSession session, FIXMessage message) throws Refusal {
     char type = Fields.type(message);
@@ -117,7 +118,7 @@ final class SessionRules {
       case Logout -> logout(session, "until next time");
       case ResendRequest -> checkRange(message);
       case Heartbeat, Reject, Logon -> {
-        // They ask for nothing.
+        // These messages need no response.
       }
       default -> {
         return true;
@@ -146,7 +147,9 @@ final class SessionRules {
     session.next = Math.max(session.next, next);
   }
 
-  /** What is asked for is sent by the gateway, as outputs are kept. */
+  /**
+   * Validates the range of a ResendRequest. The gateway resends the messages from retained outputs.
+   */
   private void checkRange(FIXMessage message) throws Refusal {
     if (!isFix44) {
       return;
@@ -161,7 +164,9 @@ final class SessionRules {
     }
   }
 
-  /** Has the counterparty send again what is missing, and all behind it. */
+  /**
+   * Sends a ResendRequest for the first missing message and all later messages.
+   */
   private void askAgain(FixSession session) {
     FIXMessage request = output.begin(ResendRequest);
     request.addField(BeginSeqNo).setInt(session.next);
@@ -173,7 +178,9 @@ final class SessionRules {
     return "MsgSeqNum too low, expecting " + session.next + " but received " + sequence;
   }
 
-  /** The gateway closes the connection once it has sent this. */
+  /**
+   * Publishes a Logout. The gateway closes the connection after sending it.
+   */
   long logout(FixSession session, String text) {
     output.begin(Logout);
     output.text(text);

@@ -6,13 +6,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The ClOrdIDs that a session has used on its trading day, each with its order: none may come twice
- * on a day, and who sends an order again learns what became of it. A day ends by replicated time,
- * so on all nodes at the same operation.
+ * The ClOrdIDs that a session has used on the current trading day, each with its order. The service uses them to reject duplicates, and to report the status of a resent order. The day ends according to replicated time, so it ends at the same operation on all nodes.
  */
 final class UsedIds {
   /**
-   * So many that they last for minutes at any rate, and so few that their memory does not matter.
+   * The maximum number of ids per session. It covers minutes of orders at any rate, and needs little memory.
    */
   static final int MOST = 1 << 18;
 
@@ -27,7 +25,9 @@ final class UsedIds {
     this.most = most;
   }
 
-  /** Forgets all if the day is over. */
+  /**
+   * Discards all ids if the trading day has ended.
+   */
   void at(long nowNs) {
     if (nowNs >= dayEndNs) {
       orders = new LinkedHashMap<>();
@@ -36,7 +36,9 @@ final class UsedIds {
     }
   }
 
-  /** Has this day end, and all that follow, so many seconds after midnight UTC. */
+  /**
+   * Sets the end of this and all later trading days, in seconds after midnight UTC.
+   */
   void endDaysAt(long secondOfDay, long nowNs) {
     at(nowNs);
     long sinceEndNs = Math.floorMod(nowNs - TimeUnit.SECONDS.toNanos(secondOfDay), DAY_NS);
@@ -53,17 +55,23 @@ final class UsedIds {
     }
   }
 
-  /** The order that an id is about; null if it was not used, or is forgotten. */
+  /**
+   * Returns the order for a ClOrdID, or null if the id is unused or has been evicted.
+   */
   FixOrder get(String id) {
     return orders.get(id);
   }
 
-  /** Whether none of this day is forgotten. */
+  /**
+   * Returns true if no id of the current trading day has been evicted.
+   */
   boolean isWhole() {
     return isWhole;
   }
 
-  /** Oldest first. */
+  /**
+   * Returns all ids and their orders, oldest first.
+   */
   Map<String, FixOrder> all() {
     return orders;
   }
@@ -72,7 +80,9 @@ final class UsedIds {
     return dayEndNs;
   }
 
-  /** What a snapshot says; the ids come next. */
+  /**
+   * Restores the fields from a snapshot. The caller then adds the ids.
+   */
   void restore(long endNs, boolean hasAll) {
     dayEndNs = endNs;
     isWhole = hasAll;

@@ -5,7 +5,9 @@ import io.hotpair.engine.client.HotpairClient;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A client that has one operation under way at a time. */
+/**
+ * A client that has at most one operation in flight.
+ */
 final class AskingClient implements AnswerListener, AutoCloseable {
   private final HotpairClient client;
   private DirectBuffer answer;
@@ -15,13 +17,17 @@ final class AskingClient implements AnswerListener, AutoCloseable {
     client = pair.connect(this);
   }
 
-  /** Whether the operation was taken; it may have to wait. */
+  /**
+   * Offers an operation. Returns false if the caller must retry.
+   */
   boolean offer(DirectBuffer operation) {
     answer = null;
     return client.offer(operation, 0, operation.capacity()) > 0;
   }
 
-  /** The answer to the last operation; null until it has come. */
+  /**
+   * Polls the client. Returns the answer to the last operation, or null if it has not arrived.
+   */
   DirectBuffer poll() {
     client.poll();
     if (lost != null) {

@@ -15,8 +15,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Collects a stream's outputs in the background, from the first one on and through failovers. A
- * {@link TestPair} creates it, and closes it at the latest.
+ * Collects all outputs of a stream in the background, and continues across failovers. A {@link TestPair} creates the collector, and closes it when the pair is closed.
  */
 @NullMarked
 public final class OutputCollector implements AutoCloseable {
@@ -30,20 +29,16 @@ public final class OutputCollector implements AutoCloseable {
   }
 
   /**
-   * The outputs that have arrived so far.
-   *
-   * @return an immutable list, in stream order.
+   * Returns an immutable list of the outputs that have arrived so far, in stream order.
    */
   public List<Output> outputs() {
     return List.copyOf(outputs);
   }
 
   /**
-   * Waits until a number of outputs have arrived.
-   *
-   * @param count the minimum number, counted from the start of the stream.
-   * @return all outputs so far, which may be more.
-   * @throws AssertionError after a minute, or at once if the stream or a node has stopped.
+   * Waits until at least {@code count} outputs have arrived, counted from the start of the stream.
+   * @return all outputs so far, which may be more than {@code count}
+   * @throws AssertionError after a minute, or at once if the stream or a node has stopped
    */
   public List<Output> await(int count) {
     waiter.accept(count + " outputs have arrived", () -> hasArrived(count));

@@ -12,8 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * One of the two nodes, on what would be its own in a process of its own: a media driver, and a
- * thread that does all its duties. The test's thread.
+ * One node of a {@link TestPair}. Like a node in a separate process, it has its own media driver and its own duty thread. Call this class on the test's thread.
  */
 final class TestNode implements AutoCloseable {
   private final Settings settings;
@@ -47,31 +46,41 @@ final class TestNode implements AutoCloseable {
     return running;
   }
 
-  /** Null for one that does not run, stands still, or has stopped by itself. */
+  /**
+   * Returns the node's role, or null if the node is not running, is paused or has failed.
+   */
   ReplicaRole role() {
     boolean isActive = running != null && !running.isPaused() && failure == null;
     return isActive ? running.replica().role() : null;
   }
 
-  /** Whether this one has applied all that the other one has in its journal. */
+  /**
+   * Returns whether this node has applied every record in the other node's journal.
+   */
   boolean isLevelWith(TestNode other) {
     return isRunning()
         && other.isRunning()
         && running.replica().applied() == other.running.replica().held();
   }
 
-  /** Why it stopped by itself; null if it did not. */
+  /**
+   * Returns the error that stopped the node, or null.
+   */
   Throwable failure() {
     return failure;
   }
 
-  /** From the next turn of its thread on nobody hears anything of it. */
+  /**
+   * Simulates a crash. The node sends nothing from its next duty cycle on.
+   */
   void kill() {
     running.kill();
     end();
   }
 
-  /** Ends it on another thread, as its own take their time. */
+  /**
+   * Closes the node in the background, because stopping its threads is slow.
+   */
   void end() {
     if (running != null) {
       ending = CompletableFuture.runAsync(running::close);
@@ -83,7 +92,9 @@ final class TestNode implements AutoCloseable {
     ending.join();
   }
 
-  /** What it is, and what is wrong with it. */
+  /**
+   * Returns the node's state and its active notices.
+   */
   @Override
   public String toString() {
     String name = "node " + settings.get(Setting.NODE_ID);

@@ -44,14 +44,13 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A real pair for a test: two nodes that carry the service under test, and a watchdog, with real
- * journals and a real network (multicast on loopback), all in the process of the test.
+ * Runs a real cluster inside a test's process: two nodes with the service under test, and a watchdog. The cluster uses real journals and a real network (multicast on loopback).
  *
  * <pre>{@code
  * @RegisterExtension final TestPair pair = TestPair.of(MyService::new);
  *
  * @Test
- * void shouldCarryOnWithoutThePrimary() {
+ * void shouldSurviveTheLossOfThePrimary() {
  *   try (HotpairClient client = pair.connect(answers)) {
  *     pair.kill(pair.primary());
  *     ...
@@ -59,14 +58,14 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }
  * }</pre>
  *
- * <p>Each test has a new pair, both nodes of which are hot when it begins. A node that stopped by
- * itself, because the service threw or is not deterministic, fails the test. Without JUnit's
- * extensions {@link #start} and {@link #close} do the same.
+ * <p>Each test gets a new pair, and begins once there is a primary and a hot standby. The test fails if a node stops because the service threw an exception or is not deterministic. To use a pair without JUnit's extensions, call {@link #start} and {@link #close}.
  *
- * <p>Nodes are named by their ids, 0 and 1. One thread at a time.
+ * <p>The node ids are 0 and 1. Not thread-safe.
  */
 public final class TestPair implements BeforeEachCallback, AfterEachCallback, AutoCloseable {
-  /** The watchdog, where a link ends there. */
+  /**
+   * Identifies the watchdog in {@link #partition} and {@link #heal}.
+   */
   public static final int WATCHDOG = Topology.WATCHDOG_ID;
 
   private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
@@ -83,7 +82,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   private TestPair(Supplier<ReplicatedService> services) {
     this.services = new CheckedServiceFactory(services);
-    // A pause of a busy build machine is no death; one that is killed is noticed sooner anyway.
+    // Long timeouts keep a pause on a busy build machine from causing a failover. A killed node is
+    // detected sooner anyway.
     asked =
         Settings.defaults()
             .with(Setting.PATIENCE_FLOOR_US, 200_000)
@@ -92,23 +92,17 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * A pair that carries a service; it is not started yet.
-   *
-   * @param services gives a new, empty instance at each call: one for each node, and others that
-   *     take snapshots. {@link #start} refuses a supplier that returns the same instance twice.
-   * @return the pair.
+   * Creates a pair for a service, without starting it.
+   * @param services returns a new, empty service on each call. Each node needs one instance, and snapshots need further instances. {@link #start} rejects a supplier that returns the same instance twice.
    */
   public static TestPair of(Supplier<ReplicatedService> services) {
     return new TestPair(services);
   }
 
   /**
-   * Sets one of the pair's settings, before it starts; its name, hosts and ports are given. With
-   * {@link Setting#DIR} journals and events stay there; else they are deleted at the end.
+   * Sets a setting. Call this before the pair starts. The cluster name, hosts and ports cannot be set, because the pair chooses them.
    *
-   * @param setting to be set.
-   * @param value its value.
-   * @return this.
+   * <p>If you set {@link Setting#DIR}, the journals and event logs are kept in that directory. Otherwise they are deleted when the pair is closed.
    */
   public TestPair set(Setting setting, Object value) {
     asked = asked.with(setting, value);
@@ -116,10 +110,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Starts the pair, and waits until both nodes are hot.
-   *
-   * @return this.
-   * @throws RuntimeException if it cannot start; the message says why.
+   * Starts the pair, and waits until there is a primary and a hot standby.
+   * @return this pair
+   * @throws RuntimeException if the pair cannot start; the message gives the reason
    */
   public TestPair start() {
     if (watchdog != null) {
@@ -158,7 +151,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
         new TestWatchdog(settings.with(Setting.DIR, directory).with(Setting.REGISTER_CREATE, true));
   }
 
-  /** Waits for all, also if one fails. */
+  /**
+   * Runs the tasks concurrently, and waits for all of them even if one fails.
+   */
   private static void doAtOnce(List<Runnable> tasks) {
     CompletableFuture<?>[] running =
         tasks.stream().map(CompletableFuture::runAsync).toArray(CompletableFuture[]::new);
@@ -169,7 +164,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     }
   }
 
-  /** Each node has a driver and a thread of its own, which can be killed, paused and cut off. */
+  /**
+   * Checks that each node has its own media driver and a single duty thread. Killing, pausing and partitioning a node depend on that.
+   */
   private void requireOwnDrivers() {
     Host host = Host.of(asked);
     if (host.topology().mode() == Topology.Mode.IPC) {
@@ -200,13 +197,10 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Sends an operation to the pair, as a client does, and waits for the answer, whatever becomes of
-   * the nodes meanwhile.
-   *
-   * @param operation the whole buffer.
-   * @return the answer, for the caller to keep.
-   * @throws AssertionError if there is none within a minute, or a node has stopped by itself; it
-   *     says what is wrong.
+   * Sends an operation through a client, and waits for the answer. The call continues across failovers.
+   * @param operation a buffer whose entire capacity is the operation
+   * @return a copy of the answer, which the caller may keep
+   * @throws AssertionError if no answer arrives within a minute, or a node has failed
    */
   public DirectBuffer ask(DirectBuffer operation) {
     requireStarted();
@@ -219,10 +213,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Opens a client of the pair, and waits until it has a session.
-   *
-   * @param listener that takes the answers.
-   * @return the client, for the caller to poll and to close.
+   * Connects a client to the pair, and waits until its session is open.
+   * @param listener receives the answers
+   * @return the client, which the caller must poll and close
    */
   public HotpairClient connect(AnswerListener listener) {
     HotpairClient connected =
@@ -232,9 +225,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Starts a client with futures. The pair closes it at the latest.
-   *
-   * @return a new client with an anonymous session.
+   * Starts a futures-based client with an anonymous session. Closing the pair also closes the client.
    */
   @NullMarked
   public AsyncClient client() {
@@ -242,10 +233,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Starts a client with futures and options, such as a session name.
-   *
-   * @param options this method replaces their settings with the pair's.
-   * @return a new client, which the pair closes at the latest.
+   * Starts a futures-based client with options, such as a session name. Closing the pair also closes the client.
+   * @param options the client's options. This method replaces their settings with the pair's settings.
    */
   @NullMarked
   public AsyncClient client(AsyncClientContext options) {
@@ -253,10 +242,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Collects a public stream's outputs, from the first one on.
-   *
-   * @param stream the name that the service declared.
-   * @return a new collector.
+   * Starts collecting a public stream's outputs, beginning with the first output.
+   * @param stream the stream name that the service declared
    */
   @NullMarked
   public OutputCollector outputs(String stream) {
@@ -264,10 +251,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Collects an owner's outputs, from the first one on. An owner has one subscriber at a time.
-   *
-   * @param owner as the service names it.
-   * @return a new collector.
+   * Starts collecting an owner's outputs, beginning with the first output. An owner can have only one subscriber at a time.
+   * @param owner the owner id that the service publishes to
    */
   @NullMarked
   public OutputCollector ownerOutputs(long owner) {
@@ -284,11 +269,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * A node's replica, for its status and its in-process clients. Stop it with {@link #kill}, not by
-   * closing it.
-   *
-   * @param nodeId of a running node.
-   * @return the current replica. A restart creates another one.
+   * Returns a running node's replica, which gives access to its status and to in-process clients. A restart creates a new replica. To stop the node, call {@link #kill} instead of closing the replica.
    */
   @NullMarked
   public Replica replica(int nodeId) {
@@ -296,9 +277,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * What a client or a follower of the pair is launched with.
-   *
-   * @return settings.
+   * Returns the settings for connecting a client or a subscriber to this pair.
    */
   public Settings settings() {
     requireStarted();
@@ -306,26 +285,24 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * The node that gives out sequence numbers; waits until there is one.
-   *
-   * @return its id.
-   * @throws AssertionError as {@link #awaitHot}.
+   * Waits until there is a primary, and returns its node id.
+   * @throws AssertionError if that takes longer than a minute, or a node has failed
    */
   public int primary() {
     await("there is a primary", this::hasPrimary);
     return watchdog.view().primaryId();
   }
 
-  /** Asks the register: a node that was paused or cut off may not have heard yet. */
+  /**
+   * Checks the watchdog's view, because a paused or partitioned node may have an outdated role.
+   */
   private boolean hasPrimary() {
     int id = watchdog.view().primaryId();
     return id != View.NO_PRIMARY && nodes[id].role() == ReplicaRole.PRIMARY;
   }
 
   /**
-   * Whether both nodes are hot at the moment.
-   *
-   * @return false while one of them is away or catches up.
+   * Returns whether there is currently a primary and a hot standby. The result is false while a node is down or catching up.
    */
   public boolean isHot() {
     requireStarted();
@@ -335,21 +312,16 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Kills a node: from one moment to the next nobody hears anything of it, and it leaves behind
-   * what it has in its journal. Its memory is not taken away, so what the service does outside its
-   * own state, such as static fields, survives, which it would not in a process of its own.
+   * Simulates a crash of a running node. The node stops sending at once, and its journal remains.
    *
-   * @param nodeId of a node that runs.
+   * <p>Unlike in a real crash, the JVM keeps running. Anything that the service keeps outside its own state, such as static fields, therefore survives.
    */
   public void kill(int nodeId) {
     running(nodeId).kill();
   }
 
   /**
-   * Starts a node that was killed, on the journal that it left. One that runs is ended in order
-   * first, as for an upgrade.
-   *
-   * @param nodeId of the node.
+   * Restarts a node with its existing journal. If the node is still running, it is first shut down cleanly, as for an upgrade.
    */
   public void restart(int nodeId) {
     TestNode node = node(nodeId);
@@ -358,40 +330,32 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Has a node's duty thread stand still until {@link #resume}, as in a long pause of the garbage
-   * collector. After about 0.4 s the watchdog drops it.
-   *
-   * @param nodeId of a node that runs.
+   * Suspends a running node's duty thread until {@link #resume}, like a long garbage collection pause. The watchdog removes the node from the view after about 0.4 s.
    */
   public void pause(int nodeId) {
     running(nodeId).launched().pause();
   }
 
   /**
-   * Ends a pause.
-   *
-   * @param nodeId of a node that runs.
+   * Resumes a node that was suspended by {@link #pause}.
    */
   public void resume(int nodeId) {
     running(nodeId).launched().resume();
   }
 
   /**
-   * Cuts the link between two of the three processes, both ways, until {@link #heal}. Both go on
-   * hearing the third one, and clients.
-   *
-   * @param one a node's id.
-   * @param other the other node's, or {@link #WATCHDOG}.
+   * Drops all traffic between two processes, in both directions, until {@link #heal}. Both processes can still communicate with the third process and with clients.
+   * @param one a node id
+   * @param other the other node's id, or {@link #WATCHDOG}
    */
   public void partition(int one, int other) {
     link(one, other, true);
   }
 
   /**
-   * Mends a link.
-   *
-   * @param one a node's id.
-   * @param other the other node's, or {@link #WATCHDOG}.
+   * Ends a {@link #partition} between two processes.
+   * @param one a node id
+   * @param other the other node's id, or {@link #WATCHDOG}
    */
   public void heal(int one, int other) {
     link(one, other, false);
@@ -420,20 +384,16 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Waits until both nodes are hot: one of them is primary, the other one applies and answers too.
-   *
-   * @throws AssertionError if that takes longer than a minute, or a node has stopped by itself; it
-   *     says what is wrong.
+   * Waits until one node is the primary and the other is a hot standby.
+   * @throws AssertionError if that takes longer than a minute, or a node has failed
    */
   public void awaitHot() {
     await("both nodes are hot", this::isHot);
   }
 
   /**
-   * Waits until both nodes have applied the same operations, all that there are: the test can
-   * compare the two instances of its service after {@link #close}.
-   *
-   * @throws AssertionError as {@link #awaitHot}.
+   * Waits until both nodes have applied all journaled operations. The test can then call {@link #close} and compare the two service instances.
+   * @throws AssertionError if that takes longer than a minute, or a node has failed
    */
   public void awaitLevel() {
     await(
@@ -460,7 +420,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return Arrays.stream(nodes).map(TestNode::toString).collect(Collectors.joining("; "));
   }
 
-  /** One that stopped by itself is not what a test waits for, nor what it may pass over. */
+  /**
+   * Fails the test if a node or the watchdog has stopped with an error.
+   */
   private void requireNoFailure() {
     List<Throwable> failures =
         Stream.concat(Stream.of(watchdog.failure()), Arrays.stream(nodes).map(TestNode::failure))
@@ -494,14 +456,16 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return node;
   }
 
-  /** Ends the pair, and deletes what it has written unless {@link Setting#DIR} was set. */
+  /**
+   * Stops the pair, and deletes its files unless {@link Setting#DIR} was set.
+   */
   @Override
   public void close() {
     CloseHelper.quietCloseAll(handedOut);
     handedOut.clear();
     CloseHelper.quietClose(client);
     client = null;
-    // Both at once, as each takes its time.
+    // Stop both nodes concurrently, because stopping is slow.
     Stream.of(nodes).filter(Objects::nonNull).forEach(TestNode::end);
     try {
       CloseHelper.closeAll(nodes[0], nodes[1], watchdog);
@@ -514,13 +478,17 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     }
   }
 
-  /** JUnit calls it. */
+  /**
+   * Starts the pair. JUnit calls this method before each test.
+   */
   @Override
   public void beforeEach(ExtensionContext context) {
     start();
   }
 
-  /** JUnit calls it. */
+  /**
+   * Closes the pair, and fails the test if a node has failed. JUnit calls this method after each test.
+   */
   @Override
   public void afterEach(ExtensionContext context) {
     try {

@@ -14,7 +14,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 
-/** The watchdog of the pair, with a media driver of its own. The test's thread. */
+/**
+ * The watchdog of a {@link TestPair}, with its own media driver. Call this class on the test's thread.
+ */
 final class TestWatchdog implements AutoCloseable {
   private final EventLog log;
   private final HostProcess process;
@@ -40,17 +42,23 @@ final class TestWatchdog implements AutoCloseable {
     process = started;
   }
 
-  /** Why it stopped by itself; null if it did not. */
+  /**
+   * Returns the error that stopped the watchdog, or null.
+   */
   Throwable failure() {
     return failure;
   }
 
-  /** Who carries on; asked between two turns, as nodes may hear of a view within one. */
+  /**
+   * Returns the current view. The view is read between duty cycles, because nodes may receive a new view while a cycle is still running.
+   */
   View view() {
     return process.call(running::view);
   }
 
-  /** Loses what comes to a port, or hears it again. */
+  /**
+   * Starts or stops dropping the packets that arrive on a port.
+   */
   void cut(boolean isCut, int port) {
     process.call(
         () -> {

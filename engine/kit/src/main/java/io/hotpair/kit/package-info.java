@@ -1,2 +1,4 @@
-/** A real pair inside a test of the engine that it carries. */
+/**
+ * A test kit that runs your service on a real cluster inside a JUnit test.
+ */
 package io.hotpair.kit;

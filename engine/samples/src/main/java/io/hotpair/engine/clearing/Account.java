@@ -4,7 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** The money of an account, and its positions. */
+/**
+ * An account's cash balance and positions.
+ */
 final class Account {
   private final long id;
   private final Balance money;
@@ -23,7 +25,9 @@ final class Account {
     return money;
   }
 
-  /** Made on first use; that changes no state that anyone can see. */
+  /**
+   * Returns the position in a symbol. Creating it on first use does not change the visible state.
+   */
   Balance position(int symbolId) {
     Balance position = positions.get(symbolId);
     if (position == null) {
@@ -33,7 +37,9 @@ final class Account {
     return position;
   }
 
-  /** Those that are not 0, by symbol; for answers and snapshots, as it allocates. */
+  /**
+   * Returns the non-zero positions, sorted by symbol. This method allocates, so use it only for queries and snapshots.
+   */
   List<Balance> positions() {
     return positions.values().stream()
         .filter(position -> !position.isZero())

@@ -3,11 +3,12 @@ package io.hotpair.engine.clearing;
 import io.hotpair.engine.orderbook.Hash;
 
 /**
- * What an account has of a symbol, or of money: a whole number of 128 bits, because a price times a
- * quantity has up to 126.
+ * An account's cash balance, or its position in one symbol. The value is a 128-bit integer, because price times quantity needs up to 126 bits.
  */
 final class Balance {
-  /** In place of a symbol id. */
+  /**
+   * The symbol id that marks a cash balance.
+   */
   static final int MONEY = -1;
 
   private final long account;
@@ -29,12 +30,16 @@ final class Balance {
     return symbolId;
   }
 
-  /** The upper 64 bits; below 0 for a number below 0. */
+  /**
+   * Returns the upper 64 bits, which carry the sign.
+   */
   long high() {
     return high;
   }
 
-  /** The lower 64 bits, unsigned. */
+  /**
+   * Returns the lower 64 bits, which are unsigned.
+   */
   long low() {
     return low;
   }
@@ -43,7 +48,9 @@ final class Balance {
     return high == 0 && low == 0;
   }
 
-  /** Hash of the account, the symbol and the number; 0 for the number 0. */
+  /**
+   * Returns a hash of the account, the symbol and the value. The hash of a zero balance is 0.
+   */
   long hash() {
     return hash;
   }

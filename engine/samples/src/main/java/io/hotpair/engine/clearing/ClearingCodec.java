@@ -14,8 +14,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders the clearing's operations and answers as JSON objects; executions as {@link
- * OrderBookCodec} does. Money and positions are whole numbers of up to 128 bits.
+ * Renders the clearing service's operations and answers as JSON objects. Executions are rendered by {@link OrderBookCodec}. Cash balances and positions are integers of up to 128 bits.
  */
 public final class ClearingCodec implements ServiceCodec {
   private final OrderBookCodec orders = new OrderBookCodec();
@@ -86,10 +85,7 @@ public final class ClearingCodec implements ServiceCodec {
   }
 
   /**
-   * Money or a position.
-   *
-   * @param number as a statement has it.
-   * @return its value.
+   * Converts a cash balance or a position from a statement to a {@link BigInteger}.
    */
   public static BigInteger number(Int128Decoder number) {
     BigInteger low = new BigInteger(Long.toUnsignedString(number.low()));

@@ -4,22 +4,23 @@ import io.hotpair.engine.clearing.sbe.MessageHeaderEncoder;
 import io.hotpair.engine.clearing.sbe.QueryAccountEncoder;
 import org.agrona.MutableDirectBuffer;
 
-/** Writes operations for the {@link ClearingService}. Allocates nothing. Not thread-safe. */
+/**
+ * Encodes operations for the {@link ClearingService}. Allocation-free and not thread-safe.
+ */
 public final class ClearingCommands {
-  /** In place of an account: what orders without an owner traded. */
+  /**
+   * The account that holds the trades of orders without an owner.
+   */
   public static final long NO_ACCOUNT = QueryAccountEncoder.accountNullValue();
 
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final QueryAccountEncoder queryAccount = new QueryAccountEncoder();
 
   /**
-   * Asks for an account's money and positions. A read: it changes nothing.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param account whose they are, or {@link #NO_ACCOUNT}.
-   * @param fromSymbolId 0 for the first page, then what the page before names as next.
-   * @return length of the operation in bytes.
+   * Encodes a request for an account's cash balance and positions. The operation changes no state.
+   * @param account an account id, or {@link #NO_ACCOUNT}
+   * @param fromSymbolId 0 for the first page, otherwise the {@code nextSymbolId} of the previous page
+   * @return the encoded length in bytes
    */
   public int queryAccount(MutableDirectBuffer buffer, int offset, long account, int fromSymbolId) {
     queryAccount

@@ -24,20 +24,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Keeps what each account has traded: its position in each symbol, and its money.
+ * Tracks each account's cash balance and its position in each symbol.
  *
- * <p>It books the executions that come over the link from matching, and nothing that a client says;
- * clients ask for accounts, see {@link ClearingCommands}. Orders without an owner are booked on an
- * account of their own, so that all positions in a symbol, and all money, always sum to zero.
+ * <p>The service books only executions that arrive over the link from the matching component. Clients can only query accounts; see {@link ClearingCommands}. Trades of orders without an owner are booked to a separate account. As a result, the positions in each symbol always sum to zero, and so do the cash balances.
  *
- * <p>Not thread-safe, as the contract says. It allocates nothing per execution once its tables have
- * grown to the number of accounts and their symbols.
+ * <p>Not thread-safe. The service allocates nothing per execution once its tables have grown to fit the accounts and their symbols.
  */
 public final class ClearingService implements ReplicatedService {
   private static final int MOST_POSITIONS = 1000;
   private static final int LAST_PAGE = -1;
 
-  /** Tells which message bytes are that is not the order book's. */
+  /**
+   * Identifies the messages of the clearing schema.
+   */
   static final MessageForm MESSAGES =
       new MessageForm(QueryAccountDecoder.SCHEMA_ID, QueryAccountDecoder.SCHEMA_VERSION)
           .with(QueryAccountDecoder.TEMPLATE_ID, QueryAccountDecoder.BLOCK_LENGTH)
@@ -75,7 +74,7 @@ public final class ClearingService implements ReplicatedService {
         return refuse(answer, Reason.NOT_A_CLIENTS);
       }
       book(execution);
-      return 0; // Nobody hears an answer over a link.
+      return 0; // A link discards answers.
     }
     if (MESSAGES.templateId(buffer, offset, length) != QueryAccountDecoder.TEMPLATE_ID) {
       return refuse(answer, Reason.MALFORMED);
@@ -138,13 +137,13 @@ public final class ClearingService implements ReplicatedService {
   /**
    * {@inheritDoc}
    *
-   * <p>A snapshot that is refused leaves the state as it was.
+   * <p>If the snapshot is rejected, the state remains unchanged.
    */
   @Override
   public void readSnapshot(SnapshotInput input) {
     LedgerSnapshotReader reader = new LedgerSnapshotReader();
     while (input.poll(reader)) {
-      // it takes each frame
+      // Each poll passes one frame to the reader.
     }
     ledger = reader.finish();
   }

@@ -14,8 +14,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Operations for the {@link ClearingService}: what an order book says of trades over its link while
- * it takes the orders of another source, and now and then a client's question about an account.
+ * Generates operations for the {@link ClearingService}. It feeds orders from another source into an order book, and returns the resulting executions. Every eighth operation is an account query instead.
  */
 public final class ExecutionSource implements OperationSource {
   private static final String STREAM = "executions";
@@ -32,7 +31,9 @@ public final class ExecutionSource implements OperationSource {
   private final UnsafeBuffer bytes;
   private long given;
 
-  /** Hears what the book says over the link. */
+  /**
+   * Captures the executions that the book publishes.
+   */
   private final class Link implements ServiceContext, Outputs {
     private final UnsafeBuffer said = new UnsafeBuffer(new byte[MAX_LENGTH]);
     private final ExecutionReader reader = new ExecutionReader();
@@ -77,10 +78,9 @@ public final class ExecutionSource implements OperationSource {
 
   /**
    * Creates a source.
-   *
-   * @param orders without an end, with owners; closed with this.
-   * @param accounts how many owners there are, numbered from 1.
-   * @param count how many operations there are to be.
+   * @param orders an endless source of orders with owners, which is closed with this source
+   * @param accounts the number of owners, whose ids start at 1
+   * @param count the number of operations to generate
    */
   public ExecutionSource(OperationSource orders, int accounts, long count) {
     this.orders = orders;

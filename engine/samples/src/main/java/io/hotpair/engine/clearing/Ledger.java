@@ -5,31 +5,38 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The whole replicated state of the clearing, and the only place where it changes. It keeps the
- * digest up to date with every change.
+ * The entire replicated state of the clearing service. All changes go through this class, which updates the digest incrementally.
  */
 final class Ledger {
   private final Long2ObjectHashMap<Account> accounts = new Long2ObjectHashMap<>();
 
-  /** Sum of the balances' hashes: it does not depend on the order in which they came. */
+  /**
+   * The sum of the balances' hashes, which does not depend on the order of the updates.
+   */
   private long digest;
 
   long digest() {
     return digest;
   }
 
-  /** One of which there is nothing to know is made, but not kept. */
+  /**
+   * Returns an account for reading. For an unknown id, returns an empty account without storing it.
+   */
   Account look(long id) {
     Account account = accounts.get(id);
     return account == null ? new Account(id) : account;
   }
 
-  /** All accounts by id; for snapshots, as it allocates. */
+  /**
+   * Returns all accounts, sorted by id. This method allocates, so use it only for snapshots.
+   */
   List<Account> accounts() {
     return accounts.values().stream().sorted(Comparator.comparingLong(Account::id)).toList();
   }
 
-  /** Books a trade; buyer and seller may be the same. */
+  /**
+   * Books a trade. The buyer and the seller may be the same account.
+   */
   void trade(long buyer, long seller, int symbolId, long price, long quantity) {
     long valueHigh = Math.multiplyHigh(price, quantity);
     long valueLow = price * quantity;
@@ -41,7 +48,9 @@ final class Ledger {
     add(selling.money(), valueHigh, valueLow);
   }
 
-  /** Adds to a balance, as a snapshot says. */
+  /**
+   * Restores a balance from a snapshot.
+   */
   void restore(long id, int symbolId, long high, long low) {
     Account account = account(id);
     add(symbolId == Balance.MONEY ? account.money() : account.position(symbolId), high, low);

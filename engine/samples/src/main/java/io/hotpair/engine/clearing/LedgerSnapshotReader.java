@@ -9,8 +9,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 
 /**
- * Makes a new ledger out of snapshot frames; its digest tells whether it is the one that was
- * written. For one snapshot only.
+ * Builds a new ledger from snapshot frames, and verifies its digest. Use one instance per snapshot.
  */
 final class LedgerSnapshotReader implements SnapshotOutput {
   private final Ledger ledger = new Ledger();
@@ -42,9 +41,7 @@ final class LedgerSnapshotReader implements SnapshotOutput {
   }
 
   /**
-   * Ends the snapshot.
-   *
-   * @return the ledger.
+   * Verifies that the snapshot is complete, and returns the restored ledger.
    */
   Ledger finish() {
     frames.end(ledger.digest());

@@ -8,9 +8,13 @@ import io.hotpair.engine.service.SnapshotOutput;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Writes a ledger as snapshot frames, equal ones as equal bytes. For one snapshot only. */
+/**
+ * Writes a ledger as snapshot frames. Equal ledgers produce identical bytes. Use one instance per snapshot.
+ */
 final class LedgerSnapshotWriter {
-  /** Of the snapshot's format; another one is refused. */
+  /**
+   * The version of the snapshot format. The reader rejects any other version.
+   */
   static final int FORMAT_VERSION = 1;
 
   private final Ledger ledger;

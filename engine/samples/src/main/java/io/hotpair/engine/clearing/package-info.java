@@ -1,8 +1,6 @@
 /**
- * Books what was traded: the last of three components that feed each other. It hears the order
- * book's executions, and keeps for each account its positions and its money, to the last unit.
+ * The clearing service, which is the last of the sample system's three linked components. It consumes the order book's executions, and tracks each account's positions and cash balance exactly.
  *
- * <p>It must never know how its operations are sequenced, replicated or journaled, and never look
- * at a clock, a random source, a file or another thread.
+ * <p>This package must not depend on how operations are sequenced, replicated or journaled. It must not use clocks, random numbers, files or other threads.
  */
 package io.hotpair.engine.clearing;

@@ -3,7 +3,9 @@ package io.hotpair.engine.flow;
 import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 
-/** The operations of an order file, once. */
+/**
+ * Reads the operations of an order file in a single pass.
+ */
 final class FileSource implements OperationSource {
   private final OrderFileReader reader;
   private final OrderEncoder encoder;

@@ -1,26 +1,20 @@
 package io.hotpair.engine.flow;
 
 /**
- * An order file cannot be used. The message is meant for the user as it is: it names the file, the
- * line (CSV) or the byte offset (ITCH, counted in the uncompressed content), and what to do.
+ * Thrown when an order file cannot be used. The message can be shown to the user unchanged. It names the file, the location and the remedy. The location is a line number for CSV, and an offset in the uncompressed content for ITCH.
  */
 public final class FlowException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /**
-   * Creates it.
-   *
-   * @param message for the user.
+   * Creates an exception with a message for the user.
    */
   public FlowException(String message) {
     super(message);
   }
 
   /**
-   * Creates it.
-   *
-   * @param message for the user.
-   * @param cause what the system said.
+   * Creates an exception with a message for the user and the underlying cause.
    */
   public FlowException(String message, Throwable cause) {
     super(message, cause);

@@ -14,11 +14,12 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
- * The bytes of a file as they were before it was gzipped, put into a .zip or saved as UTF-16, with
- * the offset reached.
+ * Reads a file's bytes and tracks the offset. Gzip, zip and UTF-16 are decoded transparently.
  */
 final class FlowInput implements AutoCloseable {
-  /** What {@link #read} and {@link #peek} return at the end. */
+  /**
+   * The value that {@link #read} and {@link #peek} return at the end of the file.
+   */
   static final int END = -1;
 
   private static final int BUFFER_LENGTH = 1 << 16;
@@ -55,12 +56,16 @@ final class FlowInput implements AutoCloseable {
     }
   }
 
-  /** What the user is told that it is called. */
+  /**
+   * Returns the file name to use in error messages.
+   */
   String name() {
     return file.toString();
   }
 
-  /** Offset of the next byte in the uncompressed content. */
+  /**
+   * Returns the offset of the next byte in the uncompressed content.
+   */
   long offset() {
     return limitOffset - limit + position;
   }
@@ -70,9 +75,8 @@ final class FlowInput implements AutoCloseable {
   }
 
   /**
-   * Copies the next line, whichever line end it has.
-   *
-   * @return its length, that of {@code into} if it is longer, or {@link #END}.
+   * Copies the next line, which may end with LF, CR or CRLF.
+   * @return the number of bytes copied, which is at most {@code into.length}, or {@link #END}
    */
   int readLine(byte[] into) throws IOException {
     if (position == limit && !fill()) {
@@ -99,7 +103,9 @@ final class FlowInput implements AutoCloseable {
     return position < limit || fill() ? buffer[position] & 0xFF : END;
   }
 
-  /** Whether the first bytes of the file, none of which was read yet, are these. */
+  /**
+   * Returns whether the file starts with the given bytes. Call this before reading anything.
+   */
   boolean startsWith(String bytes) throws IOException {
     if (position == limit && !fill()) {
       return false;
@@ -108,7 +114,9 @@ final class FlowInput implements AutoCloseable {
     return limit >= start.length && Arrays.equals(buffer, 0, start.length, start, 0, start.length);
   }
 
-  /** Reads up to a number of bytes; returns fewer only at the end. */
+  /**
+   * Reads {@code length} bytes, or fewer at the end of the file, and returns their count.
+   */
   int read(byte[] into, int offset, int length) throws IOException {
     int done = 0;
     while (done < length && (position < limit || fill())) {
@@ -120,7 +128,9 @@ final class FlowInput implements AutoCloseable {
     return done;
   }
 
-  /** Turns a failure to read into what the user is told. */
+  /**
+   * Converts a read error into an exception with a message for the user.
+   */
   FlowException failure(String where, IOException cause) {
     return failure(file, isZip, where, cause);
   }

@@ -1,11 +1,15 @@
 package io.hotpair.engine.flow;
 
-/** Which service the operations are for. */
+/**
+ * The service that a source's operations are intended for.
+ */
 public enum FlowKind {
   /** Operations of the order book service. */
   ORDERS,
   /** Operations of the key-value service. */
   KEY_VALUES,
-  /** Operations of any service, out of a file. */
+  /**
+   * Recorded operations of any service, read from a file.
+   */
   RECORDED
 }

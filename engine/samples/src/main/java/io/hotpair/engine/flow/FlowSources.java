@@ -4,21 +4,21 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Opens sources of operations. */
+/**
+ * Factory methods for {@link OperationSource}.
+ */
 public final class FlowSources {
   private static final int GENERATED_SYMBOLS = 8;
 
   private FlowSources() {}
 
   /**
-   * Opens the source that fits a user's choice.
-   *
-   * @param kind which service the operations are for.
-   * @param file with orders, or recorded operations; without one orders are generated.
-   * @param seed of the generator, not used with a file.
-   * @param count how many operations, 1 or more.
-   * @return a source that ends after that many operations.
-   * @throws FlowException if the file cannot be used, or is given for the key-value service.
+   * Opens the source that matches the user's options.
+   * @param kind the service that the operations are intended for
+   * @param file a file of orders or recorded operations, or empty to generate the operations
+   * @param seed the generator's seed, which is ignored if a file is given
+   * @param count the number of operations after which the source ends, at least 1
+   * @throws FlowException if the file cannot be used, or a file is given for the key-value service
    */
   public static OperationSource open(FlowKind kind, Optional<Path> file, long seed, long count) {
     if (kind == FlowKind.RECORDED) {
@@ -44,81 +44,61 @@ public final class FlowSources {
   }
 
   /**
-   * Reads an order file once: LOBSTER messages or NASDAQ ITCH 5.0, plain, .gz or .zip, recognised
-   * by content.
-   *
-   * @param file to read.
-   * @return a source that ends with the file.
-   * @throws FlowException if the file cannot be used.
+   * Opens a source that reads an order file once. The file holds LOBSTER or NASDAQ ITCH 5.0 messages, and may be compressed as .gz or .zip. The format is detected from the content.
+   * @throws FlowException if the file cannot be used
    */
   public static OperationSource orders(Path file) {
     return new FileSource(file, new OrderEncoder(file));
   }
 
   /**
-   * Reads an order file as often as needed, with fresh order ids in each round. Between two rounds
-   * the orders that still rest are cancelled, as at the end of a day.
-   *
-   * @param file to read.
-   * @param count how many operations, 1 or more.
-   * @return a source that ends after that many operations.
-   * @throws FlowException if the file cannot be used.
+   * Opens a source that repeats an order file as often as needed, with new order ids in each pass. Between passes, all resting orders are cancelled, as at the end of a trading day.
+   * @param count the number of operations after which the source ends, at least 1
+   * @throws FlowException if the file cannot be used
    */
   public static OperationSource orders(Path file, long count) {
     return new LimitedSource(new RepeatingSource(file), count);
   }
 
   /**
-   * Generates a realistic flow of orders for a few symbols.
-   *
-   * @param seed the same seed gives the same operations.
-   * @param count how many operations, 1 or more.
-   * @return a source that ends after that many operations.
+   * Generates a realistic order flow for a few symbols.
+   * @param seed the same seed produces the same operations
+   * @param count the number of operations after which the source ends, at least 1
    */
   public static OperationSource generatedOrders(long seed, long count) {
     return new LimitedSource(new GeneratedOrders(seed, GENERATED_SYMBOLS), count);
   }
 
   /**
-   * Gives each new order of a source an owner, one after the other.
-   *
-   * @param orders whose source is closed with the one returned.
-   * @param owners how many there are, numbered from 1.
-   * @return the same operations otherwise.
+   * Wraps a source, and assigns owners to its new orders in rotation.
+   * @param orders the source to wrap, which is closed with the returned source
+   * @param owners the number of owners, whose ids start at 1
    */
   public static OperationSource owned(OperationSource orders, int owners) {
     return new OwnedOrders(orders, owners);
   }
 
   /**
-   * Generates orders that all stay in the book and never meet those of {@link #generatedOrders}.
-   *
-   * @param count how many, 1 or more.
-   * @return a source that ends after that many operations.
+   * Generates orders that all rest in the book and never match those of {@link #generatedOrders}.
+   * @param count the number of operations after which the source ends, at least 1
    */
   public static OperationSource restingOrders(long count) {
     return new LimitedSource(new RestingBook(), count);
   }
 
   /**
-   * Generates key-value operations on few keys.
-   *
-   * @param seed the same seed gives the same operations; sources with different seeds never write
-   *     the same value.
-   * @param count how many operations, 1 or more.
-   * @return a source that ends after that many operations.
+   * Generates key-value operations on a small set of keys.
+   * @param seed the same seed produces the same operations. Sources with different seeds never write the same value.
+   * @param count the number of operations after which the source ends, at least 1
    */
   public static OperationSource generatedKeyValues(long seed, long count) {
     return new LimitedSource(new GeneratedKeyValues(seed), count);
   }
 
   /**
-   * The same for any kind of flow: also a file that is needed, and missing, shows.
-   *
-   * @param kind which service the operations are for.
-   * @param file to read.
-   * @return what its user should know before it is played; empty if there is nothing.
-   * @throws FlowException if it cannot be used.
+   * Validates the input file for any kind of source before a run starts.
+   * @return a warning for the user, or empty if there is none
+   * @throws FlowException if the file cannot be used, or a required file is not given
    */
   public static Optional<String> check(FlowKind kind, Optional<Path> file) {
     if (kind == FlowKind.RECORDED) {
@@ -129,11 +109,9 @@ public final class FlowSources {
   }
 
   /**
-   * Reads a whole order file, so that whatever is wrong with it shows before anything is started.
-   *
-   * @param file to read.
-   * @return what it holds.
-   * @throws FlowException if the file cannot be used.
+   * Reads an entire order file, so that errors are reported before a run starts.
+   * @return a summary of the file's content
+   * @throws FlowException if the file cannot be used
    */
   public static FlowSummary check(Path file) {
     try (OperationSource source = orders(file)) {

@@ -4,14 +4,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a whole order file holds.
- *
- * @param operations that it stands for.
- * @param skipped events that stand for no operation.
- * @param altered operations that come out otherwise than in the file's market.
+ * A summary of an order file's content.
+ * @param operations the number of operations that the file produces
+ * @param skipped the number of events that produce no operation
+ * @param altered the number of operations whose outcome differs from the recorded market
  */
 public record FlowSummary(long operations, long skipped, long altered) {
-  /** What its user should know, if not all of it is played as it was. */
+  /**
+   * Returns a warning for the user if any events are skipped or altered.
+   */
   Optional<String> remark() {
     if (skipped == 0 && altered == 0) {
       return Optional.empty();

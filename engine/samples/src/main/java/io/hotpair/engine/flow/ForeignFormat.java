@@ -2,7 +2,9 @@ package io.hotpair.engine.flow;
 
 import java.io.IOException;
 
-/** Formats in which orders come, too, but which need another program first: told by first bytes. */
+/**
+ * File formats that the user must first convert with another program. They are recognized by their first bytes.
+ */
 enum ForeignFormat {
   SEVEN_ZIP(
       "7z\274\257\047\034",
@@ -23,7 +25,9 @@ enum ForeignFormat {
     this.advice = advice;
   }
 
-  /** What to do with a file that is in one of these formats; null if it is not. */
+  /**
+   * Returns advice for the user if the file has one of these formats, otherwise null.
+   */
   static String of(FlowInput input) throws IOException {
     for (ForeignFormat format : values()) {
       if (input.startsWith(format.start)) {

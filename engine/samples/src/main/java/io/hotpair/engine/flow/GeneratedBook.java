@@ -1,8 +1,7 @@
 package io.hotpair.engine.flow;
 
 /**
- * The live orders of one symbol as a generator must know them, so that what it cancels is mostly
- * alive. It matches by price and time, with plain scans over few orders: at most its capacity.
+ * The generator's model of one symbol's live orders, which lets it mostly cancel orders that still exist. The model matches by price-time priority. It uses linear scans, because its capacity is small.
  */
 final class GeneratedBook {
   private final long[] ids;
@@ -55,7 +54,9 @@ final class GeneratedBook {
     quantities[index] = quantities[size];
   }
 
-  /** Takes quantity off an order; removes it if nothing is left. */
+  /**
+   * Reduces an order's quantity, and removes the order if nothing remains.
+   */
   void reduce(int index, long quantity) {
     quantities[index] -= quantity;
     if (quantities[index] <= 0) {
@@ -63,12 +64,16 @@ final class GeneratedBook {
     }
   }
 
-  /** Whether an order with this limit would match at all. */
+  /**
+   * Returns whether an order with this limit price would match any resting order.
+   */
   boolean crosses(boolean buy, long limit) {
     return best(buy, limit) >= 0;
   }
 
-  /** How much an order with this limit could match. */
+  /**
+   * Returns the resting quantity that an order with this limit price could match.
+   */
   long available(boolean buy, long limit) {
     long sum = 0;
     for (int i = 0; i < size; i++) {
@@ -79,7 +84,9 @@ final class GeneratedBook {
     return sum;
   }
 
-  /** Matches an order and returns what is left of it. */
+  /**
+   * Matches an order, and returns its unfilled quantity.
+   */
   long match(boolean buy, long limit, long quantity) {
     long left = quantity;
     int index = best(buy, limit);

@@ -9,9 +9,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Endless key-value operations that give a linearizability checker something to bite on: few keys,
- * the first ones much hotter, every written value unique, and compare-and-sets most of which expect
- * what the key holds if no other client wrote in between. Half of the operations are reads.
+ * Generates endless, contended key-value operations for a linearizability checker. There are few keys, and the first keys are used most. Every written value is unique. Most compare-and-set operations succeed unless another client has written the key in between. Half of the operations are reads.
  */
 final class GeneratedKeyValues implements OperationSource {
   private static final int KEY_COUNT = 16;
@@ -20,7 +18,9 @@ final class GeneratedKeyValues implements OperationSource {
   private static final int NUMBER_DIGITS = 12;
   private static final int VALUE_LENGTH = SEED_DIGITS + 1 + NUMBER_DIGITS;
 
-  /** In place of a value's number: the key holds none that this source wrote. */
+  /**
+   * The value number for a key that holds no value written by this source.
+   */
   private static final long NONE = 0;
 
   private final KeyValueCommands commands = new KeyValueCommands();
@@ -29,7 +29,9 @@ final class GeneratedKeyValues implements OperationSource {
   private final UnsafeBuffer value;
   private final UnsafeBuffer expected;
 
-  /** Number of the value that each key holds, as far as this source knows. */
+  /**
+   * The number of the value that each key holds, assuming that no other source writes.
+   */
   private final long[] numbers = new long[KEY_COUNT];
 
   private long lastNumber = NONE;

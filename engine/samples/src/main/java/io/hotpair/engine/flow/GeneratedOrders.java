@@ -7,17 +7,19 @@ import java.util.SplittableRandom;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * An endless, realistic flow of orders for some symbols with ids from 1 on. Fair prices are
- * mean-reverting walks; limit orders are placed near them at geometric distances. As on a real
- * venue, most orders are cancelled, almost always while they are alive; some are replaced or
- * reduced, few take liquidity (market, IOC, FOK), some are post-only, and now and then a symbol is
- * halted for a short time. The number of live orders stays bounded.
+ * Generates an endless, realistic order flow for symbols whose ids start at 1. Each fair price is a mean-reverting random walk. The distance of limit orders from the fair price is geometrically distributed.
+ *
+ * <p>As on a real venue, most orders are cancelled, almost always while they are still live. Some orders are replaced, reduced or post-only, and a few take liquidity (market, IOC, FOK). Occasionally a symbol is halted briefly. The number of live orders is bounded.
  */
 final class GeneratedOrders implements OperationSource {
-  /** Price of one tick, in 10000ths of the currency. */
+  /**
+   * The tick size, in units of 1/10,000 of the currency.
+   */
   static final long TICK = 100;
 
-  /** A book never has more live orders. */
+  /**
+   * The maximum number of live orders per symbol.
+   */
   static final int MAX_LIVE_ORDERS = 256;
 
   private static final int USUAL_LIVE_ORDERS = MAX_LIVE_ORDERS / 2;
@@ -69,7 +71,8 @@ final class GeneratedOrders implements OperationSource {
   private int duringTrading(MutableDirectBuffer into, int offset, int symbolId) {
     final GeneratedBook book = books[symbolId - 1];
     final int permille = random.nextInt(1000);
-    // The more live orders, the more cancels: so their number hovers around the usual one.
+    // The cancel rate grows with the number of live orders, which keeps that number near its
+    // target.
     final int cancels = 500 * book.size() / USUAL_LIVE_ORDERS;
     if (permille < 930) {
       return permille < cancels || book.isFull()
@@ -89,7 +92,9 @@ final class GeneratedOrders implements OperationSource {
         : commands.queryTop(into, offset, symbolId);
   }
 
-  /** A halted book takes cancels; some clients try more and are rejected. */
+  /**
+   * Generates an operation for a halted symbol: usually a cancel, otherwise a new order that will be rejected.
+   */
   private int duringHalt(MutableDirectBuffer into, int offset, int symbolId) {
     final GeneratedBook book = books[symbolId - 1];
     if (book.size() > 0 && random.nextInt(4) != 0) {
@@ -121,7 +126,7 @@ final class GeneratedOrders implements OperationSource {
   }
 
   private int cancel(MutableDirectBuffer into, int offset, GeneratedBook book) {
-    // Sometimes a client is late, and the order is gone.
+    // Sometimes cancel an order that is already gone, as a slow client would.
     if (lastCancelledId > 0 && random.nextInt(64) == 0) {
       return commands.cancelOrder(into, offset, lastCancelledId);
     }
@@ -161,7 +166,7 @@ final class GeneratedOrders implements OperationSource {
           case 2, 3 -> OrderType.FOK;
           default -> OrderType.IOC;
         };
-    // Through the fair price to the other side's first few levels.
+    // Cross the fair price, to reach the first few levels of the opposite side.
     final long reach = (buy ? 1 : -1) * (1L + distance());
     final long price = Math.max(1, prices[symbolId - 1].ticks() + reach) * TICK;
     final long limit = type == OrderType.MARKET ? (buy ? Long.MAX_VALUE : 0) : price;
@@ -184,7 +189,9 @@ final class GeneratedOrders implements OperationSource {
     return commands.newOrder(into, offset, symbolId, lastOrderId, side, type, price, quantity);
   }
 
-  /** The order with the last id matches what it can, and the remainder rests. */
+  /**
+   * Matches the newest order in the model, and adds any remainder to the model's book.
+   */
   private void rest(GeneratedBook book, boolean buy, long price, long quantity) {
     final long left = book.match(buy, price, quantity);
     if (left > 0) {
@@ -197,7 +204,9 @@ final class GeneratedOrders implements OperationSource {
     return Math.max(1, buy ? ticks - 1 - distance() : ticks + 1 + distance()) * TICK;
   }
 
-  /** Ticks, 0 or more, geometric with a mean of about 3. */
+  /**
+   * Returns a number of ticks from a geometric distribution with a mean of about 3.
+   */
   private int distance() {
     int ticks = 0;
     while (ticks < 64 && random.nextInt(4) != 0) {
@@ -206,7 +215,9 @@ final class GeneratedOrders implements OperationSource {
     return ticks;
   }
 
-  /** Mostly round lots, some odd ones. */
+  /**
+   * Returns a random quantity, which is usually a round lot.
+   */
   private long quantity() {
     return random.nextInt(4) == 0 ? 1 + random.nextInt(100) : 100L * (1 + random.nextInt(10));
   }

@@ -6,7 +6,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One message of an ITCH 5.0 file, read in place: allocates nothing unless it is wrong. */
+/**
+ * A flyweight for the current message of an ITCH 5.0 file. It allocates only to report an error.
+ */
 final class ItchMessage {
   private static final int LENGTH_LENGTH = 2;
   private static final int STOCK_LOCATE = 1;
@@ -18,14 +20,18 @@ final class ItchMessage {
   private final byte[] bytes = new byte[ItchLengths.MAX_LENGTH];
   private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
-  /** Where the message's length began, in the uncompressed content. */
+  /**
+   * The offset of the message's length prefix in the uncompressed content.
+   */
   private long messageOffset;
 
   ItchMessage(FlowInput input) {
     this.input = input;
   }
 
-  /** Reads the next message; false at the end of the file. */
+  /**
+   * Reads the next message. Returns false at the end of the file.
+   */
   boolean read() throws IOException {
     messageOffset = input.offset();
     final int high = input.read();
@@ -34,7 +40,7 @@ final class ItchMessage {
     }
     final int length = (high << Byte.SIZE) | orCut(input.read(), "inside a length");
     if (length == 0 && input.peek() == FlowInput.END) {
-      return false; // The mark with which NASDAQ ends its files.
+      return false; // NASDAQ ends its files with a zero length.
     }
     final int type = length == 0 ? 0 : orCut(input.read(), "after a length");
     final int expected = ItchLengths.length(type);

@@ -5,14 +5,11 @@ import java.io.IOException;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * NASDAQ TotalView-ITCH 5.0 files: messages behind two-byte big-endian lengths. The symbol id is
- * the stock locate code.
+ * Reads NASDAQ TotalView-ITCH 5.0 files, in which each message has a two-byte big-endian length prefix. The stock locate code becomes the symbol id.
  *
- * <p>A and F are new limit orders, X reduces, D cancels, U replaces. An execution (E, C) becomes a
- * taker from the other side, which hits the order that was hit. Where a file does not begin with
- * the day, orders are named that it did not add: their executions are skipped, because another
- * order would be hit, whereas X, D and U are passed on, because an engine has to reject them. Other
- * messages change no book and are skipped by their length.
+ * <p>Types A and F become new limit orders, X a reduce, D a cancel, and U a replace. An execution (E, C) becomes an order on the opposite side that matches the executed order. Other messages do not change the book and are skipped.
+ *
+ * <p>A file that starts during the trading day refers to orders that it never added. Executions of such orders are skipped, because they would match a different order. X, D and U messages are still forwarded, because an engine must reject them.
  */
 final class ItchReader implements OrderFileReader {
   private static final int ORDER_REF = 11;

@@ -5,14 +5,17 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Tells a row of names above the orders from an order. LOBSTER writes none, but spreadsheets,
- * pandas and R do.
+ * Detects a header row. LOBSTER writes no header, but spreadsheets, pandas and R do.
  */
 final class LobsterHeader {
-  /** What {@link #firstColumn} returns where there is no header. */
+  /**
+   * The value that {@link #firstColumn} returns if the row is not a header.
+   */
   static final int NONE = -1;
 
-  /** Words that name a column, in the order of the columns. */
+  /**
+   * The words that identify each column, in column order.
+   */
   private static final List<List<String>> WORDS =
       List.of(
           List.of("time"),
@@ -25,10 +28,8 @@ final class LobsterHeader {
   private LobsterHeader() {}
 
   /**
-   * Where the orders' columns begin, if a row is a header.
-   *
-   * @return 1 if there is a column of row numbers before them, which has no name; else 0.
-   * @throws IllegalArgumentException if the names say that the columns are in another order.
+   * Returns the index of the first data column, or {@link #NONE} if the row is not a header. The index is 1 if an unnamed column of row numbers comes first, and otherwise 0.
+   * @throws IllegalArgumentException if the header shows that the columns are in the wrong order
    */
   static int firstColumn(List<String> cells) {
     final int first = cells.get(0).isEmpty() ? 1 : 0;
@@ -55,7 +56,9 @@ final class LobsterHeader {
     return names.stream().noneMatch(name -> name.matches("[-+.]?[0-9].*"));
   }
 
-  /** As pandas has it: 0, 1, 2 and so on. No order looks like that, because 5 is no direction. */
+  /**
+   * Detects the default header of pandas: 0, 1, 2 and so on. No order looks like this, because 5 is not a valid direction.
+   */
   private static boolean areNumbered(List<String> names) {
     return IntStream.range(0, names.size()).allMatch(i -> names.get(i).equals(Integer.toString(i)));
   }

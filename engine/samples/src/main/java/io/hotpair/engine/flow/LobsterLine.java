@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One line of a LOBSTER message file, read in place: allocates nothing unless it is wrong. What
- * spreadsheets and data frames do to such files is understood: another separator, quotes, blanks, a
- * header, a column of row numbers, empty rows.
+ * A flyweight for the current line of a LOBSTER message file. It normally allocates only to report an error. It accepts the changes that spreadsheets and data frames make: other separators, quotes, spaces, a header, a column of row numbers, and empty rows.
  */
 final class LobsterLine {
   static final int TIME = 0;
@@ -21,7 +19,9 @@ final class LobsterLine {
 
   private static final int COLUMNS = 6;
 
-  /** The seventh is the market participant, which many files have and no operation needs. */
+  /**
+   * Many files have a seventh column with the market participant, which is ignored.
+   */
   private static final int MOST_COLUMNS = 7;
 
   private static final int MAX_LENGTH = 256;
@@ -37,7 +37,9 @@ final class LobsterLine {
   private final int[] ends = new int[COLUMNS];
   private byte separator;
 
-  /** 1 if there is a column of row numbers before the others. */
+  /**
+   * The index of the first data column: 1 if a column of row numbers comes first, otherwise 0.
+   */
   private int firstColumn;
 
   private int length;
@@ -47,7 +49,9 @@ final class LobsterLine {
     this.input = input;
   }
 
-  /** Reads the next line that is not empty and finds its columns; false at the end of the file. */
+  /**
+   * Reads the next non-empty line and splits it into columns. Returns false at the end of the file.
+   */
   boolean read() throws IOException {
     if (!readText()) {
       return false;
@@ -80,7 +84,9 @@ final class LobsterLine {
     return true;
   }
 
-  /** Whether a line holds nothing, or only the separators of an empty row. */
+  /**
+   * Returns whether the line contains only separators, spaces and quotes.
+   */
   private boolean isEmpty() {
     for (int i = 0; i < length; i++) {
       if (!isAround(bytes[i]) && SEPARATORS.indexOf(bytes[i]) < 0) {
@@ -90,7 +96,9 @@ final class LobsterLine {
     return true;
   }
 
-  /** A comma may be a decimal one where there is another separator. */
+  /**
+   * Detects the separator. The comma is tried last, because it may be a decimal separator.
+   */
   private byte findSeparator() {
     for (int i = 0; i < SEPARATORS.length(); i++) {
       separator = (byte) SEPARATORS.charAt(i);
@@ -120,7 +128,9 @@ final class LobsterLine {
     }
   }
 
-  /** Finds the columns; returns how many there are, empty ones at the end apart. */
+  /**
+   * Locates the columns and returns their count, excluding empty extra columns at the end.
+   */
   private int split() {
     int column = -firstColumn;
     int start = 0;
@@ -160,7 +170,9 @@ final class LobsterLine {
     return value == ' ' || value == '"';
   }
 
-  /** The whole number in a column. Data frames write some with ".0". */
+  /**
+   * Returns the integer in a column. A trailing ".0", which data frames write, is accepted.
+   */
   long number(int column) {
     final int end = isFloat(column) ? ends[column] - 2 : ends[column];
     int i = starts[column];
@@ -185,7 +197,9 @@ final class LobsterLine {
     return negative ? -value : value;
   }
 
-  /** As NumPy writes it, 1.80e+01. Where digits are missing, as in 1.8E+07, they were cut off. */
+  /**
+   * Parses an integer in NumPy's notation, such as 1.80e+01. Rejects a value such as 1.8E+07, because its last digits have been lost.
+   */
   private long scientific(int column) {
     final String text = text(starts[column], ends[column]);
     if (text.indexOf('e') > 0 || text.indexOf('E') > 0) {
@@ -195,7 +209,7 @@ final class LobsterLine {
           return value.longValueExact();
         }
       } catch (ArithmeticException | NumberFormatException e) {
-        // said below
+        // Reported below.
       }
     }
     throw wrong(column, "is not a whole number");
@@ -206,7 +220,9 @@ final class LobsterLine {
     return end - starts[column] > 2 && bytes[end - 2] == '.' && bytes[end - 1] == '0';
   }
 
-  /** Operations do not need the time, but a line without one is wrong all the same. */
+  /**
+   * Validates the time column. Operations do not use the time, but a line without a time is invalid.
+   */
   void checkTime() {
     int points = 0;
     for (int i = starts[TIME]; i < ends[TIME]; i++) {
@@ -228,7 +244,7 @@ final class LobsterLine {
         return;
       }
     } catch (NumberFormatException e) {
-      // said below
+      // Reported below.
     }
     throw wrong(TIME, "is not a number of seconds");
   }

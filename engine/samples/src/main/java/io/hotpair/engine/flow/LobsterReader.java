@@ -4,17 +4,18 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.io.IOException;
 
 /**
- * LOBSTER message files: lines of time, type, order id, size, price, direction of the resting
- * order, in many files the market participant. They are about one symbol.
- *
- * <p>Type 1 is a new limit order, 2 a reduce, 3 a cancel. An execution of a visible order (4)
- * becomes a taker from the other side at that price, which hits the order that was hit; it is
- * skipped if the file has not added that order, as another one would be hit. Hidden executions (5)
- * and auctions (6) are skipped. Type 7 halts the symbol at price -1 and resumes it at price 1;
- * price 0 (quoting resumes, trading does not) is skipped.
+ * Reads a LOBSTER message file, which covers one symbol. The columns are time, type, order id, size, price and the direction of the resting order. Many files also have the market participant.
+ * <ul>
+ * <li>Type 1 becomes a new limit order, type 2 a reduce, and type 3 a cancel.
+ * <li>Type 4, the execution of a visible order, becomes an order on the opposite side that matches the executed order. It is skipped if the file never added the executed order, because it would match a different order.
+ * <li>Types 5 (hidden executions) and 6 (auctions) are skipped.
+ * <li>Type 7 halts the symbol if the price is -1, and resumes it if the price is 1. Price 0 means that only quoting resumes, and is skipped.
+ * </ul>
  */
 final class LobsterReader implements OrderFileReader {
-  /** The symbol of every operation. */
+  /**
+   * The symbol id used in all operations.
+   */
   static final int SYMBOL_ID = 1;
 
   private static final int NEW = 1;
@@ -81,7 +82,9 @@ final class LobsterReader implements OrderFileReader {
     }
   }
 
-  /** Auctions, halts and trades of hidden orders name none, but put 0 or -1 in its place. */
+  /**
+   * Returns the validated order id. Do not call this for auctions, halts or hidden executions, whose id is 0 or -1.
+   */
   private long orderId() {
     final long orderId = line.number(LobsterLine.ORDER_ID);
     if (orderId < 0 || orderId > OrderEncoder.MAX_ORDER_ID) {
@@ -91,7 +94,7 @@ final class LobsterReader implements OrderFileReader {
   }
 
   private void onExecution(OrderEncoder orders, long direction, long price, long size) {
-    side(direction); // that of the order is known; a line with none is wrong all the same
+    side(direction); // The order's side is already known, but the column must still be valid.
     if (!orders.onExecution(orderId(), price, size)) {
       skipped++;
     }

@@ -2,65 +2,59 @@ package io.hotpair.engine.flow;
 
 import org.agrona.MutableDirectBuffer;
 
-/** A stream of encoded operations. Used by one thread. */
+/**
+ * A stream of encoded operations. Not thread-safe.
+ */
 public interface OperationSource extends AutoCloseable {
-  /** What {@link #next} returns when there are no more operations. */
+  /**
+   * The value that {@link #next} returns when there are no more operations.
+   */
   int END = -1;
 
-  /** No operation of the sources for Hotpair's own services is longer, in bytes. */
+  /**
+   * The maximum length in bytes of an operation from the sources for Hotpair's sample services.
+   */
   int MAX_OPERATION_LENGTH = 256;
 
   /**
-   * Writes the next operation.
-   *
-   * @param into takes the operation; has room for {@link #longest} from the offset on.
-   * @param offset where it is written.
-   * @return its length in bytes, 1 or more, or {@link #END}.
-   * @throws FlowException if the file behind this source cannot be read further.
+   * Writes the next operation into a buffer.
+   * @param into the destination, which must have room for {@link #longest} bytes at {@code offset}
+   * @return the operation's length in bytes, which is at least 1, or {@link #END}
+   * @throws FlowException if the underlying file is invalid or cannot be read
    */
   int next(MutableDirectBuffer into, int offset);
 
   /**
-   * The longest operation that may come.
-   *
-   * @return length in bytes.
+   * Returns the maximum length of this source's operations, in bytes.
    */
   default int longest() {
     return MAX_OPERATION_LENGTH;
   }
 
   /**
-   * How many events of the file were read so far that stand for no operation, such as hidden
-   * trades; always 0 for a generator.
-   *
-   * @return number of events.
+   * Returns the number of events read so far that produced no operation, such as hidden trades. A generator always returns 0.
    */
   default long skipped() {
     return 0;
   }
 
   /**
-   * How many operations so far come out otherwise than in the market of the file: trades that did
-   * not hit the order which an order book by price and time would match are taken off that order
-   * without a trade, and an order may meet another one or a halt here that it did not meet there.
-   *
-   * @return number of operations; always 0 for a generator.
+   * Returns the number of operations so far whose outcome differs from the recorded market. For example, a recorded trade outside price-time priority becomes a reduction of the resting order. An order may also encounter a match or a halt that it did not encounter in the market. A generator always returns 0.
    */
   default long altered() {
     return 0;
   }
 
   /**
-   * What a symbol is called in the file.
-   *
-   * @param symbolId as in the operations.
-   * @return its name, or its number as text if no name was read so far.
+   * Returns a symbol's name in the file, or its id as text if no name has been read yet.
    */
   default String symbolName(int symbolId) {
     return Integer.toString(symbolId);
   }
 
-  /** Closes the file behind this source, if any. */
+  /**
+   * Closes the underlying file, if there is one.
+   */
   @Override
   default void close() {}
 }

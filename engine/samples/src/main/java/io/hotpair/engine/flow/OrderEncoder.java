@@ -10,17 +10,14 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Encodes the events of a file as operations. Prices are in 10000ths of the currency, quantities in
- * the file's own unit. In each further round over a file all its order ids are moved by one more
- * than the greatest id before, so that no order has the id of another.
+ * Encodes a file's events as operations. Prices are in units of 1/10,000 of the currency, and quantities are in the file's own unit. Each further pass over the file shifts all order ids above the highest id used so far, so ids are never reused.
  *
- * <p>A file says which resting order was hit, and an order book finds that out by itself. So the
- * operations are played to a book here, too: where it would match another order than the market
- * did, the quantity is taken off without a trade. Else the order that was hit would stay behind,
- * and trade later.
+ * <p>A file states which resting order was executed, whereas an order book chooses that order itself. The encoder therefore also applies the operations to a local book. If that book would match a different order than the market did, the encoder reduces the executed order without a trade. Otherwise the executed order would stay in the book and trade later.
  */
 final class OrderEncoder {
-  /** Greatest order id that a file may use: those above are for orders that a file gives no id. */
+  /**
+   * The highest order id that a file may use. Higher ids are reserved for the generated taker orders.
+   */
   static final long MAX_ORDER_ID = (1L << 62) - 1;
 
   private final Path file;
@@ -41,28 +38,32 @@ final class OrderEncoder {
     this.file = file;
   }
 
-  /** Sets where the next event is encoded. */
+  /**
+   * Sets the destination for the next operation.
+   */
   void wrap(MutableDirectBuffer into, int offset) {
     this.into = into;
     this.offset = offset;
     length = 0;
   }
 
-  /** Length of the operation that was encoded since {@link #wrap}, 0 if none was. */
+  /**
+   * Returns the length of the operation encoded since {@link #wrap}, or 0 if there is none.
+   */
   int length() {
     return length;
   }
 
-  /** How many operations come out otherwise than in the market of the file. */
+  /**
+   * Returns the number of operations whose outcome differs from the recorded market.
+   */
   long altered() {
     return altered;
   }
 
   /**
-   * Encodes what ends a day, one operation in each call: what still rests is cancelled, and trading
-   * goes on where it was halted.
-   *
-   * @return false once nothing is left to be done.
+   * Encodes the next end-of-day operation. These operations cancel all resting orders and resume all halted symbols.
+   * @return false if no such operation remains
    */
   boolean endDay() {
     if (!isEnding) {
@@ -79,22 +80,28 @@ final class OrderEncoder {
     return isEnding;
   }
 
-  /** The same file begins again. */
+  /**
+   * Prepares for another pass over the same file.
+   */
   void nextRound() {
     idShift = greatestId + 1;
   }
 
-  /** An order as it was sent: it may trade at once. */
+  /**
+   * Encodes a limit order as it was submitted, so the order may trade immediately.
+   */
   void onLimitOrder(int symbolId, long orderId, Side side, long price, long quantity) {
     if (book.view().isHalted(symbolId)) {
-      altered++; // markets take orders during a halt, and this book does not
+      altered++; // Real markets accept orders during a halt, but this book does not.
     }
     play(
         commands.newOrder(
             into, offset, symbolId, id(orderId), side, OrderType.LIMIT, price, quantity));
   }
 
-  /** An order as a market shows it: what has traded at once is not in it. */
+  /**
+   * Encodes a limit order as the market published it, without the quantity that traded on entry.
+   */
   void onRestingOrder(int symbolId, long orderId, Side side, long price, long quantity) {
     onLimitOrder(symbolId, orderId, side, price, quantity);
     if (book.view().remaining(id(orderId)) != quantity) {
@@ -103,10 +110,9 @@ final class OrderEncoder {
   }
 
   /**
-   * A resting order was hit, by one that files do not name.
-   *
-   * @param price of the trade.
-   * @return false if the file has not added that order, or nothing is left of it.
+   * Encodes the execution of a resting order. The files do not identify the taker.
+   * @param price the trade price
+   * @return false if the file never added the order, or the order is no longer in the book
    */
   boolean onExecution(long orderId, long price, long quantity) {
     final BookView view = book.view();
@@ -132,7 +138,9 @@ final class OrderEncoder {
     return true;
   }
 
-  /** What an order that the file has added would trade at; 0 if nothing of it rests. */
+  /**
+   * Returns the price of an order from the file, or 0 if the order is not in the book.
+   */
   long price(long orderId) {
     final long id = id(orderId);
     return book.view().remaining(id) == 0 ? 0 : book.view().price(id);
@@ -146,7 +154,9 @@ final class OrderEncoder {
     play(commands.cancelOrder(into, offset, id(orderId)));
   }
 
-  /** An order took the place of another one, and rests. */
+  /**
+   * Encodes the replacement of an order by a new resting order.
+   */
   void onReplace(long orderId, long newOrderId, long price, long quantity) {
     final boolean isKnown = book.view().remaining(id(orderId)) > 0;
     play(commands.replaceOrder(into, offset, id(orderId), id(newOrderId), price, quantity));
@@ -170,7 +180,7 @@ final class OrderEncoder {
 
   private long id(long orderId) {
     if (orderId == 0) {
-      return 0; // Stands for "not known" and names no order in any round.
+      return 0; // Id 0 means "unknown" and must not refer to an order in any pass.
     }
     if (orderId > MAX_ORDER_ID - idShift) {
       throw new FlowException(

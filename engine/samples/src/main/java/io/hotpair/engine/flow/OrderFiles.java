@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 
-/** Opens order files with the reader for what they hold, whatever they are called. */
+/**
+ * Opens order files. The reader is chosen by the file's content, not by its name.
+ */
 final class OrderFiles {
   private OrderFiles() {}
 

@@ -5,7 +5,9 @@ import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.NewOrderDecoder;
 import org.agrona.MutableDirectBuffer;
 
-/** Orders as another source has them, that belong to owners in turn. */
+/**
+ * Assigns owners to another source's new orders in rotation.
+ */
 final class OwnedOrders extends SourceFilter {
   private final int owners;
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -11,8 +11,7 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
- * The order book as the operations of a file leave it, so that it is known what the next one meets.
- * One thread; allocates only when more orders rest than ever before.
+ * A local order book that applies a file's operations, so that the encoder can predict the effect of the next operation. It allocates only when the number of resting orders reaches a new maximum. Not thread-safe.
  */
 final class PlayedBook {
   private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
@@ -30,7 +29,9 @@ final class PlayedBook {
     return view;
   }
 
-  /** Finds all orders that rest, and all symbols that are halted. */
+  /**
+   * Collects all resting orders and all halted symbols.
+   */
   void collect(LongArrayList orders, IntArrayList halted) {
     for (int symbolId = 0; symbolId < view.symbolsEnd(); symbolId++) {
       for (final Side side : SIDES) {

@@ -2,11 +2,15 @@ package io.hotpair.engine.flow;
 
 import java.util.SplittableRandom;
 
-/** A fair price, in ticks, that walks at random and is drawn back to where it began. */
+/**
+ * A fair price in ticks, modelled as a random walk that reverts to its initial value.
+ */
 final class PriceWalk {
   private static final int MOVES_ONE_IN = 96;
 
-  /** At this distance in ticks every move goes back. */
+  /**
+   * The distance in ticks at which every move is toward the initial price.
+   */
   private static final int GREATEST_DISTANCE = 200;
 
   private final long anchorTicks;

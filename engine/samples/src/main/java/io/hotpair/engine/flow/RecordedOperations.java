@@ -11,11 +11,12 @@ import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Operations of any service, again and again, out of a file: each is its length, 4 bytes, the
- * greatest first, and its bytes. So {@link java.io.DataOutputStream} writes them.
+ * Reads recorded operations of any service from a file, and repeats them endlessly. Each operation has a 4-byte big-endian length prefix, as written by {@link java.io.DataOutputStream}.
  */
 final class RecordedOperations implements OperationSource {
-  /** More would not fit the widest window of a client. */
+  /**
+   * The maximum operation length. A longer operation would not fit a client's largest window.
+   */
   private static final int MOST_BYTES = 1 << 24;
 
   private static final int BUFFER_LENGTH = 1 << 16;
@@ -24,7 +25,9 @@ final class RecordedOperations implements OperationSource {
   private final byte[] operation;
   private DataInputStream input;
 
-  /** Reads the whole file once, so that whatever is wrong with it shows before anything starts. */
+  /**
+   * Reads the entire file once, so that errors are reported before a run starts.
+   */
   RecordedOperations(Path file) {
     this.file = file;
     operation = new byte[longestOf(file)];
@@ -77,7 +80,9 @@ final class RecordedOperations implements OperationSource {
     return new FlowException(file + ": cannot be read (" + cause.getMessage() + ")", cause);
   }
 
-  /** Length of the next operation, or {@link #END} at the end of the file. */
+  /**
+   * Returns the length of the next operation, or {@link #END} at the end of the file.
+   */
   private static int nextLength(DataInputStream input) throws IOException {
     int first = input.read();
     if (first < 0) {

@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The operations of an order file, again and again, with fresh order ids in each round. It never
- * ends. Between two rounds the orders that still rest are cancelled, as at the end of a trading
- * day: they would trade with those of the next one.
+ * Repeats the operations of an order file endlessly, with new order ids in each pass. Between passes, all resting orders are cancelled, as at the end of a trading day. Otherwise they would trade with the orders of the next pass.
  */
 final class RepeatingSource implements OperationSource {
   private final Path file;

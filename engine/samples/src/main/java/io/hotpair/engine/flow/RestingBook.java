@@ -6,8 +6,7 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * New orders that all stay in the book: bids of symbols and ids that {@link GeneratedOrders} never
- * uses. Endless.
+ * Generates endless bids that all rest in the book. They use symbols and order ids that {@link GeneratedOrders} never uses.
  */
 final class RestingBook implements OperationSource {
   private static final int FIRST_SYMBOL = 1_001;

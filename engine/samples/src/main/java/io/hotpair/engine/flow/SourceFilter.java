@@ -1,14 +1,16 @@
 package io.hotpair.engine.flow;
 
-/** Operations of another source, changed on their way. */
+/**
+ * A base class for sources that wrap another source and modify its operations.
+ */
 public abstract class SourceFilter implements OperationSource {
-  /** Whose operations they are. */
+  /**
+   * The wrapped source.
+   */
   protected final OperationSource source;
 
   /**
-   * Creates it.
-   *
-   * @param source that is closed with this one.
+   * Wraps a source. Closing this filter also closes the source.
    */
   protected SourceFilter(OperationSource source) {
     this.source = source;

@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The file of orders in a .zip, as it is downloaded: LOBSTER's hold order book files, too. */
+/**
+ * Finds the order file in a downloaded .zip. LOBSTER's archives also contain order book files, which are ignored.
+ */
 final class ZippedOrders {
   private static final byte[] MAGIC = {'P', 'K', 3, 4};
   private static final int MOST_NAMES = 4;
@@ -24,7 +26,9 @@ final class ZippedOrders {
     }
   }
 
-  /** The content of the one file of orders that is in there; closing it closes the .zip. */
+  /**
+   * Opens the archive's only order file. Closing the returned stream closes the archive.
+   */
   static InputStream open(Path file) throws IOException {
     final ZipFile zip = new ZipFile(file.toFile());
     try {
@@ -68,7 +72,9 @@ final class ZippedOrders {
             + "; unpack it and name the file of orders");
   }
 
-  /** What macOS adds beside each file. */
+  /**
+   * Returns whether an entry is metadata that macOS has added.
+   */
   private static boolean isOfSystem(String name) {
     return name.startsWith("__MACOSX/") || name.endsWith(".DS_Store");
   }

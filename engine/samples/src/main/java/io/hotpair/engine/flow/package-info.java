@@ -1,10 +1,6 @@
 /**
- * Where load comes from: order files in LOBSTER's and NASDAQ ITCH 5.0's formats, and seeded
- * generators of order and key-value operations. Sources stream: they never hold a whole file, and
- * in the steady state they allocate nothing per operation.
+ * Sources of load: readers for LOBSTER and NASDAQ ITCH 5.0 order files, and seeded generators of order and key-value operations. Sources never hold an entire file in memory, and allocate nothing per operation in the steady state.
  *
- * <p>A source only writes operations, in the encodings of the services. It must never send them,
- * never look at answers, and never use a clock: the same file or seed gives the same bytes always.
- * Nothing here may be used by a replica.
+ * <p>A source only encodes operations. It must not send them, read answers or use a clock, so the same file or seed always produces the same bytes. A replica must not use this package.
  */
 package io.hotpair.engine.flow;

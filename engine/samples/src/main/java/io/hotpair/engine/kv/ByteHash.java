@@ -4,9 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * A 64-bit hash of byte strings that is the same on every machine: eight bytes at a time, each word
- * mixed in by the finaliser of SplitMix64, so that a change of any bit changes about half of the
- * result's.
+ * A platform-independent 64-bit hash of byte strings. It mixes in eight bytes at a time with the SplitMix64 finalizer, so changing one input bit changes about half of the output bits.
  */
 final class ByteHash {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A key and its value, in arrays that grow but never shrink, so that an entry can be reused. */
+/**
+ * A key and its value. The backing arrays grow but never shrink, so that an entry can be reused.
+ */
 final class Entry {
   private static final byte[] NOTHING = {};
 
@@ -15,7 +17,9 @@ final class Entry {
   private long keyHash;
   private long digest;
 
-  /** Next entry of the bucket, or of the free list. */
+  /**
+   * The next entry in the bucket or in the free list.
+   */
   Entry next;
 
   UnsafeBuffer key() {
@@ -38,7 +42,9 @@ final class Entry {
     return valueLength;
   }
 
-  /** Digest of the key and the value together. */
+  /**
+   * Returns a hash of the key and the value.
+   */
   long digest() {
     return digest;
   }
@@ -78,7 +84,9 @@ final class Entry {
     return true;
   }
 
-  /** Order of keys: byte by byte, unsigned, a prefix before what it begins. */
+  /**
+   * Compares keys lexicographically as unsigned bytes.
+   */
   static int compareKeys(Entry left, Entry right) {
     return Arrays.compareUnsigned(
         left.key.byteArray(), 0, left.keyLength, right.key.byteArray(), 0, right.keyLength);

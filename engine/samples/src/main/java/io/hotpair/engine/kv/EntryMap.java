@@ -5,9 +5,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * A chained hash map of byte strings that are read from buffers, with a digest of its content that
- * is kept incrementally. Removed entries are kept for reuse, so memory follows the greatest number
- * of entries, and only growth allocates.
+ * A chained hash map of byte strings, with an incrementally updated digest of its content. Removed entries are pooled for reuse. Memory use therefore follows the peak number of entries, and the map allocates only when it grows.
  */
 final class EntryMap {
   private static final int INITIAL_BUCKETS = 1024;
@@ -17,7 +15,9 @@ final class EntryMap {
   private Entry free;
   private int size;
 
-  /** Sum of the entries' digests: as a multiset's hash it depends on no order. */
+  /**
+   * The sum of the entries' digests, which does not depend on the order of the updates.
+   */
   private long digestSum;
 
   int size() {
@@ -81,7 +81,9 @@ final class EntryMap {
     free = entry;
   }
 
-  /** The entries in the order of their keys; for snapshots, as it allocates. */
+  /**
+   * Returns the entries sorted by key. This method allocates, so use it only for snapshots.
+   */
   List<Entry> sorted() {
     final List<Entry> entries = new ArrayList<>(size);
     for (final Entry first : buckets) {

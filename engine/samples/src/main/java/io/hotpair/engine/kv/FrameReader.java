@@ -12,11 +12,12 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks that bytes are one whole message of the schema, and finds its variable-length fields,
- * before anything trusts their lengths. A flyweight: allocates nothing.
+ * Validates that bytes are exactly one message of the key-value schema, and locates its variable-length fields. Use it before trusting any length in a message. This flyweight does not allocate.
  */
 final class FrameReader {
-  /** What {@link #wrap} returns for bytes that are not a message of this schema's version. */
+  /**
+   * The value that {@link #wrap} returns if the bytes are not a message of this schema version.
+   */
   static final int MALFORMED = -1;
 
   private static final int MAX_FIELDS = 3;
@@ -28,9 +29,8 @@ final class FrameReader {
   private int bodyOffset;
 
   /**
-   * Looks at a frame.
-   *
-   * @return the template id of a well-formed message, or {@link #MALFORMED}.
+   * Wraps and validates a frame.
+   * @return the message's template id, or {@link #MALFORMED}
    */
   int wrap(DirectBuffer buffer, int offset, int length) {
     this.buffer = buffer;
@@ -57,7 +57,9 @@ final class FrameReader {
     return buffer;
   }
 
-  /** Where the fixed-length fields begin, as the generated decoders want it. */
+  /**
+   * Returns the offset of the fixed-length fields, which the generated decoders need.
+   */
   int bodyOffset() {
     return bodyOffset;
   }

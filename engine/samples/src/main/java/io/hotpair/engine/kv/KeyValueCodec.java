@@ -10,15 +10,11 @@ import io.hotpair.engine.kv.sbe.Status;
 import org.agrona.DirectBuffer;
 
 /**
- * Describes the key-value service's operations and answers as JSON objects, for a linearizability
- * checker: {@code {"type":"cas","key":"k","expect":"a","value":"b"}} and {@code
- * {"status":"OK","value":"a"}}. Types are {@code get}, {@code put}, {@code cas}, {@code delete} and
- * {@code malformed}. An answer has a {@code value} only if its status is OK (empty unless it
- * answers a get) or MISMATCH (what the key holds).
+ * Renders the key-value service's operations and answers as JSON objects for a linearizability checker. Examples are {@code {"type":"cas","key":"k","expect":"a","value":"b"}} and {@code {"status":"OK","value":"a"}}. The types are {@code get}, {@code put}, {@code cas}, {@code delete} and {@code malformed}.
  *
- * <p>Every byte becomes one character: printable ASCII stands for itself, all others are written as
- * {@code \\u0000} to {@code \\u00ff}, so different byte strings never look the same. Not thread
- * safe.
+ * <p>Only answers with the status OK or MISMATCH have a {@code value}. For OK, the value is empty unless the operation was a get. For MISMATCH, it is the key's current value.
+ *
+ * <p>Each byte becomes one character, so different byte strings never look the same. Printable ASCII is written unchanged, and other bytes are escaped as {@code \\u0000} to {@code \\u00ff}. Not thread-safe.
  */
 public final class KeyValueCodec implements ServiceCodec {
   private static final char[] HEX = "0123456789abcdef".toCharArray();
@@ -53,7 +49,7 @@ public final class KeyValueCodec implements ServiceCodec {
   }
 
   /**
-   * The status of an answer, NULL_VAL if the bytes are none or its status is of another version.
+   * Returns an answer's status, or NULL_VAL if the bytes are not an answer or the status is unknown.
    */
   private Status status(DirectBuffer buffer, int offset, int length) {
     if (reader.wrap(buffer, offset, length) != AnswerDecoder.TEMPLATE_ID) {

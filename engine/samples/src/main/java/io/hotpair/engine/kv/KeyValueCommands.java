@@ -9,12 +9,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes operations for {@link KeyValueService}. Each method writes one operation at an offset of
- * a buffer, which must have room for it, and returns its length in bytes. Allocates nothing. Not
- * thread safe.
+ * Encodes operations for the {@link KeyValueService}. Each method writes one operation into the buffer {@code into} at {@code offset}, and returns the encoded length in bytes. The buffer must be large enough. Allocation-free and not thread-safe.
  *
- * <p>Byte strings of up to 65,535 bytes can be encoded; the service refuses those above its own
- * limits with an answer.
+ * <p>Keys and values of up to 65,535 bytes can be encoded. The service has lower limits, and answers with an error status if they are exceeded.
  */
 public final class KeyValueCommands {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -24,14 +21,7 @@ public final class KeyValueCommands {
   private final DeleteEncoder delete = new DeleteEncoder();
 
   /**
-   * Encodes a read of a key.
-   *
-   * @param into takes the operation.
-   * @param offset where it begins.
-   * @param key holds the key.
-   * @param keyOffset where the key begins.
-   * @param keyLength in bytes.
-   * @return length of the operation in bytes.
+   * Encodes an operation that reads a key, and returns the encoded length.
    */
   public int get(
       MutableDirectBuffer into, int offset, DirectBuffer key, int keyOffset, int keyLength) {
@@ -40,17 +30,7 @@ public final class KeyValueCommands {
   }
 
   /**
-   * Encodes a write.
-   *
-   * @param into takes the operation.
-   * @param offset where it begins.
-   * @param key holds the key.
-   * @param keyOffset where the key begins.
-   * @param keyLength in bytes.
-   * @param value holds the value to set.
-   * @param valueOffset where the value begins.
-   * @param valueLength in bytes.
-   * @return length of the operation in bytes.
+   * Encodes an operation that sets a key's value, and returns the encoded length.
    */
   public int put(
       MutableDirectBuffer into,
@@ -68,20 +48,7 @@ public final class KeyValueCommands {
   }
 
   /**
-   * Encodes a write that takes place only if the key holds just the expected value.
-   *
-   * @param into takes the operation.
-   * @param offset where it begins.
-   * @param key holds the key.
-   * @param keyOffset where the key begins.
-   * @param keyLength in bytes.
-   * @param expected holds the expected value.
-   * @param expectedOffset where the expected value begins.
-   * @param expectedLength in bytes.
-   * @param value holds the value to set.
-   * @param valueOffset where the value begins.
-   * @param valueLength in bytes.
-   * @return length of the operation in bytes.
+   * Encodes an operation that sets a key's value only if its current value equals {@code expected}. Returns the encoded length.
    */
   public int compareAndSet(
       MutableDirectBuffer into,
@@ -104,14 +71,7 @@ public final class KeyValueCommands {
   }
 
   /**
-   * Encodes the removal of a key.
-   *
-   * @param into takes the operation.
-   * @param offset where it begins.
-   * @param key holds the key.
-   * @param keyOffset where the key begins.
-   * @param keyLength in bytes.
-   * @return length of the operation in bytes.
+   * Encodes an operation that removes a key, and returns the encoded length.
    */
   public int delete(
       MutableDirectBuffer into, int offset, DirectBuffer key, int keyOffset, int keyLength) {

@@ -16,18 +16,19 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A map from byte strings to byte strings, operated by the messages that {@link KeyValueCommands}
- * encodes. Every operation is answered with an {@code Answer} message; one that is too large or not
- * well formed gets an error status and changes nothing. It has no timers and keeps nothing per
- * session.
+ * A replicated map from byte strings to byte strings. {@link KeyValueCommands} encodes its operations, and each operation gets an {@code Answer} message. An oversized or malformed operation gets an error status and changes nothing. The service has no timers and no per-session state.
  *
- * <p>Memory is allocated only when there are more entries than ever before, or longer ones.
+ * <p>The service allocates only when the number or the length of its entries reaches a new maximum.
  */
 public final class KeyValueService implements ReplicatedService {
-  /** Longest key in bytes. */
+  /**
+   * The maximum key length in bytes.
+   */
   public static final int MAX_KEY_LENGTH = 1024;
 
-  /** Longest value in bytes. */
+  /**
+   * The maximum value length in bytes.
+   */
   public static final int MAX_VALUE_LENGTH = 3072;
 
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -51,7 +52,9 @@ public final class KeyValueService implements ReplicatedService {
     };
   }
 
-  /** Reads a key: a question is what {@link KeyValueCommands#get} encodes. */
+  /**
+   * Reads a key. The query must be encoded by {@link KeyValueCommands#get}.
+   */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     if (reader.wrap(query, offset, length) != GetDecoder.TEMPLATE_ID) {

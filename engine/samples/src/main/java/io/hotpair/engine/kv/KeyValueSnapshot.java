@@ -10,7 +10,9 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Turns entries into the frames of a snapshot, equal content into equal bytes, and back. */
+/**
+ * Writes and reads snapshots of the entries. Equal content produces identical bytes.
+ */
 final class KeyValueSnapshot {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final SnapshotBeginEncoder beginEncoder = new SnapshotBeginEncoder();
@@ -33,8 +35,7 @@ final class KeyValueSnapshot {
 
   /**
    * Reads a snapshot into a new map.
-   *
-   * @throws IllegalArgumentException if the frames are not a whole snapshot.
+   * @throws IllegalArgumentException if the frames are not a complete, valid snapshot
    */
   EntryMap read(SnapshotInput input) {
     if (!input.poll(this::onBegin)) {

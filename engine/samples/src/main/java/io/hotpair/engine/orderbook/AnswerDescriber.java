@@ -22,9 +22,8 @@ final class AnswerDescriber {
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
   /**
-   * Appends an answer.
-   *
-   * @return false if the bytes are none; part of it may have been appended.
+   * Appends an answer as JSON.
+   * @return false if the bytes are not a valid answer, in which case partial JSON may have been appended
    */
   boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     return switch (ANSWERS.templateId(buffer, offset, length)) {

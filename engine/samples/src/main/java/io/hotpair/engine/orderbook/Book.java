@@ -5,14 +5,15 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The whole replicated state of an order book service, and the only place where it changes. It
- * keeps the digest up to date with every change.
+ * The entire replicated state of an order book service. All changes go through this class, which updates the digest incrementally.
  */
 final class Book {
   private static final float LOAD_FACTOR = 0.55f;
   private static final int MOST_EXPECTED_LEVELS = 1 << 14;
 
-  /** Two neighbouring blocks are merged below half a block, so a quarter each is the least. */
+  /**
+   * The minimum average number of levels per block. Neighboring blocks are merged when together they fill at most half a block.
+   */
   private static final int LEVELS_PER_BLOCK = LadderBlock.CAPACITY / 4;
 
   private static final long HALTED_SEED = 0x48414c54;
@@ -57,17 +58,23 @@ final class Book {
     return levels;
   }
 
-  /** The live order with an id, or {@link Orders#NONE}. */
+  /**
+   * Returns the handle of the live order with the given id, or {@link Orders#NONE}.
+   */
   int find(long orderId) {
     return (int) orderById.get(orderId);
   }
 
-  /** The symbol, or null if nothing has happened in it; never outside its range. */
+  /**
+   * Returns a symbol's book, or null if the symbol has never been used. The id must not be negative.
+   */
   SymbolBook symbolOrNull(int symbolId) {
     return symbolId < symbols.length ? symbols[symbolId] : null;
   }
 
-  /** The symbol, which is made on first use; that changes no state that anyone can see. */
+  /**
+   * Returns a symbol's book. Creating it on first use does not change the visible state.
+   */
   SymbolBook symbol(int symbolId) {
     if (symbolId >= symbols.length) {
       int length = Math.min(settings.maxSymbols(), Math.max(symbols.length << 1, symbolId + 1));
@@ -81,7 +88,9 @@ final class Book {
     return symbol;
   }
 
-  /** Symbol ids that were ever used are below it. */
+  /**
+   * Returns an exclusive upper bound on the symbol ids used so far.
+   */
   int symbolsEnd() {
     return symbols.length;
   }
@@ -96,9 +105,8 @@ final class Book {
   }
 
   /**
-   * Puts a new order to rest behind all others of its price.
-   *
-   * @return false if the level has no room for the quantity; nothing has changed.
+   * Adds a new resting order at the end of the queue for its price.
+   * @return false if the level's total quantity would overflow, in which case nothing has changed
    */
   boolean rest(SymbolBook symbol, Side side, long orderId, long price, long quantity) {
     if (!insert(symbol, side, orderId, price, quantity, arrivals + 1)) {
@@ -108,7 +116,9 @@ final class Book {
     return true;
   }
 
-  /** As {@link #rest}, for an order that came to rest at a time of its own: out of a snapshot. */
+  /**
+   * Adds a resting order like {@link #rest}, but with a given arrival number, such as one from a snapshot.
+   */
   boolean insert(
       SymbolBook symbol, Side side, long orderId, long price, long quantity, long arrival) {
     PriceLadder ladder = symbol.side(side);
@@ -128,9 +138,8 @@ final class Book {
   }
 
   /**
-   * Gives an order an owner, if it rests.
-   *
-   * @param sessionId that entered the order.
+   * Sets the owner of a resting order. Does nothing if the order is not in the book.
+   * @param sessionId the session that entered the order
    */
   void own(long orderId, long owner, long sessionId) {
     int order = find(orderId);
@@ -142,8 +151,7 @@ final class Book {
   }
 
   /**
-   * Takes quantity off a live order, at most what remains; an order of which nothing remains is
-   * gone.
+   * Reduces a live order by a quantity, which must not exceed the remaining quantity. Removes the order if nothing remains.
    */
   void take(int order, long quantity) {
     long identity = orders.identity(order);
@@ -160,7 +168,9 @@ final class Book {
     }
   }
 
-  /** As {@link #take}, for a trade. */
+  /**
+   * Reduces a live order like {@link #take}, and counts the quantity as a fill.
+   */
   void fill(int order, long quantity) {
     fillCount++;
     filledQuantity += quantity;
@@ -177,14 +187,18 @@ final class Book {
     orders.free(order);
   }
 
-  /** Sets what a snapshot tells beside symbols and orders. */
+  /**
+   * Restores the counters from a snapshot.
+   */
   void counters(long arrivals, long fillCount, long filledQuantity) {
     this.arrivals = arrivals;
     this.fillCount = fillCount;
     this.filledQuantity = filledQuantity;
   }
 
-  /** How many orders ever came to rest. */
+  /**
+   * Returns the number of orders that have ever rested in the book.
+   */
   long arrivals() {
     return arrivals;
   }

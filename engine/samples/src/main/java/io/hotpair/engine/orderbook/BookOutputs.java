@@ -16,21 +16,20 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What the book says unasked, on its streams and to the owners of orders. Each operation that
- * changes orders is told in three steps: {@link #begin}, what it does, {@link #end}. Silent until
- * the rules let it speak.
+ * Publishes the book's outputs to its streams and to the owners of orders. For each operation that changes orders, call {@link #begin}, then report the changes, then call {@link #end}. Nothing is published until the active service version supports outputs.
  */
 final class BookOutputs {
   static final int TRADES = 1;
   static final int BOOK = 2;
   static final int EXECUTIONS = 3;
 
-  /** So many that an execution stays well within the longest output. */
+  /**
+   * The maximum number of fills per execution message, which keeps it well below the output limit.
+   */
   private static final int MOST_FILLS = 1000;
 
   /**
-   * So few, where the operation came over a link, that a component which the executions feed can
-   * take them with the default length of operations.
+   * The maximum number of fills per execution message if the operation arrived over a link. This keeps the message within the default operation length of the downstream component.
    */
   private static final int MOST_FILLS_OF_LINK = 32;
 
@@ -50,7 +49,9 @@ final class BookOutputs {
   private Outputs outputs;
   private boolean isSpeaking;
 
-  /** Another component sends the operation, so that nobody hears its answer. */
+  /**
+   * Whether the current operation arrived over a link, in which case its answer is discarded.
+   */
   private boolean isLink;
 
   private Book book;
@@ -68,18 +69,24 @@ final class BookOutputs {
   private Side changedSide;
   private long changedPrice;
 
-  /** The way out; to be called once, before anything else. */
+  /**
+   * Opens the output streams. Call this once, before any operation is applied.
+   */
   void start(ServiceContext serviceContext) {
     context = serviceContext;
     outputs = serviceContext.outputs("trades", "book", "executions");
   }
 
-  /** Whether the rules in force let the book speak. */
+  /**
+   * Sets whether the active service version supports outputs.
+   */
   void speak(boolean isInForce) {
     isSpeaking = outputs != null && isInForce;
   }
 
-  /** Which session offered the operation to come. */
+  /**
+   * Sets the session that offered the next operation.
+   */
   void by(long session) {
     isLink = isSpeaking && !context.link(session).isEmpty();
   }
@@ -89,10 +96,8 @@ final class BookOutputs {
   }
 
   /**
-   * An operation is about to change an order, or to enter it.
-   *
-   * @param isAnothers whether another session than the one that entered it does so: then the owner
-   *     is told what the answer says, and also where nobody hears answers.
+   * Starts the outputs for an operation that enters or changes an order.
+   * @param isAnothers whether the order was entered by a different session. The owner does not see the answer in that case, or if the operation arrived over a link, and receives reports instead.
    */
   void begin(long id, int symbol, Side orderSide, long limit, long orderOwner, boolean isAnothers) {
     if (!isSpeaking) {
@@ -109,7 +114,9 @@ final class BookOutputs {
     beginExecution();
   }
 
-  /** The order that was begun takes the place of one that was just taken off. */
+  /**
+   * Records that the current order replaces an order that was just removed.
+   */
   void replaces(long original, long originalPrice, long quantity) {
     if (!isSpeaking) {
       return;
@@ -126,7 +133,9 @@ final class BookOutputs {
     }
   }
 
-  /** The order that was begun takes from a resting one; to be called before the book changes. */
+  /**
+   * Records a fill of the current order against a resting order. Call this before changing the book.
+   */
   void fill(int maker, long quantity, long makerRemaining, long remaining) {
     if (!isSpeaking) {
       return;
@@ -167,7 +176,9 @@ final class BookOutputs {
         .makerRemaining(makerRemaining);
   }
 
-  /** The operation has done all it does. */
+  /**
+   * Publishes the remaining outputs of the current operation.
+   */
   void end(ReportStatus status, long remaining, long cancelled, CancelReason reason) {
     if (!isSpeaking) {
       return;
@@ -189,10 +200,8 @@ final class BookOutputs {
   }
 
   /**
-   * An order is refused. Said only where nobody hears answers: who sent it and its owner learn it
-   * from here.
-   *
-   * @param original that it was to replace; 0 for none.
+   * Publishes the rejection of an order that arrived over a link. A link discards answers, so the sender and the owner need these outputs instead. Does nothing for other orders.
+   * @param original the id of the order that was to be replaced, or 0
    */
   void refuse(long id, long original, int symbol, Side orderSide, long limit, long orderOwner) {
     if (!isLink) {
@@ -263,7 +272,9 @@ final class BookOutputs {
     outputs.toOwner(to, report.limit());
   }
 
-  /** What rests at a price changes; said once all changes there in a row are made. */
+  /**
+   * Marks a price level as changed. Consecutive changes to one level are published as one update.
+   */
   private void change(Side levelSide, long levelPrice) {
     if (changedSide != levelSide || changedPrice != levelPrice) {
       sayChange();

@@ -10,8 +10,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 
 /**
- * Makes a new book out of snapshot frames and believes nothing: every value is checked, and so is
- * the digest of the whole. For one snapshot only.
+ * Builds a new book from snapshot frames. It validates every value and verifies the final digest. Use one instance per snapshot.
  */
 final class BookSnapshotReader implements SnapshotOutput {
   private static final MessageForm FORM =
@@ -58,9 +57,7 @@ final class BookSnapshotReader implements SnapshotOutput {
   }
 
   /**
-   * Ends the snapshot.
-   *
-   * @return the book.
+   * Verifies that the snapshot is complete, and returns the restored book.
    */
   Book finish() {
     frames.checkWhole(book != null, "it has no frames");

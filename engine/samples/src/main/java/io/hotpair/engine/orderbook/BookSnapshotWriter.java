@@ -13,14 +13,17 @@ import java.util.function.IntSupplier;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Writes a book as snapshot frames: what there will be, the halted symbols, the orders of each
- * level oldest first, and their owners. For one snapshot only.
+ * Writes a book as snapshot frames: a header, the halted symbols, the orders of each level (oldest first), and the orders' owners. Use one instance per snapshot.
  */
 final class BookSnapshotWriter {
-  /** Of the snapshot's format; another one is refused. */
+  /**
+   * The version of the snapshot format. The reader rejects any other version.
+   */
   static final int FORMAT_VERSION = 1;
 
-  /** So few that a frame takes some tens of microseconds: the writer rests between frames only. */
+  /**
+   * Limits the time per frame to tens of microseconds, because the writer can pause only between frames.
+   */
   private static final int ENTRIES_PER_FRAME = 256;
 
   private final Book book;
@@ -31,7 +34,9 @@ final class BookSnapshotWriter {
   private final SnapshotOrdersEncoder orders = new SnapshotOrdersEncoder();
   private final SnapshotOwnersEncoder owners = new SnapshotOwnersEncoder();
 
-  /** What the next frame is about: symbols or orders. */
+  /**
+   * The symbol ids or order handles for the next frame.
+   */
   private final int[] entries = new int[ENTRIES_PER_FRAME];
 
   private int count;
@@ -50,7 +55,9 @@ final class BookSnapshotWriter {
     }
   }
 
-  /** Writes all that a loop goes through, as many at a time as a frame has. */
+  /**
+   * Writes all entries that {@code loop} visits, batched into frames.
+   */
   private void writeAll(Consumer<IntConsumer> loop, IntSupplier frameWriter) {
     loop.accept(
         entry -> {

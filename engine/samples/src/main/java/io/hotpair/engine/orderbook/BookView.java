@@ -3,8 +3,7 @@ package io.hotpair.engine.orderbook;
 import io.hotpair.engine.orderbook.sbe.Side;
 
 /**
- * Looks into an {@link OrderBookService}'s books without changing them. Use it on the thread that
- * applies operations, between two of them: a replay, a test. Allocates nothing.
+ * A read-only view of an {@link OrderBookService}'s books, for replays and tests. Use it between operations, on the thread that applies them. Allocation-free.
  */
 public final class BookView {
   private final OrderBookService service;
@@ -13,39 +12,36 @@ public final class BookView {
     this.service = service;
   }
 
-  /** Takes price levels. */
+  /**
+   * A callback for {@link BookView#forEachLevel}.
+   */
   @FunctionalInterface
   public interface LevelVisitor {
     /**
-     * One price level.
-     *
-     * @param price in 10000ths of the currency.
-     * @param quantity of all orders at that price.
-     * @param orders how many they are.
+     * Visits a price level.
+     * @param price the price, in units of 1/10,000 of the currency
+     * @param quantity the total quantity of the orders at this price
+     * @param orders the number of orders at this price
      */
     void onLevel(long price, long quantity, int orders);
   }
 
-  /** Takes resting orders. */
+  /**
+   * A callback for {@link BookView#forEachOrder}.
+   */
   @FunctionalInterface
   public interface OrderVisitor {
     /**
-     * One resting order.
-     *
-     * @param orderId of the order.
-     * @param price in 10000ths of the currency.
-     * @param remaining quantity.
+     * Visits a resting order.
+     * @param price the price, in units of 1/10,000 of the currency
+     * @param remaining the unfilled quantity
      */
     void onOrder(long orderId, long price, long remaining);
   }
 
   /**
-   * Shows price levels, best first.
-   *
-   * @param symbolId of the symbol; one in which nothing has happened has no levels.
-   * @param side of the book.
-   * @param depth how many levels at most.
-   * @param visitor takes them.
+   * Visits the price levels on one side of a symbol, best price first. An unused symbol has no levels.
+   * @param depth the maximum number of levels to visit
    */
   public void forEachLevel(int symbolId, Side side, int depth, LevelVisitor visitor) {
     Book book = service.book();
@@ -64,11 +60,7 @@ public final class BookView {
   }
 
   /**
-   * Shows all resting orders, best price first, oldest first within a price.
-   *
-   * @param symbolId of the symbol; one in which nothing has happened has no orders.
-   * @param side of the book.
-   * @param visitor takes them.
+   * Visits the resting orders on one side of a symbol, in price-time priority. An unused symbol has no orders.
    */
   public void forEachOrder(int symbolId, Side side, OrderVisitor visitor) {
     Book book = service.book();
@@ -88,10 +80,7 @@ public final class BookView {
   }
 
   /**
-   * What is left of an order.
-   *
-   * @param orderId of the order.
-   * @return its quantity; 0 if no such order rests.
+   * Returns an order's remaining quantity, or 0 if the order is not in the book.
    */
   public long remaining(long orderId) {
     int order = service.book().find(orderId);
@@ -99,10 +88,8 @@ public final class BookView {
   }
 
   /**
-   * Whether an order is the next one of its side to trade: the oldest at the best price.
-   *
-   * @param orderId of an order that rests.
-   * @return false if another one comes first.
+   * Returns whether an order is next to trade on its side, as the oldest order at the best price.
+   * @throws IllegalArgumentException if the order is not in the book
    */
   public boolean isFirst(long orderId) {
     Book book = service.book();
@@ -112,30 +99,24 @@ public final class BookView {
   }
 
   /**
-   * The price of an order.
-   *
-   * @param orderId of an order that rests.
-   * @return in 10000ths of the currency.
+   * Returns a resting order's price, in units of 1/10,000 of the currency.
+   * @throws IllegalArgumentException if the order is not in the book
    */
   public long price(long orderId) {
     return service.book().orders().price(resting(orderId));
   }
 
   /**
-   * The side of an order.
-   *
-   * @param orderId of an order that rests.
-   * @return whether it buys or sells.
+   * Returns a resting order's side.
+   * @throws IllegalArgumentException if the order is not in the book
    */
   public Side side(long orderId) {
     return service.book().orders().side(resting(orderId));
   }
 
   /**
-   * The symbol of an order.
-   *
-   * @param orderId of an order that rests.
-   * @return id of the symbol.
+   * Returns a resting order's symbol id.
+   * @throws IllegalArgumentException if the order is not in the book
    */
   public int symbolId(long orderId) {
     return service.book().orders().symbolId(resting(orderId));
@@ -150,10 +131,7 @@ public final class BookView {
   }
 
   /**
-   * Whether a symbol is halted.
-   *
-   * @param symbolId of the symbol.
-   * @return false if nothing has happened in it.
+   * Returns whether a symbol is halted. An unused symbol is not halted.
    */
   public boolean isHalted(int symbolId) {
     SymbolBook symbol = symbol(symbolId);
@@ -161,18 +139,14 @@ public final class BookView {
   }
 
   /**
-   * How many orders rest in all symbols.
-   *
-   * @return count.
+   * Returns the number of resting orders across all symbols.
    */
   public int orderCount() {
     return service.book().orders().size();
   }
 
   /**
-   * Where the symbols end in which something may have happened.
-   *
-   * @return a number above all their ids.
+   * Returns an exclusive upper bound on the symbol ids used so far.
    */
   public int symbolsEnd() {
     return service.book().symbolsEnd();

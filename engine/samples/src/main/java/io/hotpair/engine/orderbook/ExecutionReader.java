@@ -9,8 +9,7 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads what the book says on its stream {@code executions}, for the components that it feeds.
- * Allocates nothing. Not thread-safe.
+ * Decodes the book's {@code executions} stream for downstream components. Allocation-free and not thread-safe.
  */
 public final class ExecutionReader {
   private static final MessageForm FORM =
@@ -24,12 +23,8 @@ public final class ExecutionReader {
   private final ExecutionDecoder execution = new ExecutionDecoder();
 
   /**
-   * Checks the whole form, so that what it returns can be relied on.
-   *
-   * @param buffer that holds the bytes.
-   * @param offset where they begin.
-   * @param length in bytes.
-   * @return the execution, valid until the next call; null if the bytes are none.
+   * Validates and decodes an execution message.
+   * @return a decoder that is valid until the next call, or null if the bytes are not a valid execution
    */
   public ExecutionDecoder read(DirectBuffer buffer, int offset, int length) {
     if (FORM.templateId(buffer, offset, length) == MessageForm.NONE) {
@@ -40,11 +35,9 @@ public final class ExecutionReader {
   }
 
   /**
-   * Tells whether the order of an execution buys. Use it instead of {@code side()}, which throws
-   * for an unknown value: {@link #read} accepts any side in a rejection.
-   *
-   * @param execution as returned by {@link #read}.
-   * @return false for a sell order, and for a rejection without a side.
+   * Returns whether an execution belongs to a buy order. Use this method instead of {@code side()}, which throws for an unknown value. A rejection can have an unknown side, even after {@link #read} has accepted it.
+   * @param execution a result of {@link #read}
+   * @return false for a sell order, and for a rejection without a side
    */
   public static boolean isBuy(ExecutionDecoder execution) {
     return execution.sideRaw() == Side.BUY.value();

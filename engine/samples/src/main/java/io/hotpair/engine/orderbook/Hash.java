@@ -1,8 +1,7 @@
 package io.hotpair.engine.orderbook;
 
 /**
- * Hashes for the digest. The digest of a set of things is the sum of their hashes, so it is kept up
- * to date by adding and subtracting and does not depend on the order in which they came.
+ * Hash functions for the state digest. The digest of a set is the sum of its elements' hashes. It can therefore be updated incrementally, and does not depend on the order of the updates.
  */
 public final class Hash {
   private static final long GOLDEN = 0x9e3779b97f4a7c15L;
@@ -10,53 +9,38 @@ public final class Hash {
   private Hash() {}
 
   /**
-   * Mixes a value into a hash, depending on the order of the calls.
-   *
-   * @param hash so far.
-   * @param value to mix in.
-   * @return the hash of both.
+   * Mixes a value into a hash, and returns the new hash. The result depends on the order of the calls.
    */
   public static long combine(long hash, long value) {
     return mix((hash + GOLDEN) ^ mix(value + GOLDEN));
   }
 
   /**
-   * The hash of one order.
-   *
-   * @param identity what does not change while it lives, see {@link #identity}.
-   * @param remaining quantity.
-   * @return the hash.
+   * Returns the hash of an order, given its {@link #identity} hash and its remaining quantity.
    */
   static long order(long identity, long remaining) {
     return mix(identity + remaining * GOLDEN);
   }
 
   /**
-   * The hash of what does not change while an order lives.
-   *
-   * @param orderId of the order.
-   * @param place symbol and side, see {@link Orders#place}.
-   * @param price of the order.
-   * @param arrival its place in time.
-   * @return the hash.
+   * Returns a hash of the fields that stay constant during an order's lifetime.
+   * @param place the packed symbol id and side; see {@link Orders#place}
+   * @param arrival the arrival number, which determines time priority
    */
   static long identity(long orderId, int place, long price, long arrival) {
     return combine(combine(combine(mix(orderId), place), price), arrival);
   }
 
   /**
-   * The identity of an order that has an owner.
-   *
-   * @param identity without one.
-   * @param owner of the order.
-   * @param sessionId that entered it.
-   * @return the hash.
+   * Extends an order's {@link #identity} hash with its owner and the session that entered the order.
    */
   static long owned(long identity, long owner, long sessionId) {
     return combine(combine(identity, owner), sessionId);
   }
 
-  /** The finaliser of SplitMix64 (Steele, Lea, Flood 2014; variant 13 by Stafford): a bijection. */
+  /**
+   * Applies the SplitMix64 finalizer, a bijection (Steele, Lea, Flood 2014; variant 13 by Stafford).
+   */
   private static long mix(long value) {
     long z = value;
     z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;

@@ -1,8 +1,7 @@
 package io.hotpair.engine.orderbook;
 
 /**
- * Appends one JSON object, member by member, to text. Names and texts are written as they are, so
- * they must need no escapes.
+ * Appends a JSON object to a string builder, one member at a time. Names and string values are not escaped, so they must not contain special characters.
  */
 final class JsonObject {
   private final StringBuilder json;
@@ -24,7 +23,9 @@ final class JsonObject {
     return this;
   }
 
-  /** Leaves the member out where its value stands for none. */
+  /**
+   * Appends a numeric member unless its value equals {@code absent}.
+   */
   JsonObject numberUnless(long absent, String name, long value) {
     return value == absent ? this : number(name, value);
   }
@@ -40,7 +41,9 @@ final class JsonObject {
     json.append('[');
   }
 
-  /** An object in the array that was begun. */
+  /**
+   * Starts a new object in the current array.
+   */
   JsonObject beginElement() {
     if (json.charAt(json.length() - 1) != '[') {
       json.append(',');

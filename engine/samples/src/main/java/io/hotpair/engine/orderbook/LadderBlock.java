@@ -1,6 +1,8 @@
 package io.hotpair.engine.orderbook;
 
-/** A run of neighbouring price levels in a {@link PriceLadder}, in ascending order of key. */
+/**
+ * A block of adjacent price levels in a {@link PriceLadder}, sorted by ascending key.
+ */
 final class LadderBlock {
   static final int CAPACITY = 64;
 
@@ -8,7 +10,9 @@ final class LadderBlock {
   final int[] levels = new int[CAPACITY];
   int size;
 
-  /** The slot of the greatest key that is not above the given one; -1 if all are above it. */
+  /**
+   * Returns the slot of the greatest key that is less than or equal to {@code key}, or -1 if there is none.
+   */
   int floor(long key) {
     int low = 0;
     int high = size - 1;
@@ -37,7 +41,9 @@ final class LadderBlock {
     System.arraycopy(levels, slot + 1, levels, slot, size - slot);
   }
 
-  /** Moves all entries from a slot on to the end of another block. */
+  /**
+   * Moves the entries from {@code slot} onward to the end of another block.
+   */
   void moveTail(int slot, LadderBlock target) {
     int count = size - slot;
     System.arraycopy(keys, slot, target.keys, target.size, count);

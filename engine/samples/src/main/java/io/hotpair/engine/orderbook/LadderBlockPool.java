@@ -3,16 +3,13 @@ package io.hotpair.engine.orderbook;
 import java.util.ArrayList;
 
 /**
- * Keeps the blocks that no ladder uses, for all ladders of a service. It begins with a stock, so
- * that prices can walk without an allocation; only a book that outgrows it allocates.
+ * A pool of unused blocks, shared by all price ladders of a service. The pool is preallocated, so price movements cause no allocation unless the book outgrows the pool.
  */
 final class LadderBlockPool {
   private final ArrayList<LadderBlock> free;
 
   /**
-   * Makes the stock.
-   *
-   * @param stock blocks to begin with.
+   * Creates a pool with the given number of blocks.
    */
   LadderBlockPool(int stock) {
     free = new ArrayList<>(stock);

@@ -3,11 +3,12 @@ package io.hotpair.engine.orderbook;
 import java.util.Arrays;
 
 /**
- * The price levels, in one array: a level is a queue of orders of one price, oldest first, and is
- * named by a handle. No allocation but when the array doubles. Handles are used again.
+ * Stores all price levels in one array. A level is a FIFO queue of the orders at one price, and is identified by a handle. Handles are reused. This class allocates only when the array doubles.
  */
 final class Levels {
-  /** In place of a handle where there is none. */
+  /**
+   * The handle value that means "no level".
+   */
   static final int NONE = -1;
 
   private static final int STRIDE_SHIFT = 2;
@@ -27,7 +28,9 @@ final class Levels {
     fields = new long[capacity << STRIDE_SHIFT];
   }
 
-  /** Makes an empty level. */
+  /**
+   * Creates an empty level, and returns its handle.
+   */
   int add(long price) {
     int level = freeHead;
     if (level == NONE) {
@@ -51,7 +54,9 @@ final class Levels {
     freeHead = level;
   }
 
-  /** Puts an order behind all others; its remaining quantity must fit, see {@link #fits}. */
+  /**
+   * Appends an order to a level's queue. The caller must first check its quantity with {@link #fits}.
+   */
   void append(int level, int order) {
     int at = level << STRIDE_SHIFT;
     fields[at + TOTAL] += orders.remaining(order);
@@ -66,7 +71,9 @@ final class Levels {
     }
   }
 
-  /** Takes an order out, whose remaining quantity was taken off before. */
+  /**
+   * Removes an order from a level's queue. The caller must first subtract its quantity from the level's total.
+   */
   void unlink(int level, int order) {
     fields[(level << STRIDE_SHIFT) + COUNT]--;
     int previous = orders.previous(order);
@@ -86,7 +93,9 @@ final class Levels {
     ends(level, head, tail);
   }
 
-  /** Whether a quantity can come to rest here without the total overflowing. */
+  /**
+   * Returns whether a quantity can be added to a level without overflowing the level's total.
+   */
   boolean fits(int level, long quantity) {
     return total(level) <= Long.MAX_VALUE - quantity;
   }

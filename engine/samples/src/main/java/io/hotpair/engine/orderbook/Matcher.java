@@ -2,7 +2,9 @@ package io.hotpair.engine.orderbook;
 
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/** Matches an incoming order with the resting ones: best price first, oldest first. */
+/**
+ * Matches an incoming order against resting orders in price-time priority.
+ */
 final class Matcher {
   private final Book book;
   private final Orders orders;
@@ -21,13 +23,9 @@ final class Matcher {
   }
 
   /**
-   * Trades until the order is filled, no resting order has a price as good, or there were as many
-   * fills as one operation may cause.
-   *
-   * @param makers the side that it takes from.
-   * @param price limit of the order.
-   * @param quantity of the order.
-   * @return what is left of the quantity.
+   * Matches an order until it is filled, no resting order satisfies its limit price, or the maximum number of fills per operation is reached.
+   * @param makers the opposite side of the book
+   * @return the unfilled quantity
    */
   long match(PriceLadder makers, long price, long quantity) {
     long left = quantity;
@@ -46,13 +44,8 @@ final class Matcher {
   }
 
   /**
-   * Whether {@link #match} would fill all of an order. Changes nothing.
-   *
-   * @param makers the side that it takes from.
-   * @param side of the order.
-   * @param price limit of the order.
-   * @param quantity of the order.
-   * @return true if it would.
+   * Returns whether {@link #match} would fill an order completely. This method changes no state.
+   * @param makers the opposite side of the book
    */
   boolean canFill(PriceLadder makers, Side side, long price, long quantity) {
     long left = quantity;

@@ -7,8 +7,7 @@ import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 
 /**
- * What each operation means: checks it, changes the book, reports. Each method returns the length
- * of the answer. A rejected operation has changed nothing.
+ * Validates each operation, applies it to the book and writes the answer. The methods for operations return the answer's length. A rejected operation changes no state.
  */
 final class MatchingEngine {
   private final Book book;
@@ -33,7 +32,9 @@ final class MatchingEngine {
     return book;
   }
 
-  /** Which session offered the operation to come. */
+  /**
+   * Sets the session that offered the next operation.
+   */
   void by(long session) {
     sessionId = session;
     outputs.by(session);

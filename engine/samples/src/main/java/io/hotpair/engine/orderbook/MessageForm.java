@@ -6,12 +6,12 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /**
- * Tells which message of a schema bytes are: of exactly its version, and neither a byte too few nor
- * one too many. All fields have a fixed length; behind them may stand one group of such. Allocates
- * nothing once it is made, and does not change then.
+ * Identifies and validates the messages of one SBE schema. A message must have exactly the expected schema version and length. It may consist only of fixed-length fields, optionally followed by one repeating group of fixed-length entries. After setup, an instance does not change or allocate.
  */
 public final class MessageForm {
-  /** In place of a template id where the bytes are no message. */
+  /**
+   * The value that {@link #templateId} returns if the bytes are not a valid message.
+   */
   public static final int NONE = -1;
 
   private static final int MOST_TEMPLATES = 64;
@@ -20,17 +20,18 @@ public final class MessageForm {
   private final int schemaId;
   private final int version;
 
-  /** By template id; {@link #NONE} where there is no such message. */
+  /**
+   * The block length by template id, or {@link #NONE} for an unregistered id.
+   */
   private final int[] blockLengths = new int[MOST_TEMPLATES];
 
-  /** Of the entries of its group, by template id; 0 where a message has none. */
+  /**
+   * The length of a group entry by template id, or 0 if the message has no group.
+   */
   private final int[] entryLengths = new int[MOST_TEMPLATES];
 
   /**
-   * Creates one that knows no message yet.
-   *
-   * @param schemaId of the messages.
-   * @param version of the schema.
+   * Creates an instance for a schema version, with no message types registered.
    */
   public MessageForm(int schemaId, int version) {
     this.schemaId = schemaId;
@@ -39,23 +40,19 @@ public final class MessageForm {
   }
 
   /**
-   * Adds a message without a group.
-   *
-   * @param templateId of the message, below 64.
-   * @param blockLength of its fields, in bytes.
-   * @return this.
+   * Registers a message type without a repeating group.
+   * @param templateId the message's template id, below 64
+   * @param blockLength the length of the message's fields, in bytes
    */
   public MessageForm with(int templateId, int blockLength) {
     return with(templateId, blockLength, 0);
   }
 
   /**
-   * Adds a message with a group.
-   *
-   * @param templateId of the message, below 64.
-   * @param blockLength of the fields before the group, in bytes.
-   * @param entryLength of each entry of the group, in bytes.
-   * @return this.
+   * Registers a message type with a repeating group.
+   * @param templateId the message's template id, below 64
+   * @param blockLength the length of the fields before the group, in bytes
+   * @param entryLength the length of each group entry, in bytes
    */
   public MessageForm with(int templateId, int blockLength, int entryLength) {
     blockLengths[templateId] = blockLength;
@@ -64,12 +61,7 @@ public final class MessageForm {
   }
 
   /**
-   * Looks at bytes.
-   *
-   * @param buffer that holds them.
-   * @param offset where they begin.
-   * @param length in bytes.
-   * @return template id of the message that they are, or {@link #NONE}.
+   * Returns the template id of the message in the given bytes, or {@link #NONE} if the bytes are not a valid message.
    */
   public int templateId(DirectBuffer buffer, int offset, int length) {
     if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
@@ -99,7 +91,9 @@ public final class MessageForm {
             == entriesOffset + entryLength * number(buffer, offset + groupOffset + Short.BYTES);
   }
 
-  /** What bytes that are no message say of themselves, for errors. */
+  /**
+   * Describes the header of an invalid message, for use in error messages.
+   */
   static String describe(DirectBuffer buffer, int offset, int length) {
     if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
       return "shorter than a message header";

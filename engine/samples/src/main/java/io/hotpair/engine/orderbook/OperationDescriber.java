@@ -18,9 +18,8 @@ final class OperationDescriber {
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
   /**
-   * Appends an operation.
-   *
-   * @return false if the bytes are none; part of it may have been appended.
+   * Appends an operation as JSON.
+   * @return false if the bytes are not a valid operation, in which case partial JSON may have been appended
    */
   boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     JsonObject object = new JsonObject(json);

@@ -11,9 +11,13 @@ import io.hotpair.engine.orderbook.sbe.ReplaceOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.ResumeSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/** What an operation of the order book looks like. */
+/**
+ * Validates the encoding of order book operations.
+ */
 public final class OperationForm {
-  /** Tells which operation bytes are. */
+  /**
+   * Identifies the order book's operations.
+   */
   public static final MessageForm OPERATIONS =
       new MessageForm(NewOrderDecoder.SCHEMA_ID, NewOrderDecoder.SCHEMA_VERSION)
           .with(NewOrderDecoder.TEMPLATE_ID, NewOrderDecoder.BLOCK_LENGTH)
@@ -28,10 +32,7 @@ public final class OperationForm {
   private OperationForm() {}
 
   /**
-   * The side that a message names.
-   *
-   * @param raw as it is in the message.
-   * @return null if there is no such side.
+   * Returns the side for an encoded value, or null if the value is invalid.
    */
   public static Side sideOrNull(int raw) {
     return switch (raw) {
@@ -42,10 +43,7 @@ public final class OperationForm {
   }
 
   /**
-   * The type that a message names.
-   *
-   * @param raw as it is in the message.
-   * @return null if there is no such type.
+   * Returns the order type for an encoded value, or null if the value is invalid.
    */
   public static OrderType orderTypeOrNull(int raw) {
     return switch (raw) {

@@ -23,18 +23,16 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The reference trading engine: order books with price-time priority for many symbols.
  *
- * <p>An operation is one message of {@code orderbook.xml}, written by {@link OrderCommands}; its
- * answer is one {@code OrderReport} (or {@code TopOfBook}), which names every fill. Bytes that are
- * no operation are answered with the reason MALFORMED. Whatever is rejected has changed nothing,
- * the digest included. Checks are made in this order: form, known order (for cancel, reduce and
- * replace), symbol, order id, price, quantity, halt, duplicate id, room for orders, then what the
- * order's type asks for.
+ * <p>An operation is one message of {@code orderbook.xml}, encoded by {@link OrderCommands}. The answer is a {@code TopOfBook}, or an {@code OrderReport} that lists every fill. Invalid bytes are rejected with the reason MALFORMED. A rejected operation changes neither the state nor the digest.
  *
- * <p>Not thread-safe, as the contract says. It allocates nothing per operation once its tables have
- * grown to the number of live orders, levels and symbols.
+ * <p>The service checks an operation in this order: encoding, existence of the order (for cancel, reduce and replace), symbol, order id, price, quantity, halt, duplicate id, capacity for orders, and finally the conditions of the order type.
+ *
+ * <p>Not thread-safe. The service allocates nothing per operation once its tables have grown to fit the live orders, levels and symbols.
  */
 public final class OrderBookService implements ReplicatedService {
-  /** From this version of the rules on orders may have owners, and the book says things unasked. */
+  /**
+   * The first service version in which orders can have owners and the book publishes outputs.
+   */
   private static final int SPEAKS = 2;
 
   private final OrderBookSettings settings;
@@ -51,15 +49,15 @@ public final class OrderBookService implements ReplicatedService {
   private int rules = 1;
   private MatchingEngine engine;
 
-  /** A service with {@link OrderBookSettings#DEFAULT}. */
+  /**
+   * Creates an empty service with {@link OrderBookSettings#DEFAULT}.
+   */
   public OrderBookService() {
     this(OrderBookSettings.DEFAULT);
   }
 
   /**
-   * A service with no orders.
-   *
-   * @param settings its bounds.
+   * Creates an empty service with the given limits.
    */
   public OrderBookService(OrderBookSettings settings) {
     this.settings = settings;
@@ -68,9 +66,7 @@ public final class OrderBookService implements ReplicatedService {
   }
 
   /**
-   * A way to look into the books.
-   *
-   * @return a view that follows this service.
+   * Returns a read-only view that always reflects the current state of this service.
    */
   public BookView view() {
     return new BookView(this);
@@ -150,7 +146,9 @@ public final class OrderBookService implements ReplicatedService {
     }
   }
 
-  /** An order with an owner begins as one without. */
+  /**
+   * Handles a new order. {@code NewOwnedOrder} starts with the same fields as {@code NewOrder}, so one decoder reads both.
+   */
   private int onNewOrder(DirectBuffer buffer, int offset, long owner) {
     newOrder.wrap(buffer, offset, NewOrderDecoder.BLOCK_LENGTH, NewOrderDecoder.SCHEMA_VERSION);
     Side side = OperationForm.sideOrNull(newOrder.sideRaw());
@@ -181,14 +179,13 @@ public final class OrderBookService implements ReplicatedService {
   /**
    * {@inheritDoc}
    *
-   * <p>A snapshot that is refused leaves the state as it was. One that was made with other settings
-   * is refused too, because such a service would answer differently.
+   * <p>If the snapshot is rejected, the state remains unchanged. A snapshot taken with different limits is also rejected, because the service would then answer differently.
    */
   @Override
   public void readSnapshot(SnapshotInput input) {
     BookSnapshotReader reader = new BookSnapshotReader(settings);
     while (input.poll(reader)) {
-      // it takes each frame
+      // Each poll passes one frame to the reader.
     }
     engine = new MatchingEngine(reader.finish(), report, outputs);
   }

@@ -1,33 +1,38 @@
 package io.hotpair.engine.orderbook;
 
 /**
- * The bounds of an order book service. The first three are part of the replicated state: all nodes
- * must have the same ones, or the digests differ from the first operation on. Immutable.
- *
- * @param maxSymbols symbol ids are below it; 1 to {@link #SYMBOLS_LIMIT}.
- * @param maxOrders how many orders may be live at once, over all symbols; 1 to {@link
- *     #ORDERS_LIMIT}.
- * @param maxFills how many fills one operation may cause; 1 to {@link #FILLS_LIMIT}. An order that
- *     reaches it keeps its fills and the remainder is cancelled; a fill-or-kill order that would
- *     need more is rejected.
- * @param expectedOrders how many live orders there is room for from the start, so that the tables
- *     need not grow while operations flow; 1 to maxOrders. Not part of the state.
+ * The limits of an order book service. All except {@code expectedOrders} are part of the replicated state. They must be equal on all nodes, or the digests differ from the first operation.
+ * @param maxSymbols the exclusive upper bound on symbol ids, from 1 to {@link #SYMBOLS_LIMIT}
+ * @param maxOrders the maximum number of live orders across all symbols, from 1 to {@link #ORDERS_LIMIT}
+ * @param maxFills the maximum number of fills per operation, from 1 to {@link #FILLS_LIMIT}. An order that reaches this limit keeps its fills, and its remainder is cancelled. A fill-or-kill order that would need more fills is rejected.
+ * @param expectedOrders the number of live orders to preallocate, from 1 to {@code maxOrders}. Preallocation avoids growing the tables under load.
  */
 public record OrderBookSettings(int maxSymbols, int maxOrders, int maxFills, int expectedOrders) {
-  /** The greatest {@code maxSymbols}. */
+  /**
+   * The highest allowed value of {@code maxSymbols}.
+   */
   public static final int SYMBOLS_LIMIT = 1 << 20;
 
-  /** The greatest {@code maxOrders}. */
+  /**
+   * The highest allowed value of {@code maxOrders}.
+   */
   public static final int ORDERS_LIMIT = 1 << 26;
 
-  /** The greatest {@code maxFills}: an answer with so many is just below 1 MiB. */
+  /**
+   * The highest allowed value of {@code maxFills}. An answer with this many fills is just under 1 MiB.
+   */
   public static final int FILLS_LIMIT = 32_000;
 
-  /** 65,536 symbols, 4,194,304 orders, 16,384 fills (half a MiB), 8,192 expected orders. */
+  /**
+   * The defaults: 65,536 symbols, 4,194,304 orders, 16,384 fills (an answer of 0.5 MiB) and 8,192 expected orders.
+   */
   public static final OrderBookSettings DEFAULT =
       new OrderBookSettings(1 << 16, 1 << 22, 1 << 14, 1 << 13);
 
-  /** Checks the bounds. */
+  /**
+   * Validates the limits.
+   * @throws IllegalArgumentException if a value is out of range
+   */
   public OrderBookSettings {
     requireRange("maxSymbols", maxSymbols, SYMBOLS_LIMIT);
     requireRange("maxOrders", maxOrders, ORDERS_LIMIT);
@@ -35,7 +40,9 @@ public record OrderBookSettings(int maxSymbols, int maxOrders, int maxFills, int
     requireRange("expectedOrders", expectedOrders, maxOrders);
   }
 
-  /** The same bounds, with room for at least so many live orders from the start. */
+  /**
+   * Returns a copy that preallocates at least the given number of orders, up to {@code maxOrders}.
+   */
   OrderBookSettings withRoomFor(int orders) {
     int room = Math.min(maxOrders, Math.max(expectedOrders, orders));
     return new OrderBookSettings(maxSymbols, maxOrders, maxFills, room);

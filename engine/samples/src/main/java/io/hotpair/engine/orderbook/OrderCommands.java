@@ -14,15 +14,14 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Writes operations for the {@link OrderBookService}. It checks nothing: the service does, and
- * answers with a reason. Allocates nothing per operation. Not thread-safe: one instance per thread.
+ * Encodes operations for the {@link OrderBookService}. Each method writes one operation into {@code buffer} at {@code offset}, and returns the encoded length in bytes. The methods do not validate their arguments: the service rejects invalid values with a reason. Allocation-free and not thread-safe.
  *
- * <p>Prices are in 10000ths of the currency, quantities in the symbol's smallest unit; both are 1
- * or more. Order ids are 1 or more and unique over all symbols among live orders. Symbol ids are 0
- * or more and below the maximum of the service.
+ * <p>Prices are in units of 1/10,000 of the currency, and quantities are in the symbol's smallest unit. Prices, quantities and order ids must be at least 1. An order id must be unique among the live orders of all symbols. Symbol ids range from 0 up to, but excluding, the service's {@code maxSymbols}.
  */
 public final class OrderCommands {
-  /** No operation is longer, in bytes. */
+  /**
+   * The maximum length of an operation, in bytes.
+   */
   public static final int MAX_LENGTH =
       MessageHeaderEncoder.ENCODED_LENGTH + NewOwnedOrderEncoder.BLOCK_LENGTH;
 
@@ -37,17 +36,9 @@ public final class OrderCommands {
   private final QueryTopEncoder queryTop = new QueryTopEncoder();
 
   /**
-   * A new order.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param symbolId of the symbol.
-   * @param orderId chosen by the client.
-   * @param side of the new order.
-   * @param orderType of the new order.
-   * @param price limit; ignored for {@link OrderType#MARKET}.
-   * @param quantity of the new order.
-   * @return length of the operation in bytes.
+   * Encodes a new order without an owner, and returns the encoded length.
+   * @param orderId an id chosen by the client
+   * @param price the limit price, which is ignored for {@link OrderType#MARKET}
    */
   public int newOrder(
       MutableDirectBuffer buffer,
@@ -70,19 +61,10 @@ public final class OrderCommands {
   }
 
   /**
-   * A new order that belongs to somebody, who is told what happens to it: each fill while it rests,
-   * and what other sessions than this one do to it. An order that replaces it has the same owner.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param owner 0 or more, for instance an account.
-   * @param symbolId of the symbol.
-   * @param orderId chosen by the client.
-   * @param side of the new order.
-   * @param orderType of the new order.
-   * @param price limit; ignored for {@link OrderType#MARKET}.
-   * @param quantity of the new order.
-   * @return length of the operation in bytes.
+   * Encodes a new order with an owner, and returns the encoded length. The owner receives an output for each fill while the order rests, and for each change that another session makes to the order. A replacement order inherits the owner.
+   * @param owner a non-negative id, such as an account number
+   * @param orderId an id chosen by the client
+   * @param price the limit price, which is ignored for {@link OrderType#MARKET}
    */
   public int newOrder(
       MutableDirectBuffer buffer,
@@ -107,12 +89,7 @@ public final class OrderCommands {
   }
 
   /**
-   * Cancels a live order.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param orderId of the order.
-   * @return length of the operation in bytes.
+   * Encodes the cancellation of a live order, and returns the encoded length.
    */
   public int cancelOrder(MutableDirectBuffer buffer, int offset, long orderId) {
     cancelOrder.wrapAndApplyHeader(buffer, offset, header).orderId(orderId);
@@ -120,13 +97,8 @@ public final class OrderCommands {
   }
 
   /**
-   * Takes quantity off a live order, which keeps its priority. If nothing remains it is cancelled.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param orderId of the order.
-   * @param quantity to take off; what remains if it is more than that.
-   * @return length of the operation in bytes.
+   * Encodes a reduction of a live order's quantity, and returns the encoded length. The order keeps its time priority.
+   * @param quantity the quantity to subtract. If it is at least the remaining quantity, the order is cancelled.
    */
   public int reduceOrder(MutableDirectBuffer buffer, int offset, long orderId, long quantity) {
     reduceOrder.wrapAndApplyHeader(buffer, offset, header).orderId(orderId).quantity(quantity);
@@ -134,16 +106,9 @@ public final class OrderCommands {
   }
 
   /**
-   * Cancels a live order and enters a limit order of the same symbol and side in its place; it
-   * loses its priority and may match. Both happen, or neither.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param orderId of the order to replace.
-   * @param newOrderId of the new order; may be the same.
-   * @param price of the new order.
-   * @param quantity of the new order.
-   * @return length of the operation in bytes.
+   * Encodes an atomic cancel-and-replace, and returns the encoded length. The new order is a limit order with the same symbol and side. It does not inherit the old order's time priority, and it may match immediately.
+   * @param orderId the id of the order to replace
+   * @param newOrderId the id of the new order, which may equal {@code orderId}
    */
   public int replaceOrder(
       MutableDirectBuffer buffer,
@@ -162,13 +127,7 @@ public final class OrderCommands {
   }
 
   /**
-   * Halts a symbol: it takes only cancels and reduces until it is resumed. Halting it again changes
-   * nothing.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param symbolId of the symbol.
-   * @return length of the operation in bytes.
+   * Encodes a trading halt, and returns the encoded length. The orders of a halted symbol can only be cancelled or reduced. Halting a halted symbol has no effect.
    */
   public int haltSymbol(MutableDirectBuffer buffer, int offset, int symbolId) {
     haltSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);
@@ -176,12 +135,7 @@ public final class OrderCommands {
   }
 
   /**
-   * Resumes a symbol. Resuming one that is not halted changes nothing.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param symbolId of the symbol.
-   * @return length of the operation in bytes.
+   * Encodes the end of a trading halt, and returns the encoded length. The operation has no effect if the symbol is not halted.
    */
   public int resumeSymbol(MutableDirectBuffer buffer, int offset, int symbolId) {
     resumeSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);
@@ -189,12 +143,7 @@ public final class OrderCommands {
   }
 
   /**
-   * Asks for the best prices of a symbol and the quantities there. A read: it changes nothing.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param symbolId of the symbol.
-   * @return length of the operation in bytes.
+   * Encodes a request for a symbol's best prices and their quantities, and returns the encoded length. The operation changes no state.
    */
   public int queryTop(MutableDirectBuffer buffer, int offset, int symbolId) {
     queryTop.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);

@@ -13,12 +13,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Tells which order and which symbol an operation is about, for tools that filter. A cancel, a
- * reduce and a replace name no symbol, so it remembers that of each new order it was shown: show it
- * all operations from the first on. One thread.
+ * Finds the order and the symbol that an operation refers to, for tools that filter operations. Cancel, reduce and replace operations contain no symbol, so this class remembers the symbol of each new order. Pass it every operation, starting with the first. Not thread-safe.
  */
 public final class OrderReferences {
-  /** In place of an order or a symbol where there is none. */
+  /**
+   * The value that means "no order" or "no symbol".
+   */
   public static final long NONE = -1;
 
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -35,11 +35,7 @@ public final class OrderReferences {
   private long symbolId;
 
   /**
-   * Looks at an operation; bytes that are none are about nothing.
-   *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
+   * Reads the next operation. Invalid bytes refer to no order and no symbol.
    */
   public void wrap(DirectBuffer buffer, int offset, int length) {
     orderId = NONE;
@@ -75,7 +71,7 @@ public final class OrderReferences {
       case QueryTopDecoder.TEMPLATE_ID ->
           symbolId = queryTop.wrapAndApplyHeader(buffer, offset, header).symbolId();
       default -> {
-        // about no order and no symbol
+        // Invalid bytes refer to no order and no symbol.
       }
     }
   }
@@ -86,20 +82,14 @@ public final class OrderReferences {
   }
 
   /**
-   * Whether the operation names an order.
-   *
-   * @param id of the order.
-   * @return true if it does, as the new one or as the one to change.
+   * Returns whether the current operation enters or changes the order with the given id.
    */
   public boolean names(long id) {
     return id != NONE && (orderId == id || newOrderId == id);
   }
 
   /**
-   * Symbol of the operation: that of the last new order with its id, for an operation that names
-   * none.
-   *
-   * @return {@link #NONE} if it is not known.
+   * Returns the current operation's symbol id, or {@link #NONE} if it is unknown. If the operation contains no symbol, the result is the symbol of the latest new order with the same order id.
    */
   public long symbolId() {
     return symbolId;

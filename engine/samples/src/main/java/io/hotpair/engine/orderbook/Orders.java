@@ -5,15 +5,19 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.Arrays;
 
 /**
- * The live orders, in one array: an order is 8 longs, one cache line, and is named by a handle. No
- * allocation but when the array doubles. Handles are used again, so they must not be kept beyond
- * the order's life, and must never decide anything.
+ * Stores all live orders in one array. An order occupies 8 longs, the size of a cache line, and is identified by a handle. This class allocates only when the array doubles.
+ *
+ * <p>Handles are reused, so do not keep a handle after its order is removed. The service's behavior must never depend on the value of a handle.
  */
 final class Orders {
-  /** In place of a handle where there is none. */
+  /**
+   * The handle value that means "no order".
+   */
   static final int NONE = -1;
 
-  /** In place of an owner where there is none: as the schema says it. */
+  /**
+   * The owner value that means "no owner", as defined by the schema.
+   */
   static final long NO_OWNER = NewOwnedOrderDecoder.ownerNullValue();
 
   private static final int STRIDE_SHIFT = 3;
@@ -26,12 +30,16 @@ final class Orders {
   private static final int NEXT = 6;
   private static final int PREVIOUS = 7;
 
-  /** Beside symbol and side: somebody is told what happens to the order. */
+  /**
+   * The flag for an order that has an owner. It is stored in the same field as the symbol and side.
+   */
   private static final int IS_OWNED = 1 << 30;
 
   private long[] fields;
 
-  /** Owner and session of each order that has them. */
+  /**
+   * The owner and session id of each order that has an owner.
+   */
   private long[] owners = {};
 
   private int used;
@@ -43,7 +51,9 @@ final class Orders {
     fields = new long[capacity << STRIDE_SHIFT];
   }
 
-  /** Symbol and side in one number. */
+  /**
+   * Packs a symbol id and a side into one integer.
+   */
   static int place(int symbolId, Side side) {
     return symbolId << 1 | (side == Side.SELL ? 1 : 0);
   }
@@ -52,7 +62,9 @@ final class Orders {
     return size;
   }
 
-  /** Makes an order that is linked to nothing. */
+  /**
+   * Creates an order that is not yet linked into a level, and returns its handle.
+   */
   int add(long id, int place, long price, long remaining, long arrival, int level) {
     int order = freeHead;
     if (order == NONE) {
@@ -77,9 +89,8 @@ final class Orders {
   }
 
   /**
-   * Gives an order an owner.
-   *
-   * @param sessionId that entered the order.
+   * Sets an order's owner.
+   * @param sessionId the session that entered the order
    */
   void own(int order, long owner, long sessionId) {
     int at = order << 1;
@@ -142,17 +153,23 @@ final class Orders {
     return (fields[(order << STRIDE_SHIFT) + LEVEL_AND_PLACE] & IS_OWNED) != 0;
   }
 
-  /** Who is told what happens to it, or {@link #NO_OWNER}. */
+  /**
+   * Returns an order's owner, or {@link #NO_OWNER}.
+   */
   long owner(int order) {
     return isOwned(order) ? owners[order << 1] : NO_OWNER;
   }
 
-  /** Who entered it, if it has an owner. */
+  /**
+   * Returns the session that entered an order. Valid only if the order has an owner.
+   */
   long sessionId(int order) {
     return owners[(order << 1) + 1];
   }
 
-  /** How many have an owner. */
+  /**
+   * Returns the number of live orders that have an owner.
+   */
   int ownedCount() {
     return ownedCount;
   }

@@ -10,7 +10,9 @@ import io.hotpair.engine.orderbook.sbe.PriceLevelDecoder;
 import io.hotpair.engine.orderbook.sbe.TradeDecoder;
 import org.agrona.DirectBuffer;
 
-/** Renders what the book says unasked as JSON objects. */
+/**
+ * Renders the book's outputs as JSON objects.
+ */
 final class OutputDescriber {
   private static final MessageForm OUTPUTS =
       new MessageForm(TradeDecoder.SCHEMA_ID, TradeDecoder.SCHEMA_VERSION)
@@ -22,9 +24,8 @@ final class OutputDescriber {
   private final ExecutionReader executions = new ExecutionReader();
 
   /**
-   * Appends an output.
-   *
-   * @return false if the bytes are none; part of it may have been appended.
+   * Appends an output as JSON.
+   * @return false if the bytes are not a valid output, in which case partial JSON may have been appended
    */
   boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     JsonObject object = new JsonObject(json);

@@ -4,19 +4,19 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.Arrays;
 
 /**
- * The price levels of one side of one symbol, sorted. A two-level sorted array: blocks of up to 64
- * levels and a directory of blocks, so a change moves at most a block's worth of entries, and the
- * directory only when a block splits, empties or merges. Most orders come close to the best price,
- * which is the last entry of the last block.
+ * The sorted price levels on one side of one symbol. The levels are stored in blocks of up to 64, with a sorted directory of the blocks. A change therefore moves at most one block's worth of entries. The directory changes only when a block splits, empties or merges. Most orders arrive near the best price, which is the last entry of the last block.
  *
- * <p>Inside, a price is a key that is greater the better the price is for the other side: the price
- * itself for bids, its negation for asks.
+ * <p>Levels are sorted by a key that increases toward the best price. The key is the price for bids, and the negated price for asks.
  */
 final class PriceLadder {
-  /** In place of a cursor behind the worst level. */
+  /**
+   * The cursor value after the worst level.
+   */
   static final long END = -1;
 
-  /** Room for some hundred levels on a side; a deeper one doubles it, which is rare. */
+  /**
+   * The initial directory size, which fits a few hundred levels. The directory doubles when needed.
+   */
   private static final int INITIAL_BLOCKS = 16;
 
   private static final int MERGE_BELOW = LadderBlock.CAPACITY / 4;
@@ -33,7 +33,9 @@ final class PriceLadder {
     this.pool = pool;
   }
 
-  /** The best level, or {@link Levels#NONE}. */
+  /**
+   * Returns the level with the best price, or {@link Levels#NONE}.
+   */
   int best() {
     if (blockCount == 0) {
       return Levels.NONE;
@@ -42,7 +44,9 @@ final class PriceLadder {
     return last.levels[last.size - 1];
   }
 
-  /** Whether the best price is as good as the given one, or better, for an order that takes it. */
+  /**
+   * Returns whether an opposite order with the given limit price would match the best level.
+   */
   boolean isReachedBy(long price) {
     if (blockCount == 0) {
       return false;
@@ -51,7 +55,9 @@ final class PriceLadder {
     return last.keys[last.size - 1] >= key(price);
   }
 
-  /** The level of a price, or {@link Levels#NONE}. */
+  /**
+   * Returns the level at a price, or {@link Levels#NONE}.
+   */
   int find(long price) {
     if (blockCount == 0) {
       return Levels.NONE;
@@ -62,7 +68,9 @@ final class PriceLadder {
     return slot >= 0 && block.keys[slot] == key ? block.levels[slot] : Levels.NONE;
   }
 
-  /** Adds a level of a price that has none. */
+  /**
+   * Adds a level. The ladder must not already have a level at this price.
+   */
   void insert(long price, int level) {
     if (blockCount == 0) {
       insertBlock(0, pool.take());
@@ -83,7 +91,9 @@ final class PriceLadder {
     firstKeys[index] = block.keys[0];
   }
 
-  /** Removes the level of a price that has one. */
+  /**
+   * Removes the level at a price. The level must exist.
+   */
   void remove(long price) {
     long key = key(price);
     int index = blockOf(key);
@@ -103,12 +113,16 @@ final class PriceLadder {
     }
   }
 
-  /** A cursor at the best level, or {@link #END}. It is good until the ladder changes. */
+  /**
+   * Returns a cursor at the best level, or {@link #END}. Any change to the ladder invalidates cursors.
+   */
   long first() {
     return blockCount == 0 ? END : cursor(blockCount - 1, blocks[blockCount - 1].size - 1);
   }
 
-  /** The cursor at the next worse level, or {@link #END}. */
+  /**
+   * Returns a cursor at the next worse level, or {@link #END}.
+   */
   long next(long cursor) {
     int index = (int) (cursor >> 32);
     int slot = (int) cursor;
@@ -130,7 +144,9 @@ final class PriceLadder {
     return buys ? price : -price;
   }
 
-  /** The block that holds a key, or would: the last one that does not begin above it. */
+  /**
+   * Returns the index of the block for a key: the last block whose first key is not greater, or else block 0.
+   */
   private int blockOf(long key) {
     int low = 0;
     int high = blockCount - 1;

@@ -15,7 +15,9 @@ import org.agrona.MutableDirectBuffer;
  * holds an earlier answer.
  */
 final class ReportWriter {
-  /** In place of a symbol id that is not known. */
+  /**
+   * The symbol id that means "unknown".
+   */
   static final int NO_SYMBOL = -1;
 
   private final int maxFills;
@@ -29,7 +31,9 @@ final class ReportWriter {
     this.maxFills = maxFills;
   }
 
-  /** Where the answer to come goes. */
+  /**
+   * Sets the buffer for the next answer.
+   */
   void wrap(MutableDirectBuffer answer) {
     this.answer = answer;
   }
@@ -49,7 +53,9 @@ final class ReportWriter {
         .makerRemaining(makerRemaining);
   }
 
-  /** Ends a report on a new order, or on the new order of a replace. */
+  /**
+   * Completes the current report, and returns its length.
+   */
   int entered(
       ReportStatus status,
       int symbolId,
@@ -71,7 +77,9 @@ final class ReportWriter {
     return report.limit();
   }
 
-  /** Adds to a report that has ended which order was replaced. */
+  /**
+   * Adds the replaced order's id and remaining quantity to a completed report.
+   */
   void original(long orderId, long remaining) {
     report.originalOrderId(orderId).originalRemaining(remaining);
   }
@@ -83,7 +91,9 @@ final class ReportWriter {
     return length;
   }
 
-  /** A report on an order of which something was taken off at the client's wish. */
+  /**
+   * Writes the report for a cancel or reduce operation, and returns its length.
+   */
   int takenOff(int symbolId, long orderId, long remaining, long cancelled, ReportStatus status) {
     begin();
     return entered(status, symbolId, orderId, remaining, cancelled, CancelReason.REQUESTED);
@@ -95,11 +105,7 @@ final class ReportWriter {
   }
 
   /**
-   * The answer to a question about the best prices.
-   *
-   * @param book that is asked.
-   * @param symbolId a valid id.
-   * @return length of the answer.
+   * Writes the answer to a top-of-book request, and returns its length. The symbol id must be valid.
    */
   int topOfBook(Book book, int symbolId) {
     SymbolBook symbol = book.symbolOrNull(symbolId);

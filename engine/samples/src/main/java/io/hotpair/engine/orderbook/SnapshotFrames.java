@@ -3,8 +3,7 @@ package io.hotpair.engine.orderbook;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks that a snapshot has all its frames, each as it should be and the right one first, and that
- * they make the state that was written. For one snapshot only.
+ * Validates the frames of a snapshot. It checks that the header comes first, that all frames are present and well formed, and that the restored state has the expected digest. Use one instance per snapshot.
  */
 public final class SnapshotFrames {
   private final String subject;
@@ -15,11 +14,10 @@ public final class SnapshotFrames {
   private long digest;
 
   /**
-   * Creates it.
-   *
-   * @param subject whose snapshot it is to be, for errors.
-   * @param form of the frames.
-   * @param beginId template id of the one that begins a snapshot.
+   * Creates a validator.
+   * @param subject the name of the service, for error messages
+   * @param form the valid frame types
+   * @param beginId the template id of the header frame
    */
   public SnapshotFrames(String subject, MessageForm form, int beginId) {
     this.subject = subject;
@@ -28,13 +26,8 @@ public final class SnapshotFrames {
   }
 
   /**
-   * Another frame comes.
-   *
-   * @param buffer that holds it.
-   * @param offset where it begins.
-   * @param length in bytes.
-   * @return its template id.
-   * @throws IllegalArgumentException if it is none of these, or out of place.
+   * Validates the next frame, and returns its template id.
+   * @throws IllegalArgumentException if the frame is unknown or out of order
    */
   public int next(DirectBuffer buffer, int offset, int length) {
     count++;
@@ -49,12 +42,11 @@ public final class SnapshotFrames {
   }
 
   /**
-   * What the first frame says.
-   *
-   * @param formatVersion of the snapshot.
-   * @param known the version that can be read.
-   * @param others how many frames follow.
-   * @param stateDigest of the whole state.
+   * Checks the header frame's format version, and records the expected frame count and digest.
+   * @param formatVersion the snapshot's format version
+   * @param known the format version that the service can read
+   * @param others the number of frames after the header
+   * @param stateDigest the digest stored in the header
    */
   public void begin(int formatVersion, int known, long others, long stateDigest) {
     checkFormat(formatVersion, known);
@@ -69,11 +61,9 @@ public final class SnapshotFrames {
   }
 
   /**
-   * Checks the present frame.
-   *
-   * @param condition that must hold.
-   * @param what is wrong otherwise.
-   * @throws IllegalArgumentException if it does not.
+   * Checks a condition on the current frame.
+   * @param what a description of the defect, for the error message
+   * @throws IllegalArgumentException if the condition is false
    */
   public void check(boolean condition, String what) {
     if (!condition) {
@@ -82,10 +72,9 @@ public final class SnapshotFrames {
   }
 
   /**
-   * Ends the snapshot.
-   *
-   * @param stateDigest of what the frames made.
-   * @throws IllegalArgumentException if it is not what was written.
+   * Checks the snapshot after its last frame.
+   * @param stateDigest the digest of the restored state
+   * @throws IllegalArgumentException if the frame count or the digest does not match the header
    */
   public void end(long stateDigest) {
     checkWhole(count > 0, "it has no frames");
@@ -93,7 +82,9 @@ public final class SnapshotFrames {
     checkWhole(stateDigest == digest, "its digest does not match its content");
   }
 
-  /** Checks what all frames make. */
+  /**
+   * Checks a condition on the entire snapshot.
+   */
   void checkWhole(boolean condition, String what) {
     if (!condition) {
       throw new IllegalArgumentException("not a snapshot of " + subject + ": " + what);

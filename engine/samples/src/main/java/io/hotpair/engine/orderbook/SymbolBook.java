@@ -2,7 +2,9 @@ package io.hotpair.engine.orderbook;
 
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/** The two sides of one symbol, and whether it is halted. */
+/**
+ * One symbol's bids and asks, and whether the symbol is halted.
+ */
 final class SymbolBook {
   private final int symbolId;
   private final PriceLadder bids;

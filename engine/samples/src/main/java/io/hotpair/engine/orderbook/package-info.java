@@ -1,12 +1,8 @@
 /**
- * The reference trading engine: order books with price-time priority for many symbols, as a
- * replicated service. It shows what an engine that Hotpair carries looks like, and it is the
- * default service of the commands.
+ * The reference trading engine: a replicated service with price-time priority order books for many symbols. It is an example of an engine that runs on Hotpair, and the default service of the commands.
  *
- * <p>Operations are written with {@link io.hotpair.engine.orderbook.OrderCommands}; answers are
- * read with the SBE codecs of {@code io.hotpair.engine.orderbook.sbe}.
+ * <p>Encode operations with {@link io.hotpair.engine.orderbook.OrderCommands}. Decode answers with the SBE codecs in {@code io.hotpair.engine.orderbook.sbe}.
  *
- * <p>It must never know how its operations are sequenced, replicated or journaled, and never look
- * at a clock, a random source, a file or another thread.
+ * <p>This package must not depend on how operations are sequenced, replicated or journaled. It must not use clocks, random numbers, files or other threads.
  */
 package io.hotpair.engine.orderbook;

@@ -5,9 +5,13 @@ import io.hotpair.engine.risk.sbe.Reason;
 import java.util.Collection;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** What an account may do, and what it has. */
+/**
+ * An account's limits and holdings.
+ */
 final class Account {
-  /** So that no limits have the hash of something else. */
+  /**
+   * Distinguishes the hashes of limits from the other hashes in the digest.
+   */
   private static final long HASH_SEED = 0x6c696d697473L;
 
   private final long id;
@@ -40,7 +44,9 @@ final class Account {
     return holdings.values();
   }
 
-  /** Made on first use; that changes no state that anyone can see. */
+  /**
+   * Returns the holding in a symbol. Creating it on first use does not change the visible state.
+   */
   Holding holding(int symbolId) {
     Holding holding = holdings.get(symbolId);
     if (holding == null) {
@@ -50,7 +56,9 @@ final class Account {
     return holding;
   }
 
-  /** For a look: one of which there is nothing to know is not kept. */
+  /**
+   * Returns a holding for reading. For an unknown symbol, returns an empty holding without storing it.
+   */
   Holding look(int symbolId) {
     Holding holding = holdings.get(symbolId);
     return holding == null ? new Holding(id, symbolId) : holding;
@@ -66,7 +74,9 @@ final class Account {
         && maxOpenValue == RiskService.DEFAULT_MAX_OPEN_VALUE;
   }
 
-  /** Hash of the limits, 0 for the default ones. */
+  /**
+   * Returns a hash of the limits, or 0 for the default limits.
+   */
   long hash() {
     return hasDefaultLimits()
         ? 0
@@ -78,9 +88,8 @@ final class Account {
   }
 
   /**
-   * Whether the limits allow one more order.
-   *
-   * @param price 0 for a market order, which only the position's limit holds.
+   * Checks a new order against the limits. Returns {@code NONE} if the order is allowed.
+   * @param price the limit price, or 0 for a market order, to which only the position limit applies
    */
   Reason check(Holding holding, boolean isBuy, long price, long quantity) {
     if (quantity > holding.room(isBuy, maxPosition)) {

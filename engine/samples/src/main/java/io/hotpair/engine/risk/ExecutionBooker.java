@@ -5,8 +5,7 @@ import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
 
 /**
- * Applies what matching says of orders. An order that was not checked here changes positions, but
- * is not counted as open.
+ * Applies executions from the matching component. An order that bypassed the risk check changes positions, but is not counted as open.
  */
 final class ExecutionBooker {
   private static final long NO_OWNER = ExecutionDecoder.ownerNullValue();
@@ -17,7 +16,9 @@ final class ExecutionBooker {
     this.exposures = exposures;
   }
 
-  /** One operation may bring several of these; each says what remains after it. */
+  /**
+   * Applies an execution. One operation may produce several executions, each with the quantity that then remains.
+   */
   void book(ExecutionDecoder execution) {
     long orderId = execution.orderId();
     long originalId = execution.originalOrderId();
@@ -49,7 +50,7 @@ final class ExecutionBooker {
         exposures.notReplaced(original);
       }
     } else if (isReplaced && !exposures.isTaken(orderId)) {
-      // Somebody else had it replaced, by an order that was not checked here.
+      // Another client replaced the order, and the replacement bypassed the risk check.
       exposures.remaining(original, 0);
     }
   }

@@ -4,18 +4,21 @@ import java.util.Collection;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The whole replicated state of the risk check, and the only place where it changes: limits,
- * positions and open orders. It keeps the digest up to date with every change.
+ * The entire replicated state of the risk service: limits, positions and open orders. All changes go through this class, which updates the digest incrementally.
  */
 final class Exposures {
   private final Long2ObjectHashMap<Account> accounts = new Long2ObjectHashMap<>();
 
-  /** By their ids, and by those of the orders that are to replace them. */
+  /**
+   * The open orders by id. An order with a pending replace is also stored under its new id.
+   */
   private final Long2ObjectHashMap<OpenOrder> orders = new Long2ObjectHashMap<>();
 
   private OpenOrder free;
 
-  /** Sum of the hashes of all parts: it does not depend on the order in which they came. */
+  /**
+   * The sum of the hashes of all parts, which does not depend on the order of the updates.
+   */
   private long digest;
 
   long digest() {
@@ -26,28 +29,38 @@ final class Exposures {
     return accounts.values();
   }
 
-  /** An order that is being replaced may be there twice. */
+  /**
+   * Returns the open orders. An order with a pending replace may appear twice.
+   */
   Collection<OpenOrder> orders() {
     return orders.values();
   }
 
-  /** Made on first use; that changes no state that anyone can see. */
+  /**
+   * Returns an account. Creating it on first use does not change the visible state.
+   */
   Account account(long id) {
     return accounts.computeIfAbsent(id, Account::new);
   }
 
-  /** For a look: one of which there is nothing to know is not kept. */
+  /**
+   * Returns an account for reading. For an unknown id, returns an empty account without storing it.
+   */
   Account look(long id) {
     Account account = accounts.get(id);
     return account == null ? new Account(id) : account;
   }
 
-  /** Whether an open order has this id, or is to get it by a replace. */
+  /**
+   * Returns whether an open order or a pending replace uses this id.
+   */
   boolean isTaken(long orderId) {
     return orders.containsKey(orderId);
   }
 
-  /** The open order that has this id now, or null. */
+  /**
+   * Returns the open order whose current id is {@code orderId}, or null.
+   */
   OpenOrder order(long orderId) {
     OpenOrder order = orders.get(orderId);
     return order != null && order.id() == orderId ? order : null;
@@ -78,7 +91,9 @@ final class Exposures {
     return order;
   }
 
-  /** Matching is asked to replace an order. */
+  /**
+   * Records a replace request that has been forwarded to the matching component.
+   */
   void replace(OpenOrder order, long nextId, long price, long quantity) {
     digest -= order.discount();
     order.next(nextId, price, quantity);
@@ -86,7 +101,9 @@ final class Exposures {
     digest += order.count();
   }
 
-  /** Matching has replaced an order as it was asked. */
+  /**
+   * Completes a pending replace that the matching component has accepted.
+   */
   void replaced(OpenOrder order) {
     digest -= order.discount();
     if (order.nextId() != order.id()) {
@@ -96,7 +113,9 @@ final class Exposures {
     digest += order.count();
   }
 
-  /** Matching has refused to replace an order. */
+  /**
+   * Discards a pending replace that the matching component has rejected.
+   */
   void notReplaced(OpenOrder order) {
     digest -= order.discount();
     if (order.nextId() != order.id()) {

@@ -2,12 +2,18 @@ package io.hotpair.engine.risk;
 
 import io.hotpair.engine.orderbook.Hash;
 
-/** What an account has of one symbol, and what its open orders may still make of it. */
+/**
+ * An account's position and open order quantities in one symbol.
+ */
 final class Holding {
-  /** A position stays within it, so that no sum with open orders and limits overflows. */
+  /**
+   * The maximum absolute position, which keeps sums with open orders and limits from overflowing.
+   */
   private static final long POSITION_BOUND = 1L << 61;
 
-  /** So that no position has the hash of something else. */
+  /**
+   * Distinguishes the hashes of positions from the other hashes in the digest.
+   */
   private static final long HASH_SEED = 0x706f736974696f6eL;
 
   private final long account;
@@ -42,12 +48,16 @@ final class Holding {
     return openSells;
   }
 
-  /** Hash of the position, 0 if there is none. Open orders have hashes of their own. */
+  /**
+   * Returns a hash of the position, or 0 if the position is zero. Open orders are hashed separately.
+   */
   long hash() {
     return hash;
   }
 
-  /** How much more may be ordered so that the position cannot pass a limit; below 0 for nothing. */
+  /**
+   * Returns the quantity that can still be ordered within the position limit. The result may be negative.
+   */
   long room(boolean isBuy, long maxPosition) {
     return isBuy ? maxPosition - position - openBuys : maxPosition + position - openSells;
   }
@@ -60,7 +70,9 @@ final class Holding {
     }
   }
 
-  /** Adds what was traded; only orders that were not checked here can lead to the bound. */
+  /**
+   * Applies a trade, clamping the position to its bound. Only orders that bypassed the risk check can reach the bound.
+   */
   void trade(boolean isBuy, long quantity) {
     long most = Math.min(quantity, 2 * POSITION_BOUND);
     long next = isBuy ? position + most : position - most;

@@ -3,11 +3,12 @@ package io.hotpair.engine.risk;
 import io.hotpair.engine.orderbook.Hash;
 
 /**
- * An order that was passed on and may still trade, and the one that is to replace it, if matching
- * has not said yet whether it does: until then both count. Reused when it is done.
+ * An order that was forwarded to the matching component and may still trade. While a replace is pending, both the old and the new order count toward the limits. Instances are pooled.
  */
 final class OpenOrder {
-  /** So that no order has the hash of something else. */
+  /**
+   * Distinguishes the hashes of orders from the other hashes in the digest.
+   */
   private static final long HASH_SEED = 0x6f72646572L;
 
   private long id;
@@ -21,7 +22,9 @@ final class OpenOrder {
   private long nextQuantity;
   private long hash;
 
-  /** Next one of the free list. */
+  /**
+   * The next order in the free list.
+   */
   OpenOrder next;
 
   void begin(
@@ -100,7 +103,9 @@ final class OpenOrder {
     return remaining == 0 && !isBeingReplaced();
   }
 
-  /** Adds it to what is open, and gives its hash. */
+  /**
+   * Adds this order to the account's open quantity and value, and returns the order's hash.
+   */
   long count() {
     holding.open(isBuy, remaining + nextQuantity);
     account.open(remaining * price + nextQuantity * nextPrice);
@@ -114,7 +119,9 @@ final class OpenOrder {
     return hash;
   }
 
-  /** Takes off what {@link #count} added, and gives the same hash. */
+  /**
+   * Subtracts what {@link #count} added, and returns the same hash.
+   */
   long discount() {
     holding.open(isBuy, -remaining - nextQuantity);
     account.open(-remaining * price - nextQuantity * nextPrice);

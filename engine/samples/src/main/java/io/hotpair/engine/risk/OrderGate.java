@@ -16,9 +16,7 @@ import io.hotpair.engine.service.Outputs;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks the order book's operations, and passes on those that an account may do. What was passed
- * on counts as open until matching says otherwise, so no account can pass its limits, whatever is
- * on the way.
+ * Checks order book operations against the account's limits, and forwards the permitted operations. A forwarded order counts as open until the matching component reports otherwise. Orders in flight therefore cannot take an account over its limits.
  */
 final class OrderGate {
   private static final int ORDERS = 1;
@@ -42,15 +40,16 @@ final class OrderGate {
     this.outputs = outputs;
   }
 
-  /** Which order the last operation was about, 0 for none. */
+  /**
+   * Returns the order id of the last operation, or 0 if it had none.
+   */
   long orderId() {
     return orderId;
   }
 
   /**
-   * Lets an operation through, or not.
-   *
-   * @param templateId of the operation, whose form was found valid.
+   * Checks an operation and forwards it if permitted. Returns the reject reason, or {@code NONE}.
+   * @param templateId the template id of the operation, whose encoding has already been validated
    */
   Reason pass(int templateId, DirectBuffer bytes, int start, int byteCount) {
     buffer = bytes;
@@ -111,7 +110,9 @@ final class OrderGate {
     return reason;
   }
 
-  /** A cancel or a reduce: what it takes off stays open until matching has taken it off. */
+  /**
+   * Handles a cancel or a reduce. The quantity stays open until the matching component confirms the change.
+   */
   private Reason take(long id, long quantity) {
     orderId = id;
     if (!exposures.isTaken(id)) {

@@ -15,8 +15,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders the risk check's operations, answers and outputs as JSON objects; those of the order book
- * as {@link OrderBookCodec} does.
+ * Renders the risk service's operations, answers and outputs as JSON objects. Order book messages are rendered by {@link OrderBookCodec}.
  */
 public final class RiskCodec implements ServiceCodec {
   private final OrderBookCodec orders = new OrderBookCodec();

@@ -6,8 +6,7 @@ import io.hotpair.engine.risk.sbe.SetLimitsEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Writes those operations of the {@link RiskService} that are not the order book's own. Allocates
- * nothing per operation. Not thread-safe.
+ * Encodes the operations that are specific to the {@link RiskService}. Allocation-free and not thread-safe.
  */
 public final class RiskCommands {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -15,14 +14,11 @@ public final class RiskCommands {
   private final QueryExposureEncoder queryExposure = new QueryExposureEncoder();
 
   /**
-   * Sets what an account may do from now on; orders that are open stay so.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param account 0 or more.
-   * @param maxPosition in each symbol, long or short.
-   * @param maxOpenValue of all its open orders, in 10000ths of the currency.
-   * @return length of the operation in bytes.
+   * Encodes an operation that sets an account's limits. Orders that are already open remain open.
+   * @param account a non-negative account id
+   * @param maxPosition the maximum long or short position in each symbol
+   * @param maxOpenValue the maximum total value of open orders, in units of 1/10,000 of the currency
+   * @return the encoded length in bytes
    */
   public int setLimits(
       MutableDirectBuffer buffer, int offset, long account, long maxPosition, long maxOpenValue) {
@@ -35,13 +31,10 @@ public final class RiskCommands {
   }
 
   /**
-   * Asks what an account has and may do. A read: it changes nothing.
-   *
-   * @param buffer to write into.
-   * @param offset where the operation begins.
-   * @param account 0 or more.
-   * @param symbolId of the symbol whose position and open orders are asked for.
-   * @return length of the operation in bytes.
+   * Encodes a request for an account's limits and exposure. The operation changes no state.
+   * @param account a non-negative account id
+   * @param symbolId the symbol whose position and open quantities are reported
+   * @return the encoded length in bytes
    */
   public int queryExposure(MutableDirectBuffer buffer, int offset, long account, int symbolId) {
     queryExposure.wrapAndApplyHeader(buffer, offset, header).account(account).symbolId(symbolId);

@@ -27,33 +27,33 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Checks orders against the limits of their accounts before they reach the book.
+ * Checks orders against their accounts' limits before they reach the book.
  *
- * <p>Clients send it the order book's own operations, with the account as the owner, and those of
- * {@link RiskCommands}. What an account may do is passed on, unchanged, on the stream {@code
- * orders}, which feeds matching; the answer, a {@code RiskReport}, says so, or why not. What became
- * of an order comes back over the link from matching's stream {@code executions}, and is said to
- * the order's owner by matching.
+ * <p>Clients send order book operations, with the account as the owner, and the operations of {@link RiskCommands}. The service forwards each permitted order book operation unchanged on the stream {@code orders}, which feeds the matching component. The answer is a {@code RiskReport}, which confirms the forwarding or gives the reject reason. The matching component reports the outcome to the order's owner, and to this service on the stream {@code executions}.
  *
- * <p>An account has two limits: what its position in any symbol may come to, long or short, if all
- * its open orders on one side are filled; and what all its open orders may be worth. An order is
- * open from when it is passed on until matching has said that nothing of it is left. An order and
- * the one that is to replace it both count until matching has said which it is.
+ * <p>Each account has two limits. The position limit caps the long or short position that would result in a symbol if all open orders on one side were filled. The value limit caps the total value of all open orders. An order is open from when it is forwarded until the matching component reports that nothing remains. While a replace is pending, both the old and the new order count.
  *
- * <p>Not thread-safe, as the contract says. It allocates nothing per operation once its tables have
- * grown to the number of open orders, accounts and their symbols.
+ * <p>Not thread-safe. The service allocates nothing per operation once its tables have grown to fit the open orders, the accounts and their symbols.
  */
 public final class RiskService implements ReplicatedService {
-  /** What a position may come to in an account whose limits were never set. */
+  /**
+   * The position limit of an account whose limits have never been set.
+   */
   public static final long DEFAULT_MAX_POSITION = 1_000_000;
 
-  /** What the open orders of such an account may be worth: 100 million of the currency. */
+  /**
+   * The default limit on the value of an account's open orders: 100 million currency units.
+   */
   public static final long DEFAULT_MAX_OPEN_VALUE = 1_000_000_000_000L;
 
-  /** The greatest that a limit can be. */
+  /**
+   * The highest allowed value of either limit.
+   */
   public static final long GREATEST_LIMIT = 1L << 60;
 
-  /** Tells which message bytes are that is not the order book's. */
+  /**
+   * Identifies the messages of the risk schema.
+   */
   static final MessageForm MESSAGES =
       new MessageForm(SetLimitsDecoder.SCHEMA_ID, SetLimitsDecoder.SCHEMA_VERSION)
           .with(SetLimitsDecoder.TEMPLATE_ID, SetLimitsDecoder.BLOCK_LENGTH)
@@ -114,7 +114,9 @@ public final class RiskService implements ReplicatedService {
     };
   }
 
-  /** Nobody hears an answer over a link, so there is none. */
+  /**
+   * Handles an execution. An execution from a link gets an empty answer, because links discard answers.
+   */
   private int onExecution(ExecutionDecoder execution, long sessionId, MutableDirectBuffer answer) {
     if (context.link(sessionId).isEmpty()) {
       return report(answer, execution.orderId(), Reason.NOT_A_CLIENTS);
@@ -175,13 +177,13 @@ public final class RiskService implements ReplicatedService {
   /**
    * {@inheritDoc}
    *
-   * <p>A snapshot that is refused leaves the state as it was.
+   * <p>If the snapshot is rejected, the state remains unchanged.
    */
   @Override
   public void readSnapshot(SnapshotInput input) {
     RiskSnapshotReader reader = new RiskSnapshotReader();
     while (input.poll(reader)) {
-      // it takes each frame
+      // Each poll passes one frame to the reader.
     }
     begin(reader.finish());
   }

@@ -11,8 +11,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 
 /**
- * Makes a new state out of snapshot frames. It checks the values that could lead the state astray;
- * the digest of the whole finds all else. For one snapshot only.
+ * Builds a new state from snapshot frames. It validates the values that could corrupt the data structures, and relies on the digest to detect other errors. Use one instance per snapshot.
  */
 final class RiskSnapshotReader implements SnapshotOutput {
   private final Exposures exposures = new Exposures();
@@ -36,9 +35,7 @@ final class RiskSnapshotReader implements SnapshotOutput {
   }
 
   /**
-   * Ends the snapshot.
-   *
-   * @return the state.
+   * Verifies that the snapshot is complete, and returns the restored state.
    */
   Exposures finish() {
     frames.end(exposures.digest());

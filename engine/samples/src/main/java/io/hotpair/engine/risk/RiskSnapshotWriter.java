@@ -11,9 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
-/** Writes the state as snapshot frames, equal states as equal bytes. For one snapshot only. */
+/**
+ * Writes the state as snapshot frames. Equal states produce identical bytes. Use one instance per snapshot.
+ */
 final class RiskSnapshotWriter {
-  /** Of the snapshot's format; another one is refused. */
+  /**
+   * The version of the snapshot format. The reader rejects any other version.
+   */
   static final int FORMAT_VERSION = 1;
 
   private final Exposures exposures;

@@ -1,9 +1,6 @@
 /**
- * Checks orders before they reach the book: the first of three components that feed each other. It
- * passes on what an account's limits allow, and learns from the book's executions what became of
- * it.
+ * The pre-trade risk service, which is the first of the sample system's three linked components. It forwards the orders that an account's limits allow, and tracks their outcome through the book's executions.
  *
- * <p>It must never know how its operations are sequenced, replicated or journaled, and never look
- * at a clock, a random source, a file or another thread.
+ * <p>This package must not depend on how operations are sequenced, replicated or journaled. It must not use clocks, random numbers, files or other threads.
  */
 package io.hotpair.engine.risk;
