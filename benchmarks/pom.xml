@@ -24,7 +24,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
     </dependency>
-    <!-- The peers. -->
+    <!-- The systems that Hotpair is compared with. -->
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
@@ -70,7 +70,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- What the hotpair script puts on the class path. -->
+          <!-- Copies the libraries for the hotpair script's class path. -->
           <execution>
             <id>copy-libraries</id>
             <phase>package</phase>
@@ -121,7 +121,7 @@
   </build>
 
   <profiles>
-    <!-- There is no such jar where the tests are not built. -->
+    <!-- The jar with the test fixtures exists only if tests are built. -->
     <profile>
       <id>fixtures</id>
       <activation>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>hotpair-engine</artifactId>
   <name>Hotpair engine</name>
-  <description>Everything in one dependency, and what the hotpair script runs.</description>
+  <description>All of Hotpair in one dependency. The hotpair script runs this module.</description>
 
   <properties>
     <module.name>io.hotpair.launcher</module.name>
@@ -22,13 +22,13 @@
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-tools</artifactId>
     </dependency>
-    <!-- For the commands only: an engine that embeds Hotpair has a log of its own. -->
+    <!-- Only for the commands: an application that embeds Hotpair has its own logging backend. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The tests here look at all that is for users. -->
+    <!-- This module's tests check the entire public API. -->
     <dependency>
       <groupId>io.hotpair</groupId>
       <artifactId>hotpair-test-kit</artifactId>
@@ -64,7 +64,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- What the hotpair script puts on the class path. -->
+          <!-- Copies the libraries for the hotpair script's class path. -->
           <execution>
             <id>copy-libraries</id>
             <phase>package</phase>
@@ -79,7 +79,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- After the libraries are there: what operators unpack. -->
+      <!-- Builds the distribution archive. It must run after the libraries are copied. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
@@ -102,8 +102,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- java -jar starts it, too: of the JVM options those that it cannot do without. Libraries of
-           another version would stay. -->
+      <!-- Extracts the essential JVM options for the manifest, so that java -jar works. Also deletes
+           lib, where libraries of another version would otherwise remain. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -139,7 +139,7 @@
               </target>
             </configuration>
           </execution>
-          <!-- Behind all that the hotpair script takes. -->
+          <!-- Writes the build stamp. It must run after all files for the hotpair script are built. -->
           <execution>
             <id>stamp</id>
             <phase>package</phase>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>hotpair-fix-gateway</artifactId>
   <name>Hotpair FIX gateway</name>
-  <description>FIX 4.4 for the order book, with sessions that survive: a program to copy from.</description>
+  <description>A sample FIX 4.4 gateway for the order book, with sessions that survive failures.</description>
 
   <properties>
     <module.name>io.hotpair.fix</module.name>
@@ -37,13 +37,13 @@
       <artifactId>tls-channel</artifactId>
       <version>${tls-channel.version}</version>
     </dependency>
-    <!-- For the programs only: an engine that embeds this has a log of its own. -->
+    <!-- Only for the commands: an application that embeds the gateway has its own logging backend. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The counterparty in tests. What it brings along is older than what is here. -->
+    <!-- The counterparty in tests. Its transitive dependencies are older than this project's. -->
     <dependency>
       <groupId>org.quickfixj</groupId>
       <artifactId>quickfixj-core</artifactId>
@@ -82,7 +82,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- target/lib, for the class path. -->
+          <!-- Copies the libraries for the class path to target/lib. -->
           <execution>
             <id>copy-libraries</id>
             <phase>package</phase>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>hotpair-test-kit</artifactId>
   <name>Hotpair test kit</name>
-  <description>A real pair inside a JUnit test, whose nodes can be killed, paused and cut off.</description>
+  <description>Runs a real cluster inside a JUnit test, where nodes can be killed, paused and partitioned.</description>
 
   <properties>
     <module.name>io.hotpair.kit</module.name>

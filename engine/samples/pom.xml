@@ -11,7 +11,7 @@
   </parent>
   <artifactId>hotpair-samples</artifactId>
   <name>Hotpair samples</name>
-  <description>Engines to try it with: an order book, a risk check, clearing and a key-value service, and order flow for them.</description>
+  <description>Sample services (order book, risk check, clearing, key-value store) and sources of operations for them.</description>
 
   <properties>
     <module.name>io.hotpair.samples</module.name>
@@ -40,7 +40,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The tests of the modules above use its fixtures. -->
+          <!-- Dependent modules use this module's test fixtures. -->
           <execution>
             <goals>
               <goal>test-jar</goal>

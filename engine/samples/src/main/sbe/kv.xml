@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  Operations and answers of the key-value service, and the frames of its snapshot. Keys have up to
-  1024 bytes and values up to 3072; the length fields can say more, so that the service can answer
-  TOO_LARGE. An operation ends with its last variable-length field: trailing bytes are MALFORMED.
+  The key-value service's operations, answers and snapshot frames. Keys have up to 1024 bytes, and
+  values up to 3072. The length fields allow more, so that the service can answer TOO_LARGE. An
+  operation ends with its last variable-length field. Trailing bytes make it MALFORMED.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.engine.kv.sbe"
@@ -24,8 +24,8 @@
     <enum name="Status" encodingType="uint8">
       <validValue name="OK">0</validValue>
       <validValue name="NOT_FOUND" description="The key holds no value.">1</validValue>
-      <validValue name="MISMATCH" description="The key holds another value than expected: the answer carries it.">2</validValue>
-      <validValue name="TOO_LARGE" description="The key or a value is longer than the service takes.">3</validValue>
+      <validValue name="MISMATCH" description="The current value differs from the expected value. The answer contains the current value.">2</validValue>
+      <validValue name="TOO_LARGE" description="The key or a value exceeds the service's length limit.">3</validValue>
       <validValue name="MALFORMED" description="The bytes are not an operation of this schema's version.">4</validValue>
     </enum>
   </types>
@@ -33,11 +33,11 @@
   <sbe:message name="Get" id="1" description="Read the value of a key.">
     <data name="key" id="1" type="bytes"/>
   </sbe:message>
-  <sbe:message name="Put" id="2" description="Set the value of a key, whatever it held.">
+  <sbe:message name="Put" id="2" description="Set the value of a key unconditionally.">
     <data name="key" id="1" type="bytes"/>
     <data name="value" id="2" type="bytes"/>
   </sbe:message>
-  <sbe:message name="CompareAndSet" id="3" description="Set the value of a key if it holds just the expected one.">
+  <sbe:message name="CompareAndSet" id="3" description="Set the value of a key if its current value equals the expected value.">
     <data name="key" id="1" type="bytes"/>
     <data name="expected" id="2" type="bytes"/>
     <data name="value" id="3" type="bytes"/>
@@ -46,7 +46,7 @@
     <data name="key" id="1" type="bytes"/>
   </sbe:message>
 
-  <sbe:message name="Answer" id="11" description="To every operation; value is empty unless a Get is OK or a CompareAndSet a MISMATCH.">
+  <sbe:message name="Answer" id="11" description="The answer to every operation. The value is set only if a Get returns OK or a CompareAndSet returns MISMATCH.">
     <field name="status" id="1" type="Status"/>
     <data name="value" id="2" type="bytes"/>
   </sbe:message>

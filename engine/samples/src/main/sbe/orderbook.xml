@@ -1,9 +1,9 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The reference order book: operations (1 to 8), answers (20, 21), what is said unasked (30 to 33)
-  and snapshot frames (40 to 43).
-  A message is: message header (8 bytes), block, groups; nothing may follow it. Prices are in
-  10000ths of the currency, quantities in the symbol's smallest unit; both are whole numbers.
+  The reference order book's operations (1 to 8), answers (20, 21), outputs (30 to 33) and snapshot
+  frames (40 to 43). A message consists of an 8-byte header, a block and its groups, with no trailing
+  bytes. Prices and quantities are integers. Prices are in units of 1/10,000 of the currency, and
+  quantities are in the symbol's smallest unit.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.hotpair.engine.orderbook.sbe"
@@ -27,18 +27,18 @@
       <validValue name="SELL">2</validValue>
     </enum>
     <enum name="OrderType" encodingType="uint8">
-      <validValue name="LIMIT" description="matches, the remainder rests">1</validValue>
+      <validValue name="LIMIT" description="matches up to its price; the remainder rests in the book">1</validValue>
       <validValue name="MARKET" description="matches at any price, the remainder is cancelled">2</validValue>
       <validValue name="IOC" description="matches up to its price, the remainder is cancelled">3</validValue>
-      <validValue name="FOK" description="matches up to its price, all of it or nothing">4</validValue>
+      <validValue name="FOK" description="fills completely up to its price, or is rejected">4</validValue>
       <validValue name="POST_ONLY" description="rests, or is rejected if it would match">5</validValue>
     </enum>
     <enum name="ReportStatus" encodingType="uint8">
-      <validValue name="ACCEPTED" description="of a new order">1</validValue>
-      <validValue name="REJECTED" description="nothing has changed; see reason">2</validValue>
-      <validValue name="CANCELLED" description="of a cancel, or of a reduce to zero">3</validValue>
-      <validValue name="REDUCED" description="of a reduce; the order keeps its priority">4</validValue>
-      <validValue name="REPLACED" description="of a replace">5</validValue>
+      <validValue name="ACCEPTED" description="a new order was accepted">1</validValue>
+      <validValue name="REJECTED" description="no state has changed; see rejectReason">2</validValue>
+      <validValue name="CANCELLED" description="the order was cancelled or reduced to zero">3</validValue>
+      <validValue name="REDUCED" description="the order was reduced and keeps its priority">4</validValue>
+      <validValue name="REPLACED" description="the order was replaced">5</validValue>
       <validValue name="HALTED" description="the symbol is halted">6</validValue>
       <validValue name="RESUMED" description="the symbol is not halted">7</validValue>
     </enum>
@@ -47,30 +47,30 @@
       <validValue name="MALFORMED" description="not an operation of this schema and version">1</validValue>
       <validValue name="UNKNOWN_ORDER" description="no live order has this id">2</validValue>
       <validValue name="DUPLICATE_ORDER" description="a live order has this id">3</validValue>
-      <validValue name="BAD_ORDER_ID" description="an order id is 1 or more">4</validValue>
-      <validValue name="BAD_SYMBOL" description="a symbol id is 0 or more">5</validValue>
-      <validValue name="BAD_PRICE" description="a price is 1 or more">6</validValue>
-      <validValue name="BAD_QUANTITY" description="a quantity is 1 or more">7</validValue>
-      <validValue name="SYMBOL_HALTED" description="a halted symbol takes no new order and no replace">8</validValue>
+      <validValue name="BAD_ORDER_ID" description="the order id must be at least 1">4</validValue>
+      <validValue name="BAD_SYMBOL" description="the symbol id must not be negative">5</validValue>
+      <validValue name="BAD_PRICE" description="the price must be at least 1">6</validValue>
+      <validValue name="BAD_QUANTITY" description="the quantity must be at least 1">7</validValue>
+      <validValue name="SYMBOL_HALTED" description="a halted symbol accepts no new orders and no replaces">8</validValue>
       <validValue name="WOULD_CROSS" description="a post-only order that would match">9</validValue>
       <validValue name="CANNOT_FILL" description="a fill-or-kill order that cannot be filled at once, or only with too many fills">10</validValue>
-      <validValue name="TOO_MANY_SYMBOLS" description="the symbol id is not below the maximum of the service">11</validValue>
-      <validValue name="TOO_MANY_ORDERS" description="the service has its maximum of live orders">12</validValue>
-      <validValue name="BAD_OWNER" description="an owner is 0 or more, or null for none">13</validValue>
+      <validValue name="TOO_MANY_SYMBOLS" description="the symbol id must be below the service's maxSymbols">11</validValue>
+      <validValue name="TOO_MANY_ORDERS" description="the service has reached its maximum number of live orders">12</validValue>
+      <validValue name="BAD_OWNER" description="the owner must be non-negative, or null for no owner">13</validValue>
     </enum>
     <enum name="CancelReason" encodingType="uint8">
       <validValue name="NONE" description="nothing was cancelled">0</validValue>
-      <validValue name="REQUESTED" description="by a cancel or a reduce">1</validValue>
+      <validValue name="REQUESTED" description="requested by a cancel or reduce operation">1</validValue>
       <validValue name="NOT_FILLED" description="the remainder of an order of type MARKET or IOC">2</validValue>
-      <validValue name="FILL_LIMIT" description="the operation reached the maximum of fills">3</validValue>
-      <validValue name="LEVEL_FULL" description="the quantities at its price would no longer fit 63 bits">4</validValue>
+      <validValue name="FILL_LIMIT" description="the operation reached the maximum number of fills">3</validValue>
+      <validValue name="LEVEL_FULL" description="the total quantity at the order's price would overflow 63 bits">4</validValue>
     </enum>
     <enum name="OwnerEvent" encodingType="uint8">
-      <validValue name="FILLED" description="the order rested and somebody took, or it took after somebody else replaced it">1</validValue>
-      <validValue name="CANCELLED" description="by another session">2</validValue>
-      <validValue name="REDUCED" description="by another session">3</validValue>
-      <validValue name="REPLACED" description="by another session">4</validValue>
-      <validValue name="REJECTED" description="the order came over a link, and the book refused it">5</validValue>
+      <validValue name="FILLED" description="the order traded while resting, after another session replaced it, or after it arrived over a link">1</validValue>
+      <validValue name="CANCELLED" description="caused by another session, or by an operation from a link">2</validValue>
+      <validValue name="REDUCED" description="caused by another session, or by an operation from a link">3</validValue>
+      <validValue name="REPLACED" description="caused by another session, or by an operation from a link">4</validValue>
+      <validValue name="REJECTED" description="the order arrived over a link and was rejected">5</validValue>
     </enum>
     <enum name="BooleanType" encodingType="uint8">
       <validValue name="NO">0</validValue>
@@ -79,10 +79,10 @@
   </types>
 
   <sbe:message name="NewOrder" id="1">
-    <field name="orderId" id="1" type="int64" description="1 or more; no live order of any symbol may have it"/>
+    <field name="orderId" id="1" type="int64" description="1 or more; must be unique among the live orders of all symbols"/>
     <field name="price" id="2" type="int64" description="1 or more; ignored for type MARKET"/>
     <field name="quantity" id="3" type="int64" description="1 or more"/>
-    <field name="symbolId" id="4" type="int32" description="0 or more, below the maximum of the service"/>
+    <field name="symbolId" id="4" type="int32" description="0 or more, and below the service's maxSymbols"/>
     <field name="side" id="5" type="Side"/>
     <field name="orderType" id="6" type="OrderType"/>
   </sbe:message>
@@ -91,19 +91,19 @@
     <field name="orderId" id="1" type="int64"/>
   </sbe:message>
 
-  <sbe:message name="ReduceOrder" id="3" description="takes quantity off an order, which keeps its priority">
+  <sbe:message name="ReduceOrder" id="3" description="reduces an order's quantity; the order keeps its priority">
     <field name="orderId" id="1" type="int64"/>
-    <field name="quantity" id="2" type="int64" description="1 or more; all that remains if it is more than that"/>
+    <field name="quantity" id="2" type="int64" description="the quantity to subtract, 1 or more; capped at the remaining quantity"/>
   </sbe:message>
 
   <sbe:message name="ReplaceOrder" id="4" description="cancels an order and enters a LIMIT order of the same symbol and side">
-    <field name="orderId" id="1" type="int64" description="of the order to replace"/>
-    <field name="newOrderId" id="2" type="int64" description="may be the same"/>
+    <field name="orderId" id="1" type="int64" description="the id of the order to replace"/>
+    <field name="newOrderId" id="2" type="int64" description="the id of the new order; may equal orderId"/>
     <field name="price" id="3" type="int64" description="1 or more"/>
-    <field name="quantity" id="4" type="int64" description="1 or more; the new order's own, not counting what the old one filled"/>
+    <field name="quantity" id="4" type="int64" description="the new order's quantity, 1 or more; fills of the old order are not subtracted"/>
   </sbe:message>
 
-  <sbe:message name="HaltSymbol" id="5" description="from now on the symbol takes only cancels and reduces">
+  <sbe:message name="HaltSymbol" id="5" description="halts trading; the symbol then accepts only cancels and reduces">
     <field name="symbolId" id="1" type="int32"/>
   </sbe:message>
 
@@ -111,92 +111,92 @@
     <field name="symbolId" id="1" type="int32"/>
   </sbe:message>
 
-  <sbe:message name="QueryTop" id="7" description="a read; answered with TopOfBook">
+  <sbe:message name="QueryTop" id="7" description="read-only; the answer is a TopOfBook">
     <field name="symbolId" id="1" type="int32"/>
   </sbe:message>
 
-  <sbe:message name="NewOwnedOrder" id="8" description="a NewOrder whose owner is told what happens to it; from version 2 of the service's rules on">
+  <sbe:message name="NewOwnedOrder" id="8" description="a NewOrder whose owner receives OwnerReports; since service version 2">
     <field name="orderId" id="1" type="int64"/>
     <field name="price" id="2" type="int64"/>
     <field name="quantity" id="3" type="int64"/>
     <field name="symbolId" id="4" type="int32"/>
     <field name="side" id="5" type="Side"/>
     <field name="orderType" id="6" type="OrderType"/>
-    <field name="owner" id="7" type="int64" presence="optional" description="0 or more, for instance an account; null: nobody is told"/>
+    <field name="owner" id="7" type="int64" presence="optional" description="a non-negative id such as an account, or null for no owner"/>
   </sbe:message>
 
-  <sbe:message name="OrderReport" id="20" description="the answer to every operation but QueryTop, and to a QueryTop that is rejected">
-    <field name="orderId" id="1" type="int64" description="of the operation; the new id for a replace that is done; 0 for none"/>
-    <field name="originalOrderId" id="2" type="int64" description="of the order that was replaced; 0 for none"/>
-    <field name="remaining" id="3" type="int64" description="what rests of orderId in the book now"/>
-    <field name="cancelled" id="4" type="int64" description="what was taken off orderId"/>
-    <field name="originalRemaining" id="5" type="int64" description="what was taken off originalOrderId"/>
+  <sbe:message name="OrderReport" id="20" description="the answer to every operation except a successful QueryTop">
+    <field name="orderId" id="1" type="int64" description="the operation's order id, the new id after a successful replace, or 0 for none"/>
+    <field name="originalOrderId" id="2" type="int64" description="the id of the replaced order, or 0 for none"/>
+    <field name="remaining" id="3" type="int64" description="the order's quantity that now rests in the book"/>
+    <field name="cancelled" id="4" type="int64" description="the order's cancelled quantity"/>
+    <field name="originalRemaining" id="5" type="int64" description="the remaining quantity of the replaced order"/>
     <field name="symbolId" id="6" type="int32" description="-1 if not known"/>
     <field name="status" id="7" type="ReportStatus"/>
     <field name="rejectReason" id="8" type="RejectReason"/>
     <field name="cancelReason" id="9" type="CancelReason"/>
-    <group name="fills" id="20" dimensionType="groupSizeEncoding" description="in the order in which they happened; the taker is orderId">
+    <group name="fills" id="20" dimensionType="groupSizeEncoding" description="the fills in execution order; the taker is orderId">
       <field name="makerOrderId" id="21" type="int64"/>
       <field name="price" id="22" type="int64"/>
       <field name="quantity" id="23" type="int64"/>
-      <field name="makerRemaining" id="24" type="int64" description="0 if the maker is done"/>
+      <field name="makerRemaining" id="24" type="int64" description="0 if the maker is completely filled"/>
     </group>
   </sbe:message>
 
   <sbe:message name="TopOfBook" id="21">
     <field name="bidPrice" id="1" type="int64" description="0 for no bids"/>
-    <field name="bidQuantity" id="2" type="int64" description="of all orders at that price"/>
+    <field name="bidQuantity" id="2" type="int64" description="the total quantity at the best bid"/>
     <field name="askPrice" id="3" type="int64" description="0 for no asks"/>
     <field name="askQuantity" id="4" type="int64"/>
     <field name="symbolId" id="5" type="int32"/>
     <field name="halted" id="6" type="BooleanType"/>
   </sbe:message>
 
-  <sbe:message name="Trade" id="30" description="on the stream trades: one for each fill">
-    <field name="makerOrderId" id="1" type="int64" description="of the order that rested"/>
+  <sbe:message name="Trade" id="30" description="published on the stream 'trades' for each fill">
+    <field name="makerOrderId" id="1" type="int64" description="the id of the resting order"/>
     <field name="takerOrderId" id="2" type="int64"/>
     <field name="price" id="3" type="int64"/>
     <field name="quantity" id="4" type="int64"/>
     <field name="symbolId" id="5" type="int32"/>
-    <field name="takerSide" id="6" type="Side" description="who took: the aggressor"/>
+    <field name="takerSide" id="6" type="Side" description="the side of the aggressor"/>
   </sbe:message>
 
-  <sbe:message name="PriceLevel" id="31" description="on the stream book: what rests at a price from now on">
+  <sbe:message name="PriceLevel" id="31" description="published on the stream 'book' when a price level changes">
     <field name="price" id="1" type="int64"/>
-    <field name="quantity" id="2" type="int64" description="of all orders at that price; 0 for none"/>
+    <field name="quantity" id="2" type="int64" description="the new total quantity at this price; 0 if the level is empty"/>
     <field name="symbolId" id="3" type="int32"/>
     <field name="side" id="4" type="Side"/>
   </sbe:message>
 
-  <sbe:message name="Execution" id="32" description="on the stream executions: what an operation did to orders; more than one if it has many fills">
-    <field name="orderId" id="1" type="int64" description="of the operation; the new id for a replace"/>
-    <field name="originalOrderId" id="2" type="int64" description="of the order that was replaced, or was to be; 0 for none"/>
-    <field name="owner" id="3" type="int64" presence="optional" description="of orderId"/>
-    <field name="price" id="4" type="int64" description="limit of orderId"/>
-    <field name="remaining" id="5" type="int64" description="what is left of orderId"/>
-    <field name="cancelled" id="6" type="int64" description="what was taken off orderId"/>
+  <sbe:message name="Execution" id="32" description="published on the stream 'executions' with an operation's effect on orders; many fills are split over several messages">
+    <field name="orderId" id="1" type="int64" description="the operation's order id, or the new id for a replace"/>
+    <field name="originalOrderId" id="2" type="int64" description="the id of the order that a replace refers to, or 0 for none"/>
+    <field name="owner" id="3" type="int64" presence="optional" description="the order's owner"/>
+    <field name="price" id="4" type="int64" description="the order's limit price"/>
+    <field name="remaining" id="5" type="int64" description="the order's remaining quantity"/>
+    <field name="cancelled" id="6" type="int64" description="the order's cancelled quantity"/>
     <field name="symbolId" id="7" type="int32"/>
-    <field name="side" id="8" type="Side" description="of orderId; null if a REJECTED one was to replace an order that is not there"/>
+    <field name="side" id="8" type="Side" description="the order's side; null if a replace was rejected because the order is unknown"/>
     <field name="status" id="9" type="ReportStatus" description="ACCEPTED, CANCELLED, REDUCED or REPLACED; REJECTED only for an order that came over a link"/>
     <field name="cancelReason" id="10" type="CancelReason"/>
-    <field name="last" id="11" type="BooleanType" description="NO: more fills of this operation follow in the next one"/>
-    <group name="fills" id="20" dimensionType="groupSizeEncoding" description="in the order in which they happened; the taker is orderId">
+    <field name="last" id="11" type="BooleanType" description="NO if the next message has more fills of this operation"/>
+    <group name="fills" id="20" dimensionType="groupSizeEncoding" description="the fills in execution order; the taker is orderId">
       <field name="makerOrderId" id="21" type="int64"/>
       <field name="makerOwner" id="22" type="int64" presence="optional"/>
       <field name="price" id="23" type="int64"/>
       <field name="quantity" id="24" type="int64"/>
-      <field name="makerRemaining" id="25" type="int64" description="0 if the maker is done"/>
+      <field name="makerRemaining" id="25" type="int64" description="0 if the maker is completely filled"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="OwnerReport" id="33" description="to an order's owner: what no answer to the session that entered it says">
-    <field name="orderId" id="1" type="int64" description="of the owner's order"/>
-    <field name="otherOrderId" id="2" type="int64" description="FILLED: whom it traded with; REPLACED: the id that it has from now on; REJECTED: whom it was to replace; else 0"/>
-    <field name="price" id="3" type="int64" description="FILLED: of the trade; REPLACED: the new limit; else the limit"/>
-    <field name="quantity" id="4" type="int64" description="that was filled or taken off"/>
-    <field name="remaining" id="5" type="int64" description="0 if the order is done"/>
+  <sbe:message name="OwnerReport" id="33" description="published to an order's owner for events that the entering session does not see in an answer">
+    <field name="orderId" id="1" type="int64" description="the id of the owner's order"/>
+    <field name="otherOrderId" id="2" type="int64" description="FILLED: the matched order; REPLACED: the new order id; REJECTED: the order that was to be replaced; otherwise 0"/>
+    <field name="price" id="3" type="int64" description="FILLED: the trade price; REPLACED: the new limit price; otherwise the limit price"/>
+    <field name="quantity" id="4" type="int64" description="the filled or cancelled quantity; REPLACED: the new quantity"/>
+    <field name="remaining" id="5" type="int64" description="0 if the order is no longer live"/>
     <field name="symbolId" id="6" type="int32"/>
-    <field name="side" id="7" type="Side" description="of the owner's order"/>
+    <field name="side" id="7" type="Side" description="the side of the owner's order"/>
     <field name="what" id="8" type="OwnerEvent"/>
     <field name="cancelReason" id="9" type="CancelReason"/>
   </sbe:message>
@@ -206,36 +206,36 @@
     <field name="maxSymbols" id="2" type="int32"/>
     <field name="maxOrders" id="3" type="int32"/>
     <field name="maxFills" id="4" type="int32"/>
-    <field name="arrivals" id="5" type="int64" description="how many orders ever came to rest"/>
-    <field name="fillCount" id="6" type="int64" description="how many fills there ever were"/>
-    <field name="filledQuantity" id="7" type="int64" description="the sum of their quantities, modulo 2^64"/>
-    <field name="digest" id="8" type="int64" description="of the whole state"/>
-    <field name="haltedCount" id="9" type="int32" description="how many symbols are halted"/>
-    <field name="orderCount" id="10" type="int32" description="how many orders are live"/>
+    <field name="arrivals" id="5" type="int64" description="the number of orders that have ever rested in the book"/>
+    <field name="fillCount" id="6" type="int64" description="the total number of fills"/>
+    <field name="filledQuantity" id="7" type="int64" description="the total filled quantity, modulo 2^64"/>
+    <field name="digest" id="8" type="int64" description="the digest of the entire state"/>
+    <field name="haltedCount" id="9" type="int32" description="the number of halted symbols"/>
+    <field name="orderCount" id="10" type="int32" description="the number of live orders"/>
   </sbe:message>
 
-  <sbe:message name="SnapshotHalted" id="41" description="then the halted symbols, in ascending order">
+  <sbe:message name="SnapshotHalted" id="41" description="the halted symbols in ascending order; follows SnapshotBegin">
     <group name="symbols" id="20" dimensionType="groupSizeEncoding">
       <field name="symbolId" id="21" type="int32"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="SnapshotOrders" id="42" description="then all orders: by symbol, bids before asks, best price first, oldest first">
+  <sbe:message name="SnapshotOrders" id="42" description="the orders by symbol, bids before asks, in price-time priority; follows SnapshotHalted">
     <group name="orders" id="20" dimensionType="groupSizeEncoding">
       <field name="orderId" id="21" type="int64"/>
       <field name="price" id="22" type="int64"/>
       <field name="remaining" id="23" type="int64"/>
-      <field name="arrival" id="24" type="int64" description="1, 2, 3, ... in the order in which orders came to rest"/>
+      <field name="arrival" id="24" type="int64" description="numbers the orders from 1 as they are added to the book"/>
       <field name="symbolId" id="25" type="int32"/>
       <field name="side" id="26" type="Side"/>
     </group>
   </sbe:message>
 
-  <sbe:message name="SnapshotOwners" id="43" description="then the owners of those orders that have one, in the same order">
+  <sbe:message name="SnapshotOwners" id="43" description="the orders' owners, sorted like the orders; follows SnapshotOrders">
     <group name="owners" id="20" dimensionType="groupSizeEncoding">
       <field name="orderId" id="21" type="int64"/>
       <field name="owner" id="22" type="int64"/>
-      <field name="sessionId" id="23" type="int64" description="that entered the order"/>
+      <field name="sessionId" id="23" type="int64" description="the session that entered the order"/>
     </group>
   </sbe:message>
 </sbe:messageSchema>

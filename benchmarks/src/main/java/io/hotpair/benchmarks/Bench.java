@@ -34,8 +34,7 @@ public final class Bench {
   private Bench() {}
 
   /**
-   * Runs a command and ends the process with its exit code: 0 if all is well, 1 if something
-   * failed, 2 if an option is wrong.
+   * Runs a command and exits with 0 on success, 1 on failure, or 2 for an invalid option.
    */
   public static void main(String[] arguments) {
     System.exit(
@@ -46,7 +45,9 @@ public final class Bench {
             .execute(arguments));
   }
 
-  /** What a rig's plan refuses is a wrong option. */
+  /**
+   * Handles a command's exception. An {@link IllegalArgumentException} is reported as an invalid option.
+   */
   static int onFailure(Exception error, CommandLine command, CommandLine.ParseResult parsed) {
     boolean isOption = error instanceof IllegalArgumentException;
     return OneLineErrors.onFailure(

@@ -9,14 +9,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Hotpair and a peer, or itself with other settings. */
+/**
+ * Compares Hotpair with another system, or with itself under different settings.
+ */
 @Command(
     name = "compare",
     description =
         "Compares Hotpair with another system, or with itself under another setting. The runs"
             + " alternate, with the same load and the same service.")
 final class CompareCommand extends RateCommand {
-  /** What is measured. */
   enum Measure {
     LATENCY,
     THROUGHPUT,
@@ -24,7 +25,9 @@ final class CompareCommand extends RateCommand {
     COST
   }
 
-  /** What Hotpair is measured beside. */
+  /**
+   * The system that Hotpair is compared with.
+   */
   static final class Other {
     @Option(names = "--peer", description = "aeron-cluster, ratis or floor.", paramLabel = "PEER")
     private LoadArguments.Peer peer;

@@ -5,10 +5,14 @@ import picocli.CommandLine.Option;
 
 /** Options of the failover rig. */
 final class FailoverArguments {
-  /** Of all systems together: one takes 20 to 30 s until the group is whole again. */
+  /**
+   * The total number of faults with {@code --quick}. Each takes 20 to 30 s, including recovery.
+   */
   private static final int QUICK_KILLS = 4;
 
-  /** As much of a quick look as is left for each warm-up. */
+  /**
+   * With {@code --quick}, each warm-up is as long as if this many loads shared the time budget.
+   */
   private static final int QUICK_LOADS = 6;
 
   @Option(
@@ -32,7 +36,9 @@ final class FailoverArguments {
       defaultValue = "kill")
   private FailoverRig.Blow blow;
 
-  /** Whether links are to be cut. */
+  /**
+   * Returns whether the fault is a partition, which needs network namespaces.
+   */
   boolean needsLab() {
     return blow == FailoverRig.Blow.CUT || blow == FailoverRig.Blow.LINK;
   }

@@ -17,7 +17,9 @@ import picocli.CommandLine.Option;
 
 /** Options that the rigs share. */
 final class LoadArguments {
-  /** What Hotpair is compared with. */
+  /**
+   * The systems that Hotpair can be compared with.
+   */
   enum Peer {
     AERON_CLUSTER,
     RATIS,
@@ -29,7 +31,9 @@ final class LoadArguments {
     }
   }
 
-  /** Until the optimising compiler has seen what runs for each operation. */
+  /**
+   * The default warm-up, which is long enough for the JIT compiler to optimize the hot path.
+   */
   private static final double WARM_UP_S = 40;
 
   private static final double SECONDS = 20;
@@ -126,7 +130,10 @@ final class LoadArguments {
     return isQuick;
   }
 
-  /** The load; with --quick all loads of a run, systems times rates, share two minutes. */
+  /**
+   * Returns the load options.
+   * @param loads the number of systems times the number of rates. With {@code --quick}, these loads share two minutes.
+   */
   LoadOptions options(int loads) {
     return new LoadOptions(
         size,
@@ -139,8 +146,7 @@ final class LoadArguments {
   }
 
   /**
-   * Nearly all of the two minutes go to the warm-ups: measured two seconds after the start, any
-   * system shows its compilers, 5 ms instead of 0.1.
+   * Returns the warm-up per load with {@code --quick}. Warm-ups get most of the two minutes, because JIT compilation dominates at first. Two seconds after startup, any system measures 5 ms instead of 0.1 ms.
    */
   static double quickWarmUpSeconds(int loads) {
     double left = QUICK_ALL_S / loads - START_S - QUICK_SECONDS;
@@ -159,7 +165,9 @@ final class LoadArguments {
     return HotpairSystem.of(size, cores, settings);
   }
 
-  /** Hotpair, and what it is compared with. */
+  /**
+   * Returns Hotpair, followed by the systems to compare it with.
+   */
   List<BenchSystem> hotpairAnd(Peer peer) {
     int both = mtu == null ? DriverSettings.MTU_LENGTH : mtu;
     return switch (peer) {

@@ -10,7 +10,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
-/** The JMH suite. */
+/**
+ * Runs the JMH microbenchmarks.
+ */
 @Command(
     name = "micro",
     description = {
@@ -24,7 +26,9 @@ import picocli.CommandLine.Unmatched;
 final class MicroCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  /** Taken so that they are no errors: JMH gets the arguments in their order. */
+  /**
+   * Keeps picocli from rejecting JMH's options. JMH receives the original arguments in order.
+   */
   @Unmatched private final List<String> options = new ArrayList<>();
 
   @Parameters(hidden = true)

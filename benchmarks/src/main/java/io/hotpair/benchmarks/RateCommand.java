@@ -16,7 +16,9 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Latency of some systems, in turn, at given rates. */
+/**
+ * The base class for commands that measure the latency of several systems at fixed rates.
+ */
 abstract class RateCommand extends RigCommand {
 
   @Option(
@@ -27,13 +29,15 @@ abstract class RateCommand extends RigCommand {
       defaultValue = "10000,50000")
   List<Long> rates;
 
-  /** The first system beside each other one; if it is costed CPU, memory, wire and disk as well. */
+  /**
+   * Measures latency, and compares the first system with each of the others.
+   * @param isCosted whether to also measure CPU, memory, network and disk usage
+   */
   final void latency(List<BenchSystem> systems, boolean isCosted) {
     LoadOptions options = load.options(systems.size() * rates.size());
     measure(systems, new LatencyRig(options, rates, isCosted));
   }
 
-  /** Hotpair alone. */
   @Command(
       name = "latency",
       description =
@@ -45,7 +49,6 @@ abstract class RateCommand extends RigCommand {
     }
   }
 
-  /** What operations cost. */
   @Command(
       name = "cost",
       description =
@@ -58,7 +61,6 @@ abstract class RateCommand extends RigCommand {
     }
   }
 
-  /** The floor, and Hotpair over it. */
   @Command(
       name = "floor",
       description =
@@ -71,7 +73,6 @@ abstract class RateCommand extends RigCommand {
     }
   }
 
-  /** What each durability costs. */
   @Command(
       name = "durability",
       description =
@@ -97,7 +98,6 @@ abstract class RateCommand extends RigCommand {
     }
   }
 
-  /** What it costs that a service says something unasked. */
   @Command(
       name = "outputs",
       description =
@@ -118,7 +118,6 @@ abstract class RateCommand extends RigCommand {
     }
   }
 
-  /** What an engine sees that has the primary in its own process. */
   @Command(
       name = "embedded",
       description = {
@@ -139,7 +138,6 @@ abstract class RateCommand extends RigCommand {
     }
   }
 
-  /** What the futures client costs, compared with the polling client. */
   @Command(
       name = "futures",
       description =

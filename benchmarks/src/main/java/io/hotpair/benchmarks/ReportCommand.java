@@ -15,7 +15,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** A page with plots. */
+/**
+ * Converts JSON results to an HTML page and Markdown tables.
+ */
 @Command(
     name = "report",
     description =

@@ -24,7 +24,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that has a rig measure some systems, and says what it found. */
+/**
+ * The base class for commands that run a {@link Rig} on several systems and print the results.
+ */
 @Command(mixinStandardHelpOptions = true)
 abstract class RigCommand implements Runnable {
   @Spec private CommandSpec spec;
@@ -36,7 +38,9 @@ abstract class RigCommand implements Runnable {
       description = "Write all results to this file as JSON.")
   private Path json;
 
-  /** The first system is compared with each other one. */
+  /**
+   * Runs the rig, and compares the first system with each of the others.
+   */
   final void measure(List<BenchSystem> systems, Rig rig) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     Machine machine = Machine.here();
@@ -58,7 +62,6 @@ abstract class RigCommand implements Runnable {
     findings.requireComplete();
   }
 
-  /** The highest rate. */
   @Command(
       name = "throughput",
       description =
@@ -73,7 +76,6 @@ abstract class RigCommand implements Runnable {
     }
   }
 
-  /** The gap that a death leaves. */
   @Command(
       name = "failover",
       description =
@@ -95,7 +97,6 @@ abstract class RigCommand implements Runnable {
     }
   }
 
-  /** A pair at its limit of sessions and subscribers. */
   @Command(
       name = "crowd",
       description =
@@ -118,7 +119,6 @@ abstract class RigCommand implements Runnable {
     }
   }
 
-  /** Where the time goes. */
   @Command(
       name = "stages",
       description =

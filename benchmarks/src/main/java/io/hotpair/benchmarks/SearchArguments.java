@@ -8,7 +8,9 @@ final class SearchArguments {
   private static final double QUICK_PRECISION = 1.2;
   private static final double PRECISION = 1.05;
 
-  /** Of a quick search: each warms up new processes or tries some rates. */
+  /**
+   * The number of loads per system that a quick search budgets for. Each load either warms up new processes or tries several rates.
+   */
   private static final int QUICK_LOADS = 4;
 
   @Option(

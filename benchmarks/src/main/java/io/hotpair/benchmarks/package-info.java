@@ -1,2 +1,4 @@
-/** The commands under {@code hotpair bench}, and their options. Must never measure. */
+/**
+ * The subcommands and options of {@code hotpair bench}. This package must not contain measurement code.
+ */
 package io.hotpair.benchmarks;

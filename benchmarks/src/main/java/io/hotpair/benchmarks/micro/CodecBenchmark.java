@@ -21,7 +21,9 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** Encoding and decoding of the messages on the hot path, with payloads of 64 bytes. */
+/**
+ * Measures the encoding and decoding of hot-path messages with 64-byte payloads.
+ */
 @State(Scope.Thread)
 public class CodecBenchmark extends NanosBenchmark {
   private static final int PAYLOAD = 64;
@@ -42,7 +44,9 @@ public class CodecBenchmark extends NanosBenchmark {
   private final RecordFlyweight record = new RecordFlyweight();
   private long count;
 
-  /** A client's operation. */
+  /**
+   * Encodes and decodes a client's operation.
+   */
   @Benchmark
   public long offer() {
     offer
@@ -84,7 +88,9 @@ public class CodecBenchmark extends NanosBenchmark {
     return ackDecoder.held() + ackDecoder.epoch() + ackDecoder.committed();
   }
 
-  /** A heartbeat that names one peer. */
+  /**
+   * Encodes and decodes a heartbeat that lists one peer.
+   */
   @Benchmark
   public long heartbeat() {
     heartbeat
@@ -107,7 +113,9 @@ public class CodecBenchmark extends NanosBenchmark {
     return heartbeatDecoder.held() + heartbeatDecoder.version() + heartbeatDecoder.applied();
   }
 
-  /** A record, with its checksum made and checked. */
+  /**
+   * Encodes and decodes a record, including computing and verifying its checksum.
+   */
   @Benchmark
   public RecordCheck record() {
     int length = writer.encode(buffer, 0, RecordKind.OPERATION, 1, ++count, payload, 0, PAYLOAD);

@@ -12,12 +12,16 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Appending to the journal and reading it. */
+/**
+ * Measures journal appends and reads.
+ */
 @State(Scope.Thread)
 public class JournalBenchmark extends NanosBenchmark {
   private static final int RECORDS = 100_000;
 
-  /** Payload in bytes. */
+  /**
+   * The payload length in bytes.
+   */
   @Param({"64", "256", "1024"})
   public int size;
 
@@ -28,7 +32,9 @@ public class JournalBenchmark extends NanosBenchmark {
   private JournalCursor cursor;
   private long sequence;
 
-  /** Makes a journal to append to and one to read, once: what that allocates is not a record's. */
+  /**
+   * Creates one journal for appends and one for reads. This runs once per trial, so that its allocations are not attributed to records.
+   */
   @Setup(Level.Trial)
   public void setUp() {
     filled = new TemporaryJournal(1);
@@ -54,13 +60,17 @@ public class JournalBenchmark extends NanosBenchmark {
     to.journal().append(record, 0, length);
   }
 
-  /** Stamp, checksum and append. */
+  /**
+   * Timestamps, checksums and appends one record.
+   */
   @Benchmark
   public void append() {
     append(written);
   }
 
-  /** The next record, from the start again at the end: what it allocates is that cursor. */
+  /**
+   * Reads the next record. At the end of the journal, it allocates a new cursor and starts again.
+   */
   @Benchmark
   public long read() {
     if (!cursor.next()) {

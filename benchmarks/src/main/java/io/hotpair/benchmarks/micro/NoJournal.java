@@ -6,7 +6,9 @@ import io.hotpair.journal.JournalCursor;
 import io.hotpair.journal.RecordFlyweight;
 import org.agrona.DirectBuffer;
 
-/** A journal that remembers only how far it came, to measure what is around it. One thread. */
+/**
+ * A journal that tracks only its position, for measuring the code around the journal. Not thread-safe.
+ */
 public final class NoJournal implements Journal {
   private final EpochTable epochs = new EpochTable();
   private final RecordFlyweight record = new RecordFlyweight();

@@ -12,14 +12,18 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The order book by operation, with so many price levels on each side, ten orders at each. */
+/**
+ * Measures order book operations on a book with ten orders at each price level.
+ */
 @State(Scope.Thread)
 public class OrderBookBenchmark extends NanosBenchmark {
   private static final int ORDERS_PER_LEVEL = 10;
   private static final long MIDDLE = 1_000_000;
   private static final long QUANTITY = 100;
 
-  /** Price levels on each side. */
+  /**
+   * The number of price levels on each side.
+   */
   @Param({"10", "1000"})
   public int depth;
 
@@ -50,14 +54,18 @@ public class OrderBookBenchmark extends NanosBenchmark {
     return call.apply(operation, 0, length, 0);
   }
 
-  /** A limit order that rests in the book, and its cancellation. */
+  /**
+   * Enters a resting limit order and cancels it.
+   */
   @Benchmark
   public int restAndCancel() {
     order(Side.BUY, OrderType.LIMIT, MIDDLE - 1 - orderId % depth, QUANTITY);
     return apply(commands.cancelOrder(operation, 0, orderId));
   }
 
-  /** A limit order, its reduction, its replacement and its cancellation. */
+  /**
+   * Enters a limit order, then reduces, replaces and cancels it.
+   */
   @Benchmark
   public int restReduceReplaceCancel() {
     order(Side.BUY, OrderType.LIMIT, MIDDLE - 1 - orderId % depth, QUANTITY);
@@ -69,7 +77,9 @@ public class OrderBookBenchmark extends NanosBenchmark {
     return apply(commands.cancelOrder(operation, 0, orderId));
   }
 
-  /** An order that rests at the best price, and one that takes it. */
+  /**
+   * Enters a resting order at the best price, and then an order that matches it.
+   */
   @Benchmark
   public int restAndMatch() {
     order(Side.SELL, OrderType.LIMIT, MIDDLE, QUANTITY);

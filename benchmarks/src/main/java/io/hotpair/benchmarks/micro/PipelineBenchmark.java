@@ -19,20 +19,25 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * An operation from the claim of its slot through journal, commit and apply to its answer: on one
- * node, or on a primary and a hot node, with or without a real journal.
+ * Measures one operation from claiming its slot, through journaling, commit and apply, to its answer. It runs on one node or on a primary and a hot standby, with or without a real journal.
  */
 @State(Scope.Thread)
 public class PipelineBenchmark extends NanosBenchmark {
-  /** Nodes of the view. */
+  /**
+   * The number of nodes in the view.
+   */
   @Param({"1", "2"})
   public int nodes;
 
-  /** Whether there is a real journal. */
+  /**
+   * The journal implementation.
+   */
   @Param({"none", "chronicle"})
   public String journal;
 
-  /** Bytes of an operation; 0 for orders. */
+  /**
+   * The operation length in bytes, or 0 for generated orders.
+   */
   @Param({"0", "100"})
   public int size;
 
@@ -42,7 +47,9 @@ public class PipelineBenchmark extends NanosBenchmark {
   private OperationSource workload;
   private long expected;
 
-  /** Starts the nodes, once: what that allocates is not an operation's. */
+  /**
+   * Starts the nodes. This runs once per trial, so that its allocations are not attributed to operations.
+   */
   @Setup(Level.Trial)
   public void setUp() {
     List<Journal> journals = new ArrayList<>();
@@ -68,7 +75,9 @@ public class PipelineBenchmark extends NanosBenchmark {
     temporary.clear();
   }
 
-  /** One operation at a time, answered by all nodes. */
+  /**
+   * Offers one operation, and waits until all nodes have answered it.
+   */
   @Benchmark
   public void claimToAnswer() {
     int length = workload.next(operation, 0);

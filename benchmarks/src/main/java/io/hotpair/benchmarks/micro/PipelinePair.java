@@ -21,27 +21,28 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * One or two whole nodes in one process with a network that is a method call: all of a node's code,
- * none of Aeron's. One thread drives all of it.
+ * Runs one or two complete nodes in one process, with method calls in place of the network. It exercises all of a node's code and none of Aeron's. A single thread drives all nodes.
  */
 public final class PipelinePair implements AutoCloseable {
   private static final long SESSION = 1;
   private static final long TIMEOUT_NS = 10_000_000_000L;
 
-  /** Here no ack is a datagram that others could share, so none is held. */
+  /**
+   * Acks are not delayed for batching, because there are no datagrams that they could share.
+   */
   private static final PipelineSettings SETTINGS = PipelineSettings.DEFAULT.withAckHoldNs(0);
 
   private final List<Node> nodes = new ArrayList<>();
   private final DirectNetwork network =
-      // All are members from the start, so nobody asks.
+      // All nodes are members from the start, so there are no admission requests.
       new DirectNetwork((version, newcomerId) -> {}, SystemNanoClock.INSTANCE);
   private long opened;
   private long answers;
   private long clientSequence;
 
   /**
-   * Puts the nodes together, makes them members of one view and opens a session. There is a journal
-   * for each node, closed by whoever opened it.
+   * Creates the nodes, installs a view that contains all of them, and opens a session.
+   * @param journals one journal per node, which the caller must close
    */
   public PipelinePair(List<Journal> journals, Supplier<ReplicatedService> services) {
     List<Member> members = new ArrayList<>();
@@ -67,7 +68,7 @@ public final class PipelinePair implements AutoCloseable {
     }
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     while (opened < nodes.size()) {
-      duty(); // the nodes know the time before they hear a client
+      duty(); // The nodes need the current time before they can handle a client.
       nodes.forEach(node -> node.ingress().onSessionOpen(SESSION, 1, "aeron:ipc"));
       if (System.nanoTime() - deadlineNs > 0) {
         throw new IllegalStateException("no session was opened: " + opened);
@@ -76,7 +77,9 @@ public final class PipelinePair implements AutoCloseable {
     answers = 0;
   }
 
-  /** Offers an operation to all nodes; false if there is no room now. */
+  /**
+   * Offers an operation to all nodes. Returns false under back pressure.
+   */
   public boolean offer(DirectBuffer buffer, int offset, int length) {
     for (int i = 0; i < nodes.size(); i++) {
       if (!nodes.get(i).ingress().onOffer(SESSION, clientSequence + 1, buffer, offset, length)) {
@@ -87,7 +90,9 @@ public final class PipelinePair implements AutoCloseable {
     return true;
   }
 
-  /** One duty cycle of every thread of every node. */
+  /**
+   * Runs one duty cycle for every thread of every node.
+   */
   public void duty() {
     network.deliver();
     long nowNs = System.nanoTime();
@@ -99,7 +104,9 @@ public final class PipelinePair implements AutoCloseable {
     }
   }
 
-  /** Drives the nodes until they have given so many answers together since the start. */
+  /**
+   * Drives the nodes until {@link #answers} reaches the expected count.
+   */
   public void awaitAnswers(long expected) {
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     while (answers < expected) {
@@ -110,12 +117,16 @@ public final class PipelinePair implements AutoCloseable {
     }
   }
 
-  /** Answers of all nodes to operations since the start. */
+  /**
+   * Returns the total number of answers that all nodes have sent.
+   */
   public long answers() {
     return answers;
   }
 
-  /** Times that the primary sent a record live since the start, those that found no room too. */
+  /**
+   * Returns how often the primary has tried to send a live record, including attempts that were back-pressured.
+   */
   public long liveRecords() {
     return network.liveRecords();
   }
@@ -149,7 +160,7 @@ public final class PipelinePair implements AutoCloseable {
 
     @Override
     public void close() {
-      // There is nothing behind it.
+      // There is nothing to close.
     }
   }
 }

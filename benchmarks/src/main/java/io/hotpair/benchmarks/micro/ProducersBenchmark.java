@@ -21,15 +21,15 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 
 /**
- * Claims of one and of several producers in the process, with the node's thread beside them: from
- * the claim to the answer. The ring has no wait strategy of its own: the node's thread idles in one
- * of three ways.
+ * Measures the time from claim to answer for one or several in-process producers. The node runs on a separate thread. The ring has no wait strategy, so the node's idle strategy determines how it waits.
  */
 @State(Scope.Benchmark)
 public class ProducersBenchmark extends NanosBenchmark {
   private static final int SIZE = 100;
 
-  /** What the node's thread does when idle. */
+  /**
+   * The idle strategy of the node's thread.
+   */
   @Param({"spin", "yield", "backoff"})
   public String idle;
 
@@ -38,7 +38,9 @@ public class ProducersBenchmark extends NanosBenchmark {
   private Thread thread;
   private volatile boolean isEnding;
 
-  /** Starts a node that is alone. */
+  /**
+   * Starts a single node.
+   */
   @Setup
   public void setUp() {
     isEnding = false;
@@ -63,7 +65,9 @@ public class ProducersBenchmark extends NanosBenchmark {
     node.close();
   }
 
-  /** A producer with its own way in. */
+  /**
+   * A producer thread with its own in-process ingress.
+   */
   @State(Scope.Thread)
   public static class Producer implements InProcessAnswers {
     private final UnsafeBuffer operation = new UnsafeBuffer(new byte[512]);
@@ -72,7 +76,9 @@ public class ProducersBenchmark extends NanosBenchmark {
     private volatile long done;
     private long sent;
 
-    /** Opens the way in. */
+    /**
+     * Opens the ingress.
+     */
     @Setup
     public void setUp(ProducersBenchmark benchmark) {
       long sessionId = -1 - benchmark.sessions.getAndIncrement();

@@ -13,10 +13,14 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Steps of the protocol on a primary: commit gating by acks; and deduplication. */
+/**
+ * Measures two steps on the primary: advancing the commit position on acks, and deduplication.
+ */
 @State(Scope.Thread)
 public class ProtocolBenchmark extends NanosBenchmark {
-  /** Members of the view. */
+  /**
+   * The number of members in the view.
+   */
   @Param({"2", "3"})
   public int members;
 
@@ -25,7 +29,9 @@ public class ProtocolBenchmark extends NanosBenchmark {
   private ReplicaProtocol protocol;
   private long held;
 
-  /** Makes a primary with an ordinary view. */
+  /**
+   * Creates a primary with an installed view.
+   */
   @Setup
   public void setUp() {
     protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT);
@@ -43,7 +49,9 @@ public class ProtocolBenchmark extends NanosBenchmark {
     protocol.onJournaled();
   }
 
-  /** A record is journaled here, then acknowledged by all others, and so committed. */
+  /**
+   * Journals a record and processes an ack from every other member, which commits the record.
+   */
   @Benchmark
   public long commitGating() {
     held++;
@@ -55,7 +63,9 @@ public class ProtocolBenchmark extends NanosBenchmark {
     return protocol.committed();
   }
 
-  /** Looks a session up, as it is done for each operation. */
+  /**
+   * Looks up a session's last client sequence number, as the primary does for each operation.
+   */
   @Benchmark
   public long dedupe() {
     return clientSequences.last(held++ & 255);

@@ -13,14 +13,15 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * HMAC-SHA-256 of a datagram, in the two ways that a JDK has: with {@code -prof gc} it shows why
- * the media driver's sockets go without {@link Mac}.
+ * Compares two ways to compute a datagram's HMAC-SHA-256 with the JDK. Run it with {@code -prof gc} to see why the media driver's sockets avoid {@link Mac}.
  */
 @State(Scope.Thread)
 public class SignatureBenchmark extends NanosBenchmark {
   private static final int BLOCK = 64;
 
-  /** An operation, and as many as one datagram takes. */
+  /**
+   * The datagram length in bytes: a single operation, or a full datagram.
+   */
   @Param({"128", "1376"})
   private int length;
 
@@ -30,14 +31,18 @@ public class SignatureBenchmark extends NanosBenchmark {
   private byte[] inner;
   private MessageDigest sha256;
 
-  /** Makes the datagram, behind the room for a key. */
+  /**
+   * Allocates the datagram, preceded by one block for the key.
+   */
   @Setup
   public void makeDatagram() throws NoSuchAlgorithmException {
     inner = new byte[BLOCK + length];
     sha256 = MessageDigest.getInstance("SHA-256");
   }
 
-  /** As programs do it. */
+  /**
+   * Computes the HMAC with the standard {@link Mac} class.
+   */
   @Benchmark
   public byte mac() throws ShortBufferException {
     mac.update(inner, BLOCK, length);
@@ -45,7 +50,9 @@ public class SignatureBenchmark extends NanosBenchmark {
     return tag[0];
   }
 
-  /** With two digests, as RFC 2104 defines it. */
+  /**
+   * Computes the HMAC with two digests, as defined in RFC 2104.
+   */
   @Benchmark
   public byte digests() throws DigestException {
     sha256.update(inner, 0, inner.length);

@@ -22,7 +22,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The state of an order book after 100,000 generated orders: out, in, and again by replay. */
+/**
+ * Measures snapshot writing, snapshot reading and journal replay for an order book after 100,000 generated orders.
+ */
 @State(Scope.Thread)
 @Warmup(iterations = 2, time = 1)
 public class StateBenchmark extends NanosBenchmark {
@@ -33,7 +35,9 @@ public class StateBenchmark extends NanosBenchmark {
   private TemporaryJournal journal;
   private OrderBookService service;
 
-  /** Makes the state, its snapshot and its journal. */
+  /**
+   * Creates the state, its snapshot and its journal.
+   */
   @Setup
   public void setUp() {
     journal = new TemporaryJournal(0);
@@ -75,7 +79,9 @@ public class StateBenchmark extends NanosBenchmark {
     return fresh;
   }
 
-  /** Replay, per operation. */
+  /**
+   * Replays the journal. The result is the time per operation.
+   */
   @Benchmark
   @OperationsPerInvocation(OPERATIONS)
   public long replay() {
@@ -92,7 +98,7 @@ public class StateBenchmark extends NanosBenchmark {
   @Benchmark
   public long snapshotIn() {
     OrderBookService fresh = new OrderBookService();
-    new ServiceCall(fresh); // starts it
+    new ServiceCall(fresh); // Calls onStart.
     Queue<UnsafeBuffer> rest = new ArrayDeque<>(frames);
     fresh.readSnapshot(
         handler -> {

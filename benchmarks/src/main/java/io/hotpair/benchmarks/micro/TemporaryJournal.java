@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.IoUtil;
 
-/** A real journal in a directory that goes with it. One thread. */
+/**
+ * A real journal in a temporary directory, which is deleted on close. Not thread-safe.
+ */
 public final class TemporaryJournal implements AutoCloseable {
   private final Path directory;
   private final ChronicleJournal journal;
@@ -26,7 +28,9 @@ public final class TemporaryJournal implements AutoCloseable {
                 .nodeId(nodeId));
   }
 
-  /** The journal, open until this is closed. */
+  /**
+   * Returns the journal, which stays open until {@link #close}.
+   */
   public ChronicleJournal journal() {
     return journal;
   }

@@ -8,14 +8,18 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Timers as an engine uses them that gives each order one: most are cancelled. */
+/**
+ * Measures timers for an engine that schedules one timer per order and cancels most of them.
+ */
 @State(Scope.Thread)
 public class TimerBenchmark extends NanosBenchmark {
   private static final int SPAN_NS = 1_000_000_000;
   private static final int STEP_NS = 1_000;
   private static final long BEGIN_NS = 1_767_225_600_000_000_000L;
 
-  /** Timers that are pending at once. */
+  /**
+   * The number of pending timers.
+   */
   @Param({"100", "300000"})
   public int pending;
 
@@ -35,7 +39,9 @@ public class TimerBenchmark extends NanosBenchmark {
     timers.schedule(next++, nowNs + random.nextInt(SPAN_NS));
   }
 
-  /** One is scheduled, the oldest one cancelled, and the due ones are asked for. */
+  /**
+   * Schedules a timer, cancels the oldest timer, and polls for expired timers.
+   */
   @Benchmark
   public int scheduleAndCancel() {
     schedule();

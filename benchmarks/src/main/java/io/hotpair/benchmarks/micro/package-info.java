@@ -1,5 +1,4 @@
 /**
- * The JMH suite: the parts of a node, one by one, without a network between them. Must never be
- * used for a comparison with a peer.
+ * JMH microbenchmarks for the individual parts of a node, without a network. Do not use their results to compare Hotpair with other systems.
  */
 package io.hotpair.benchmarks.micro;

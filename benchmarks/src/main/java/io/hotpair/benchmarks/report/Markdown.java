@@ -8,11 +8,15 @@ import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import java.util.List;
 import java.util.function.Function;
 
-/** A result as Markdown. */
+/**
+ * Renders a result as Markdown.
+ */
 public final class Markdown {
   private Markdown() {}
 
-  /** Tables of medians with their spread, and of ratios. */
+  /**
+   * Returns tables of the medians with their ranges, and of the ratios between systems.
+   */
   public static String of(BenchResult result) {
     StringBuilder text = new StringBuilder();
     text.append("`./hotpair ").append(result.command()).append("`  \n");

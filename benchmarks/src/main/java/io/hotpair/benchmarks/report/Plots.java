@@ -17,14 +17,18 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The plots of a result; those that do not suit it stay empty. */
+/**
+ * Creates the plots for a result. Plots that do not apply to the result remain empty.
+ */
 final class Plots {
   private static final double WHOLE = 100.0;
   private static final int MOST_POINTS = 6_000;
   private static final List<String> BARS =
       List.of("all CPU ms/100k", "gap µs", "highest sustained/s", "p50 µs", "p99 µs");
 
-  /** Systems differ in what comes before it. */
+  /**
+   * The step that is sorted last. The earlier steps differ between systems.
+   */
   private static final String LAST_STEP = "first answer µs";
 
   private static final Set<String> NO_STEPS =
@@ -49,7 +53,9 @@ final class Plots {
     return plots;
   }
 
-  /** Draws a line for each system, by its runs. */
+  /**
+   * Adds one line per system, computed from that system's runs.
+   */
   private static Plot withLines(
       Plot plot, List<RunResult> runs, Function<List<RunResult>, List<double[]>> points) {
     Map<String, List<RunResult>> systems = new LinkedHashMap<>();
@@ -58,7 +64,9 @@ final class Plots {
     return plot;
   }
 
-  /** Percentiles on an axis on which each further nine takes the same room. */
+  /**
+   * Plots latency by percentile, with p90, p99, p99.9 and so on equally spaced.
+   */
   private static Plot curves(String label, List<RunResult> runs) {
     Plot plot =
         new Plot("Latency by percentile: " + label)
@@ -170,7 +178,7 @@ final class Plots {
   }
 
   /**
-   * For each category of an axis the median of the spread that is meant, or what stands for none.
+   * Returns the median of the selected spread for each category, or {@code none} for a category without such a spread.
    */
   private static List<Object> medians(
       List<Spread> spreads,

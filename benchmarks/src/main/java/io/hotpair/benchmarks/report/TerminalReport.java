@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A result for a terminal: one table per load, with a row per measurement and a column per system.
+ * Renders a result for a terminal. Each load gets a table with one row per measurement and one column per system.
  */
 public final class TerminalReport {
   private TerminalReport() {}

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The greatest latencies of a run, one after the other. Operations that were sent while nothing was
- * answered waited at least until answers went on: they count so, also where the client gave them up
- * and no latency was measured. Or the gap that a failover leaves would be the one thing that cannot
- * be seen.
+ * Computes a run's maximum latency over time. An operation that was sent during an outage is counted as waiting until answers resumed. This applies even if the client abandoned the operation and measured no latency. Otherwise the plot would hide failover gaps.
  */
 final class TimeLine {
   private static final int SECONDS = 0;
@@ -21,9 +18,7 @@ final class TimeLine {
   private TimeLine() {}
 
   /**
-   * Seconds and µs of a line's points, out of the rows of a {@link
-   * io.hotpair.benchmarks.rig.LatencySeries}; where there are too many, the greatest of several
-   * stands for them.
+   * Converts the rows of a {@link io.hotpair.benchmarks.rig.LatencySeries} to points of seconds and microseconds. If there are too many rows, each point is the maximum of several rows.
    */
   static List<double[]> of(List<double[]> rows, int most) {
     double[] greatest = greatest(rows);
@@ -41,7 +36,9 @@ final class TimeLine {
     return points;
   }
 
-  /** The same around a moment, in seconds since then and ms. */
+  /**
+   * Returns the points around a given time, as relative seconds and latency in milliseconds.
+   */
   static List<double[]> around(double moment, List<double[]> rows) {
     return of(rows, rows.size() + 1).stream()
         .map(point -> new double[] {point[0] - moment, point[1] / US_PER_MS})

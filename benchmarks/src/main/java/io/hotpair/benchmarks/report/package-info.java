@@ -1,2 +1,4 @@
-/** Results as a page and as tables. Must never measure, nor judge. */
+/**
+ * Renders results as HTML pages and tables. This package must not measure or evaluate anything.
+ */
 package io.hotpair.benchmarks.report;

@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * All that a benchmark command found, as it is written to JSON: each system's settings, the runs in
- * the order in which they were made, their spreads, and the ratios of the first system to each
- * other one.
+ * The complete result of a benchmark command, as written to JSON.
+ * @param settings the settings of each system
+ * @param runs the individual runs, in execution order
+ * @param spreads the median and range of each metric
+ * @param ratios the ratios of the first system to each of the others
  */
 public record BenchResult(
     String command,
@@ -28,7 +30,9 @@ public record BenchResult(
   private static final ObjectMapper MAPPER =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
-  /** Reads what {@link #write} made. */
+  /**
+   * Reads a file that was created by {@link #write}.
+   */
   public static BenchResult read(Path file) {
     try {
       return MAPPER.readValue(file.toFile(), BenchResult.class);
@@ -38,7 +42,9 @@ public record BenchResult(
     }
   }
 
-  /** Writes it to a file, in place of what that had. */
+  /**
+   * Writes this result as JSON, replacing the file's content.
+   */
   public void write(Path file) {
     try {
       Files.writeString(
@@ -48,7 +54,9 @@ public record BenchResult(
     }
   }
 
-  /** Puts a result together; the first system is compared with the others. */
+  /**
+   * Creates a result from runs, and compares the first system with each of the others.
+   */
   public static BenchResult of(
       String command,
       Machine machine,

@@ -10,8 +10,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /**
- * Where figures were measured, and when the command began, in UTC. The load is the average over a
- * minute then: above 0.5, others used the machine.
+ * The machine on which a benchmark ran.
+ * @param time the start time of the command, in UTC
+ * @param load1 the one-minute load average at the start. A value above 0.5 means that other processes were using the machine.
  */
 public record Machine(
     String processor,

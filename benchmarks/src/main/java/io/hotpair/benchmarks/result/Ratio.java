@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Two systems beside each other, for one figure: the ratio of their medians. Runs of the same
- * number make a pair: they followed each other, so a bad hour of the machine met both. In so many
- * pairs the first system's figure was lower, and the pair ratio is the median of theirs.
+ * A comparison of two systems on one metric. Runs with the same number form a pair. The two runs of a pair are consecutive, so a period of machine noise affects both.
+ * @param ratio the first system's median divided by the other system's median
+ * @param pairs the number of pairs
+ * @param lower the number of pairs in which the first system's value was lower
+ * @param pairRatio the median of the ratios within each pair
  */
 public record Ratio(
     String label,

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one run of one system gave; the label is what was asked of it, such as "10,000/s". Figures
- * are in order, and their names end with their unit. The curve has rows of percentile and µs, the
- * series of seconds, mean µs, greatest µs and answers; either may be empty.
+ * The result of one run of one system.
+ * @param label a description of the load, such as "10,000/s"
+ * @param figures the metrics in display order, each with a name that ends in its unit
+ * @param curve rows of percentile and latency in µs; may be empty
+ * @param series rows of seconds, mean latency in µs, maximum latency in µs and answer count; may be empty
  */
 public record RunResult(
     String system,
@@ -16,7 +18,9 @@ public record RunResult(
     Map<String, Double> figures,
     List<double[]> curve,
     List<double[]> series) {
-  /** Keeps its own copies, in order. */
+  /**
+   * Copies the collections, preserving their order.
+   */
   public RunResult {
     figures = new LinkedHashMap<>(figures);
     curve = List.copyOf(curve);

@@ -4,7 +4,9 @@ import io.hotpair.engine.harness.load.Latencies;
 import java.util.Collection;
 import java.util.Collections;
 
-/** A figure of a system over several runs; the label is what was asked of it. */
+/**
+ * The median and range of one metric over several runs of a system. The label describes the load.
+ */
 public record Spread(
     String system,
     String label,

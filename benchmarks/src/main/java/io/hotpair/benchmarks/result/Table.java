@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/** A table in Markdown, which people can read as it is. */
+/**
+ * A Markdown table whose columns are aligned, so that it is also readable as plain text.
+ */
 public final class Table {
   private static final int DIGITS = 3;
   private static final int CELL_MARGIN = "|  ".length();
@@ -19,12 +21,16 @@ public final class Table {
   private final Set<String> columns = new LinkedHashSet<>();
   private final Map<List<String>, Map<String, String>> cells = new LinkedHashMap<>();
 
-  /** Begins with these columns; the first ones have the rows' keys. */
+  /**
+   * Creates a table with initial columns. The leading columns hold the row keys.
+   */
   public Table(String... heads) {
     columns.addAll(List.of(heads));
   }
 
-  /** Fills a cell, unless it has a text already; new rows and columns go to the end. */
+  /**
+   * Sets a cell unless it already has a value. New rows and columns are appended.
+   */
   public void put(List<String> key, String column, String text) {
     columns.add(column);
     cells.computeIfAbsent(key, any -> new HashMap<>()).putIfAbsent(column, text);
@@ -41,12 +47,14 @@ public final class Table {
     return rows;
   }
 
-  /** A number with about three digits that matter. */
+  /**
+   * Formats a number with at least three significant digits.
+   */
   public static String number(double value) {
     if (Double.isNaN(value)) {
       return "unknown";
     }
-    // The ratio of two failovers is a few ten-thousandths, so decimals grow with what is small.
+    // Small values get more decimals, because a ratio of failover times can be below 0.001.
     double size = Math.abs(value);
     int decimals = size == 0 ? 0 : Math.max(0, DIGITS - 1 - (int) Math.floor(Math.log10(size)));
     return String.format(Locale.ROOT, "%,." + decimals + "f", value);

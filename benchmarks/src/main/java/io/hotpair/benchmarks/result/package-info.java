@@ -1,2 +1,4 @@
-/** Figures of runs, their spreads and ratios, as JSON and as tables. Must never measure. */
+/**
+ * Benchmark results with their ranges and ratios, as JSON and as tables. This package must not contain measurement code.
+ */
 package io.hotpair.benchmarks.result;

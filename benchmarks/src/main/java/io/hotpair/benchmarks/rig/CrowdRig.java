@@ -11,8 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures a pair with {@code count} sessions and as many subscribers: how long they take to
- * connect, to trade, and to be served again after a failover and by a restarted node.
+ * Measures a pair with {@code count} sessions and {@code count} subscribers. It reports the time to connect and to trade. It also reports the time to trade again after a failover, and on a restarted node.
  */
 public record CrowdRig(LoadOptions options, int count) implements Rig {
   private static final long TIMEOUT_S = 600;

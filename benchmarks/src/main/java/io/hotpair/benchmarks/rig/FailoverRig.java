@@ -28,19 +28,22 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * Hits a node at random moments of a load and looks at the gap between answers as the client sees
- * it. One thread, beside that of the load.
+ * Injects faults into a node at random times under load, and measures the gap between answers at the client. One thread injects the faults, and another generates the load.
  */
 public final class FailoverRig implements Rig {
   private static final long TIMEOUT_S = 90;
   private static final long LEAST_AFTER_MS = 300;
 
-  /** Commits wait for a node that returns from its admission on: what that costs counts as well. */
+  /**
+   * How long to keep measuring after a node rejoins. Commits wait for the node once it is added to the view, and that delay must be included.
+   */
   private static final long SETTLED_MS = 1_000;
 
   private static final long FLOWING_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** Until then the watchdog is as patient as after any start (WatchdogTimings): not the usual. */
+  /**
+   * The minimum time between faults. Before then, the watchdog still uses the longer timeouts that apply after a start (see WatchdogTimings).
+   */
   private static final long LEAST_PAUSE_MS = 7_000;
 
   private static final int PAUSE_MS = 10_000;
@@ -49,8 +52,7 @@ public final class FailoverRig implements Rig {
   private static final double NS_PER_MS = 1_000_000.0;
 
   /**
-   * Gaps are of milliseconds, so the client may sleep. One that is never idle would keep a core
-   * from those who carry on, and on hosts of their own it takes none of theirs.
+   * The client's idle sleep, which is negligible for gaps of milliseconds. A spinning client would take a core from the surviving processes, which would not happen on separate hosts.
    */
   private static final long CLIENT_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
@@ -58,7 +60,9 @@ public final class FailoverRig implements Rig {
 
   private static final String ORDER = "order";
 
-  /** Until a death is known, or a primary that is to leave its place has heard so. */
+  /**
+   * The possible first steps: detecting the failure, or delivering a switchover order to the primary.
+   */
   private static final List<String> FIRST_STEPS = List.of("detection", ORDER);
 
   private static final long LONGEST_GAP_NS = TimeUnit.MINUTES.toNanos(10);
@@ -71,25 +75,43 @@ public final class FailoverRig implements Rig {
   private final Blow blow;
   private final Random random;
 
-  /** Who is hit. */
+  /**
+   * The node that the fault targets.
+   */
   public enum Victim {
-    /** The node that leads. */
+    /**
+     * The primary, or the leader of a Raft cluster.
+     */
     PRIMARY,
-    /** A node that does not. */
+    /**
+     * A hot standby, or a follower of a Raft cluster.
+     */
     HOT
   }
 
-  /** How it is hit. */
+  /**
+   * The type of fault.
+   */
   public enum Blow {
-    /** SIGKILL; the process is started again. */
+    /**
+     * Sends SIGKILL, and later restarts the process.
+     */
     KILL("SIGKILL"),
-    /** SIGSTOP, and SIGCONT once the others carry on. */
+    /**
+     * Sends SIGSTOP, and then SIGCONT once the remaining nodes are serving.
+     */
     STOP("SIGSTOP"),
-    /** Its cable is pulled, from everybody, and put back once the others carry on. */
+    /**
+     * Isolates the node from all other processes, and reconnects it once the remaining nodes are serving.
+     */
     CUT("cable pulled of"),
-    /** The link between the two nodes is cut, both ways; watchdog and client still reach both. */
+    /**
+     * Partitions the two nodes from each other. The watchdog and the client can still reach both.
+     */
     LINK("link between nodes cut, of"),
-    /** Nothing is hit: another node is made primary on purpose, while all live. */
+    /**
+     * Performs a planned switchover, while all nodes keep running.
+     */
     MOVE("move away from");
 
     private final String label;
@@ -99,7 +121,9 @@ public final class FailoverRig implements Rig {
     }
   }
 
-  /** Hits so many times in each run. */
+  /**
+   * Creates a rig that injects {@code repeat} faults per run.
+   */
   public FailoverRig(LoadOptions options, long rate, int repeat, Victim whom, Blow blow) {
     if (rate < 1 || repeat < 1 || repeat > 10_000) {
       throw new IllegalArgumentException("rate must be 1 or more, repeat 1 to 10,000");
@@ -113,9 +137,9 @@ public final class FailoverRig implements Rig {
   }
 
   /**
-   * There is a result for each kill, and one with the losses. If the group does not answer or is
-   * not whole again in time, that ends this run only. It has a thread of its own, which in a lab
-   * moves to the client's network namespace for good.
+   * Reports one result per fault, and a summary that includes lost operations. If the cluster does not resume answering or become fully redundant in time, only this run is aborted.
+   *
+   * <p>The run uses a new thread, because with network faults that thread moves permanently into the client's network namespace.
    */
   @Override
   public void run(BenchSystem system, int run, Findings findings) {
@@ -129,7 +153,9 @@ public final class FailoverRig implements Rig {
     return task;
   }
 
-  /** What came of it, once it has ended; a failure is thrown here. */
+  /**
+   * Waits for a task, and returns its result or rethrows its failure.
+   */
   private static <T> T result(Future<T> task) {
     try {
       return task.get();
@@ -194,7 +220,8 @@ public final class FailoverRig implements Rig {
     }
     Map<String, Double> steps = running.steps(killedAtNs, victim, gaps::answerAfter);
     double all = steps.values().stream().mapToDouble(Double::doubleValue).sum();
-    // Until the old primary takes its order up nothing has happened, and any silence is another's.
+    // A switchover starts when the old primary receives the order. An earlier gap has another
+    // cause.
     long fromNs = killedAtNs + (long) (steps.getOrDefault(ORDER, 0.0) * NS_PER_US);
     long toNs =
         steps.containsKey(ORDER) ? killedAtNs + (long) (all * NS_PER_US) : System.nanoTime();
@@ -216,21 +243,19 @@ public final class FailoverRig implements Rig {
       long silenceNs = gaps.longestNs(returnsAtNs, System.nanoTime());
       figures.put("silence while it returns ms", silenceNs / NS_PER_MS);
     } finally {
-      // Without its last figures, if the node did not come back.
+      // If the node did not rejoin, the result lacks the rejoin metrics.
       findings.add(new RunResult(system.name(), label(), number, figures, List.of(), List.of()));
     }
     return killedAtNs;
   }
 
   /**
-   * The leader at a random moment at which the group is whole. A node that was dropped during the
-   * pause, rightly or not, may not be missed: nobody carries on if the only member is struck, and
-   * whoever waits for answers before it starts that one again waits for good.
+   * Waits for a random time, and returns the leader once the cluster is fully redundant. Redundancy is checked again after the wait, because a node may have been removed from the view meanwhile. A fault in the only member would stop the cluster, and the rig would then wait for answers that never come.
    */
   private int awaitLeader(RunningSystem running, Future<LoadResult> load) {
     do {
       await("all nodes getting their roles", load, running::isWhole);
-      // A move is nothing that the watchdog has to find out, so its patience does not count.
+      // A switchover needs no failure detection, so the watchdog's timeouts do not matter.
       pause((blow == Blow.MOVE ? 0 : LEAST_PAUSE_MS) + random.nextInt(PAUSE_MS));
     } while (!running.isWhole());
     return running.leader();
@@ -253,7 +278,7 @@ public final class FailoverRig implements Rig {
       case STOP -> Signals.goOn(List.of(running.node(victim)));
       case CUT, LINK -> running.heal();
       case MOVE -> {
-        // it never left
+        // The node never left the view.
       }
     }
     await("the return of node " + victim, load, running::isWhole);
@@ -299,7 +324,7 @@ public final class FailoverRig implements Rig {
         TIMEOUT_S,
         () -> {
           if (load.isDone()) {
-            result(load); // a failure is thrown
+            result(load); // Rethrows the load's failure, if any.
           }
           return condition.getAsBoolean();
         },

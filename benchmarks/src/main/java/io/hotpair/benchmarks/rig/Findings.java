@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * What runs find, told to people as it comes. Some may end early: a peer that does not come back
- * after a kill does not take away what was measured until then, nor the runs of the others. One
- * thread at a time.
+ * Collects the results of runs, and prints them as they arrive. A run may abort, for example if a node does not rejoin after a kill. Its results so far are then kept, and the other runs continue. Not thread-safe.
  */
 public final class Findings {
   private final PrintStream out;
@@ -25,7 +23,9 @@ public final class Findings {
     this.out = out;
   }
 
-  /** Runs systems in turn, every second time in reverse: what changes on the machine meets all. */
+  /**
+   * Runs the systems in turn. The order is reversed in every other round, so that drift on the machine affects all systems equally.
+   */
   public void gather(Rig rig, List<BenchSystem> systems, int runs) {
     List<BenchSystem> order = new ArrayList<>(systems);
     for (int run = 1; run <= runs; run++) {
@@ -36,12 +36,16 @@ public final class Findings {
     }
   }
 
-  /** Keeps a result without telling it. */
+  /**
+   * Stores a result without printing it.
+   */
   public void keep(RunResult result) {
     results.add(result);
   }
 
-  /** Keeps a result and prints it. */
+  /**
+   * Stores a result and prints it.
+   */
   public void add(RunResult result) {
     keep(result);
     StringJoiner figures = new StringJoiner(",");
@@ -54,7 +58,9 @@ public final class Findings {
     out.flush();
   }
 
-  /** Makes a run; if it cannot go on, that is noted, and what it has found is kept. */
+  /**
+   * Executes a run. If the run aborts, the error is recorded and its results so far are kept.
+   */
   public void attempt(String name, Runnable run) {
     try {
       run.run();
@@ -65,12 +71,16 @@ public final class Findings {
     }
   }
 
-  /** Of all runs, as far as they came. */
+  /**
+   * Returns the results of all runs, including partial results of aborted runs.
+   */
   public List<RunResult> results() {
     return results;
   }
 
-  /** Throws which runs ended early, and why, if any did. */
+  /**
+   * Throws an exception that lists the aborted runs and their errors, if there are any.
+   */
   public void requireComplete() {
     if (!troubles.isEmpty()) {
       throw new CommandException(String.join("; ", troubles));

@@ -3,20 +3,26 @@ package io.hotpair.benchmarks.rig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The times in which no answer came, as far as they are long. Any thread. */
+/**
+ * Records the long gaps between answers. Thread-safe.
+ */
 public final class GapLog {
   private final long thresholdNs;
   private final List<Gap> gaps = new ArrayList<>();
   private long lastNs;
 
-  /** A time between two answers. */
+  /**
+   * The interval between two consecutive answers.
+   */
   public record Gap(long fromNs, long toNs) {
     public long lengthNs() {
       return toNs - fromNs;
     }
   }
 
-  /** Gaps below the threshold are forgotten. */
+  /**
+   * Creates a log that ignores gaps shorter than the threshold.
+   */
   public GapLog(long thresholdNs) {
     this.thresholdNs = thresholdNs;
   }
@@ -28,12 +34,16 @@ public final class GapLog {
     lastNs = Math.max(lastNs, atNs);
   }
 
-  /** When the last answer came; 0 if there was none. */
+  /**
+   * Returns the time of the latest answer, or 0 if there has been none.
+   */
   public synchronized long lastAnswerNs() {
     return lastNs;
   }
 
-  /** When the first answer came from a moment on; the moment itself if there was no gap then. */
+  /**
+   * Returns the end of the gap that contains the given time, or that time itself if it is not in a gap.
+   */
   public synchronized long answerAfter(long atNs) {
     return gaps.stream()
         .filter(gap -> gap.fromNs() <= atNs && gap.toNs() > atNs)
@@ -42,7 +52,9 @@ public final class GapLog {
         .orElse(atNs);
   }
 
-  /** Length of the longest gap that overlaps a time; the threshold if there was none above it. */
+  /**
+   * Returns the length of the longest gap that overlaps an interval, or the threshold if no recorded gap overlaps it.
+   */
   public synchronized long longestNs(long startNs, long endNs) {
     return gaps.stream()
         .filter(gap -> gap.toNs() >= startNs && gap.fromNs() <= endNs)

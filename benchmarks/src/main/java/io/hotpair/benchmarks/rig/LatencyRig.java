@@ -10,14 +10,18 @@ import java.util.OptionalLong;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Latency at given rates, one after the other with the same processes; if it is costed, CPU,
- * memory, wire and disk as well. One thread.
+ * Measures latency at each of the given rates, using the same processes for all rates. Not thread-safe.
+ * @param isCosted whether to also measure CPU, memory, network and disk usage
  */
 public record LatencyRig(LoadOptions options, List<Long> rates, boolean isCosted) implements Rig {
-  /** In place of a rate: as many operations as a system takes. No client's thread offers more. */
+  /**
+   * The rate that means "as fast as the system accepts operations". No client thread reaches this rate.
+   */
   public static final long HIGHEST = 10_000_000;
 
-  /** Of its warm-up, and of what counts: each of them may fill a gigabyte of the disk. */
+  /**
+   * The limit for both warm-up and measurement at the highest rate. Each phase can write a gigabyte to disk.
+   */
   private static final double MOST_SECONDS_AT_HIGHEST = 5;
 
   @Override
@@ -27,7 +31,7 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean isCosted
         LoadPlan plan = rate == HIGHEST ? highest() : options.plan(rate);
         ResourceUse before = null;
         if (isCosted) {
-          // A run of its own warms up: no operation is to pay for compilers.
+          // Warm up separately, so that JIT compilation is not counted in the cost per operation.
           trial.load(LoadPlan.ofSeconds(rate, options.warmUpSeconds(), 1));
           plan = LoadPlan.ofSeconds(rate, 0, options.seconds());
           before = trial.resources();
@@ -37,7 +41,8 @@ public record LatencyRig(LoadOptions options, List<Long> rates, boolean isCosted
         long count = Math.max(1, measured.load().offered());
         Map<String, Double> figures = measured.figures();
         if (rate == HIGHEST) {
-          figures.keySet().removeIf(name -> name.endsWith("µs")); // they tell of the backlog only
+          // At saturation, latencies only reflect the backlog.
+          figures.keySet().removeIf(name -> name.endsWith("µs"));
           OptionalLong now = trial.system().allocatedBytes();
           now.ifPresent(
               bytes -> figures.put("heap bytes/op", (bytes - heapBytes) / (double) count));

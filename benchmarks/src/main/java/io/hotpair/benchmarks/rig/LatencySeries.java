@@ -3,7 +3,9 @@ package io.hotpair.benchmarks.rig;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Latency over time, in rows of some milliseconds. Load thread. */
+/**
+ * Records latency over time, in buckets of 20 ms. Use it only on the load thread.
+ */
 public final class LatencySeries {
   private static final double NS_PER_US = 1_000.0;
   private static final long ROW_NS = 20_000_000;
@@ -13,7 +15,9 @@ public final class LatencySeries {
   private final int[] counts;
   private int used;
 
-  /** Of a load that takes so long. */
+  /**
+   * Creates a series for a load of the given duration.
+   */
   public LatencySeries(long longestNs) {
     int rows = (int) Math.min(1_000_000, longestNs / ROW_NS + 2);
     sums = new long[rows];
@@ -21,7 +25,10 @@ public final class LatencySeries {
     counts = new int[rows];
   }
 
-  /** An operation that was to be sent so long after the start took so long. */
+  /**
+   * Records an operation's latency.
+   * @param sinceStartNs the operation's intended send time, relative to the start of the load
+   */
   public void record(long sinceStartNs, long latencyNs) {
     int row = (int) Math.min(sums.length - 1, Math.max(0, sinceStartNs / ROW_NS));
     sums[row] += latencyNs;
@@ -30,7 +37,9 @@ public final class LatencySeries {
     used = Math.max(used, row + 1);
   }
 
-  /** Seconds since the start, mean and greatest latency in µs, and answers. */
+  /**
+   * Returns one row per bucket: seconds since the start, mean latency in µs, maximum latency in µs, and the number of answers.
+   */
   public List<double[]> rows() {
     List<double[]> rows = new ArrayList<>();
     for (int i = 0; i < used; i++) {

@@ -4,8 +4,9 @@ import io.hotpair.engine.harness.load.LoadPlan;
 import java.nio.file.Path;
 
 /**
- * What all rigs ask of their load. Operations have a size, or are generated orders for 0. Each run
- * has new processes, and a directory in the parent.
+ * The load options that all rigs share. Each run starts new processes.
+ * @param size the operation length in bytes, or 0 for generated orders
+ * @param parent the directory in which each run creates its own directory
  */
 public record LoadOptions(
     int size, long seed, int clients, int runs, double warmUpSeconds, double seconds, Path parent) {
@@ -18,7 +19,9 @@ public record LoadOptions(
     }
   }
 
-  /** A load at a rate, with the warm-up and the time that counts. */
+  /**
+   * Returns a plan for the given rate, with these options' warm-up and measurement times.
+   */
   public LoadPlan plan(long rate) {
     return LoadPlan.ofSeconds(rate, warmUpSeconds, seconds);
   }

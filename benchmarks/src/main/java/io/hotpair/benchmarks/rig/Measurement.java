@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/** What came of a load, also as {@link LatencySeries#rows}, and how much of it the machine made. */
+/**
+ * The result of one load, with its {@link LatencySeries#rows} and the delays that the machine caused.
+ */
 record Measurement(
     LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stoodStillNs) {
   static final String RUN_QUEUE_MAX = RunQueueLatency.NAME + " max µs";
@@ -20,11 +22,13 @@ record Measurement(
     100
   };
 
-  /** By name and unit. */
+  /**
+   * Returns the metrics, keyed by name and unit.
+   */
   Map<String, Double> figures() {
     Histogram latencies = load.latencies();
     Map<String, Double> figures = new LinkedHashMap<>();
-    // Without an answer to an operation that counts, there is no latency; 0 would be a lie.
+    // Omit the latencies if no measured operation was answered, because 0 would be misleading.
     if (latencies.getTotalCount() > 0) {
       figures.put("p50 µs", load.latencyMicros(50));
       figures.put("p90 µs", load.latencyMicros(90));

@@ -1,7 +1,7 @@
 package io.hotpair.benchmarks.rig;
 
 /**
- * Finds the highest rate that is sustained: grows until one is not, then halves the distance. Pure.
+ * Searches for the highest sustained rate. It increases the rate until a load fails, and then bisects. This class performs no I/O.
  */
 final class RateSearch {
   private static final double GROWTH = 1.6;
@@ -12,7 +12,12 @@ final class RateSearch {
   private long failed;
   private long next;
 
-  /** From a first rate to the highest that is tried; it ends at a precision such as 1.05. */
+  /**
+   * Creates a search.
+   * @param start the first rate to try
+   * @param most the highest rate to try
+   * @param precision the ratio of the failed rate to the sustained rate at which the search ends, such as 1.05
+   */
   RateSearch(long start, long most, double precision) {
     if (start < 1 || most < start || precision <= 1) {
       throw new IllegalArgumentException("1 <= start <= most, and precision above 1");
@@ -47,7 +52,9 @@ final class RateSearch {
     }
   }
 
-  /** The highest rate that was sustained; 0 if none was. */
+  /**
+   * Returns the highest sustained rate so far, or 0 if no rate was sustained.
+   */
   long best() {
     return best;
   }

@@ -11,10 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What some processes have used, by Linux's own accounts: user and system time of the nodes, with
- * the watchdog, and of this process, which is the client; the nodes' resident memory, shared memory
- * included; what is allocated on disk in a directory. Bytes over the loopback interface, interrupts
- * and context switches are those of the whole machine.
+ * Resource usage as reported by Linux.
+ *
+ * <p>CPU time is user plus system time. The nodes' CPU time includes the watchdog, and the client is the current process. Resident memory includes shared memory. Disk usage is the space allocated in one directory. Loopback bytes, interrupts and context switches are totals for the machine.
  */
 public record ResourceUse(
     long nodesCpuMs,
@@ -30,7 +29,9 @@ public record ResourceUse(
   private static final double OPERATIONS = 100_000.0;
   private static final double KB_PER_MB = 1024.0;
 
-  /** What processes that run, and their directory, have used until now. */
+  /**
+   * Reads the cumulative usage of running processes and their directory.
+   */
   public static ResourceUse read(List<ChildProcess> processes, Path directory) {
     try {
       long cpuMs = 0;
@@ -58,7 +59,9 @@ public record ResourceUse(
     }
   }
 
-  /** What each of so many operations has used, by name and unit. */
+  /**
+   * Returns the usage since an earlier reading, keyed by name and unit. All values except memory are normalized by the number of operations.
+   */
   Map<String, Double> costSince(ResourceUse before, long operations) {
     double units = operations / OPERATIONS;
     Map<String, Double> figures = new LinkedHashMap<>();
@@ -77,13 +80,17 @@ public record ResourceUse(
     return figures;
   }
 
-  /** User and system time out of a line of /proc/PID/stat. */
+  /**
+   * Parses the user plus system time from the content of /proc/PID/stat.
+   */
   static long cpuMs(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * MS_PER_TICK;
   }
 
-  /** A number in the line that begins with a label. */
+  /**
+   * Returns the first number on the line that starts with the given label.
+   */
   static long number(List<String> lines, String label) {
     for (String line : lines) {
       String text = line.strip();

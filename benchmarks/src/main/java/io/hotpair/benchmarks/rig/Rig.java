@@ -2,9 +2,14 @@ package io.hotpair.benchmarks.rig;
 
 import io.hotpair.benchmarks.system.BenchSystem;
 
-/** A way of measuring, which is the same for every system. */
+/**
+ * A measurement procedure that treats all systems alike.
+ */
 @FunctionalInterface
 public interface Rig {
-  /** Makes one run, counted from 1, with new processes of a system. */
+  /**
+   * Performs one run with new processes of a system.
+   * @param run the run number, starting at 1
+   */
   void run(BenchSystem system, int run, Findings findings);
 }

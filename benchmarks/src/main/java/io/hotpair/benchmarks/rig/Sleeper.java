@@ -7,14 +7,14 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A thread that only sleeps while a load counts. It gets a core as soon as it wakes, so where it
- * oversleeps by far the machine as a whole stood still, as one does that has used up its quota of
- * processor time.
+ * Detects stalls of the entire machine during a measurement, such as those caused by an exhausted CPU quota. The agent only sleeps, so it is normally scheduled as soon as it wakes. A long oversleep therefore indicates a stall.
  */
 final class Sleeper implements Agent {
   static final long SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** More than a thread waits for a core among those of a benchmark. */
+  /**
+   * The oversleep that counts as a stall. It exceeds the usual wait for a core during a benchmark.
+   */
   private static final long STANDSTILL_NS = TimeUnit.MILLISECONDS.toNanos(30);
 
   private final BooleanSupplier isCounting;
@@ -40,7 +40,9 @@ final class Sleeper implements Agent {
     return 0;
   }
 
-  /** All standstills together. Any thread. */
+  /**
+   * Returns the total duration of all stalls. Safe to call from any thread.
+   */
   long stoodStillNs() {
     return stoodStillNs.get();
   }

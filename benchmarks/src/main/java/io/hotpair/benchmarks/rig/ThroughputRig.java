@@ -12,22 +12,25 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * The highest rate that a system sustains for a time with its p99 under a bound. A rate that was
- * not sustained leaves a backlog behind, so the next one gets new processes. These are warmed up at
- * a rate that they bear while nothing is compiled: where cores are few, an overload from the start
- * leaves the compilers so little that it lasts, and the search would find how fast they are. A
- * precision of 1.05 ends the search at 5 %. One thread.
+ * Finds the highest rate that a system sustains with its p99 latency under a bound. A failed rate leaves a backlog, so the next attempt uses new processes. Not thread-safe.
+ *
+ * <p>New processes are warmed up at a rate that they can handle before JIT compilation. On a machine with few cores, an initial overload would starve the compiler threads and persist. The search would then measure compilation speed.
+ * @param precision the ratio at which the search ends; 1.05 means within 5%
  */
 public record ThroughputRig(
     LoadOptions options, long startRate, double p99BoundUs, double precision) implements Rig {
   private static final long MOST = 4_000_000;
 
-  /** Of the answers that were asked for: a system that gives fewer does not keep up. */
+  /**
+   * The minimum ratio of answer rate to target rate at which a system counts as keeping up.
+   */
   private static final double LEAST_SHARE = 0.99;
 
   private static final long WARM_UP_RATE = 20_000;
 
-  /** Share of the warm-up that processes need to get used to another rate. */
+  /**
+   * The fraction of the warm-up time that warm processes get to adapt to a new rate.
+   */
   private static final double SHARE_WHEN_WARM = 0.25;
 
   @Override

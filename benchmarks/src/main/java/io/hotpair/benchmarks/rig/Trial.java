@@ -19,9 +19,13 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** One start of one system with connected clients. One thread. */
+/**
+ * A started system with connected clients. Not thread-safe.
+ */
 final class Trial implements LoadObserver, AutoCloseable {
-  /** Silence that counts as a gap between answers, in ns. */
+  /**
+   * The minimum interval between answers that counts as a gap.
+   */
   private static final long GAP_NS = 200_000;
 
   private final Scratch scratch;
@@ -31,7 +35,9 @@ final class Trial implements LoadObserver, AutoCloseable {
   private final GapLog gaps = new GapLog(GAP_NS);
   private LatencySeries series;
 
-  /** The clients idle so while there is nothing to do. */
+  /**
+   * Starts a system and connects the clients, which use the given idle strategy.
+   */
   Trial(BenchSystem kind, LoadOptions options, IdleStrategy idle) {
     this.idle = idle;
     scratch = Scratch.create(options.parent(), kind.name());
@@ -62,7 +68,9 @@ final class Trial implements LoadObserver, AutoCloseable {
     return loop.run(plan, idle);
   }
 
-  /** Offers a load, and watches meanwhile how long its threads wait for a core. */
+  /**
+   * Runs a load, and measures run queue latency and machine stalls while it runs.
+   */
   Measurement measure(LoadPlan plan) {
     Sleeper sleeper = new Sleeper(loop::isCounting, SystemNanoClock.INSTANCE);
     IdleStrategy sleep = new SleepingIdleStrategy(Sleeper.SLEEP_NS);
@@ -74,7 +82,9 @@ final class Trial implements LoadObserver, AutoCloseable {
     }
   }
 
-  /** Watches how long the client's threads, and those of some processes, wait for a core. */
+  /**
+   * Starts sampling the run queue latency of the client and the given processes.
+   */
   static RunQueueSampler watch(List<ChildProcess> processes, BooleanSupplier isMeasured) {
     List<Long> pids = processes.stream().map(ChildProcess::pid).toList();
     return RunQueueSampler.start(() -> pids, isMeasured);

@@ -1,5 +1,4 @@
 /**
- * What is measured and how: latency, throughput, failover, cost; always several systems in turn.
- * Must never know one system from another.
+ * The procedures that measure latency, throughput, failover and resource cost. They run several systems in turn, and must treat all systems alike.
  */
 package io.hotpair.benchmarks.rig;

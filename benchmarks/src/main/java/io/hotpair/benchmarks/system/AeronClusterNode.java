@@ -26,7 +26,9 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
-/** A node of Aeron Cluster, set up as Aeron's own samples do it. */
+/**
+ * An Aeron Cluster node, configured as in Aeron's own samples.
+ */
 public final class AeronClusterNode {
   private static final String UDP = "aeron:udp?endpoint=";
   private static final int TERM_LENGTH = 16 << 20;
@@ -37,9 +39,8 @@ public final class AeronClusterNode {
   private AeronClusterNode() {}
 
   /**
-   * Runs until standard input ends or a signal comes. Its arguments are node id, port base,
-   * directory, directory in memory, service, heartbeat time-out in ms (0: default), idle, MTU, and
-   * core (negative: any).
+   * Runs until standard input closes or a signal arrives.
+   * @param arguments the node id, base port, data directory, shared-memory directory, service, heartbeat timeout in ms (0 for the default), idle strategy, MTU and core (negative for any core)
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -47,15 +48,14 @@ public final class AeronClusterNode {
       runOnceInactive(arguments, lifetime);
       System.exit(0);
     } catch (IOException | InterruptedException | RuntimeException e) {
-      // Threads of the peer may still run; without its node this process is of no use.
+      // Exit explicitly, because Aeron's threads could keep the failed process alive.
       e.printStackTrace();
       System.exit(1);
     }
   }
 
   /**
-   * The mark files of a killed process say for 10 s that it is active, and Aeron refuses to start
-   * until then.
+   * Starts the node, retrying while Aeron refuses to start. Aeron considers the mark files of a killed process active for 10 s.
    */
   private static void runOnceInactive(String[] arguments, Lifetime lifetime)
       throws IOException, InterruptedException {
@@ -85,7 +85,7 @@ public final class AeronClusterNode {
     Supplier<IdleStrategy> idle =
         IdleMode.valueOf(arguments[6].toUpperCase(Locale.ROOT))::newStrategy;
     Path home = directory.resolve("node-" + nodeId);
-    // The threads that are started from here on have it from this one.
+    // Threads started after this call inherit the affinity.
     PinnedAgent.pin(Integer.parseInt(arguments[8]));
     try (PeerEvents events = new PeerEvents(directory, nodeId)) {
       AeronArchive.Context archive = archiveClient(aeron);
@@ -112,10 +112,12 @@ public final class AeronClusterNode {
     }
   }
 
-  /** The counter is the only word about the end of an election that the module gives. */
+  /**
+   * Polls the election state counter, which is the consensus module's only signal that an election has ended.
+   */
   private static void watch(Counter election, PeerEvents events, Lifetime lifetime)
       throws InterruptedException {
-    System.gc(); // what the start left behind, as every other system's node does
+    System.gc(); // Collect the startup garbage, as the nodes of the other systems do.
     while (!lifetime.endsWithin(WATCH_MS)) {
       if (!election.isClosed()) {
         events.settled(election.get() == ElectionState.CLOSED.code());

@@ -2,7 +2,9 @@ package io.hotpair.benchmarks.system;
 
 import java.util.StringJoiner;
 
-/** Where the nodes of an Aeron Cluster are, from a first port on. */
+/**
+ * The endpoints of an Aeron Cluster's nodes, derived from a base port.
+ */
 record AeronClusterPorts(int base) {
   private static final String HOST = "127.0.0.1:";
   private static final int PER_NODE = 10;
@@ -25,7 +27,9 @@ record AeronClusterPorts(int base) {
     return endpoint(nodeId, LOG_CONTROL);
   }
 
-  /** In the form of ConsensusModule.Context.clusterMembers. */
+  /**
+   * Returns the value for {@code ConsensusModule.Context.clusterMembers}.
+   */
   String members() {
     StringJoiner all = new StringJoiner("|");
     for (int id = 0; id < RaftProcesses.NODES; id++) {
@@ -42,7 +46,9 @@ record AeronClusterPorts(int base) {
     return all.toString();
   }
 
-  /** In the form of AeronCluster.Context.ingressEndpoints. */
+  /**
+   * Returns the value for {@code AeronCluster.Context.ingressEndpoints}.
+   */
   String ingress() {
     StringJoiner all = new StringJoiner(",");
     for (int id = 0; id < RaftProcesses.NODES; id++) {

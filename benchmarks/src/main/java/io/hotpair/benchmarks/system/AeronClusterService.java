@@ -14,11 +14,12 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Hotpair's reference service in Aeron Cluster: applies each message, and answers with the number
- * in its first 8 bytes and the service's answer. Its service thread.
+ * Runs Hotpair's reference service in Aeron Cluster. The first 8 bytes of a message hold its number. The response is that number, followed by the service's answer. Runs on the cluster's service thread.
  */
 final class AeronClusterService implements ClusteredService {
-  /** Bytes in front of each message and answer: its number. */
+  /**
+   * The length of the message number that precedes each message and response.
+   */
   static final int PREFIX_LENGTH = Long.BYTES;
 
   private static final int MOST_TRIES = 1_000_000;
@@ -75,12 +76,12 @@ final class AeronClusterService implements ClusteredService {
 
   @Override
   public void onSessionOpen(ClientSession session, long timestamp) {
-    // The services of a benchmark keep nothing for sessions.
+    // The benchmark services keep no session state.
   }
 
   @Override
   public void onSessionClose(ClientSession session, long timestamp, CloseReason closeReason) {
-    // As above.
+    // The benchmark services keep no session state.
   }
 
   @Override
@@ -95,6 +96,6 @@ final class AeronClusterService implements ClusteredService {
 
   @Override
   public void onTerminate(Cluster cluster) {
-    // Nothing is to be saved.
+    // There is nothing to save.
   }
 }

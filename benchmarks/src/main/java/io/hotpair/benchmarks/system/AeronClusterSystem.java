@@ -9,15 +9,17 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Aeron Cluster: three nodes, each one process with media driver, archive, consensus module and
- * service container, as its samples set it up. The size of the operations decides about the
- * service. Followers give a silent leader up after the heartbeat time-out, unless that is {@link
- * #DEFAULT_TIMEOUT}; the other time-outs follow from it. They idle by yield or backoff.
+ * A three-node Aeron Cluster, configured as in Aeron's samples. Each node is one process with a media driver, archive, consensus module and service container.
+ * @param size the operation length, which determines the service
+ * @param heartbeatTimeoutMs the leader heartbeat timeout, from which the other timeouts are derived, or {@link #DEFAULT_TIMEOUT}
+ * @param idle the idle strategy: yield or backoff
  */
 public record AeronClusterSystem(
     int size, long heartbeatTimeoutMs, String idle, int mtuLength, CorePlacement cores)
     implements BenchSystem {
-  /** Milliseconds that stand for Aeron Cluster's own time-outs. */
+  /**
+   * The timeout value that selects Aeron Cluster's default timeouts.
+   */
   public static final long DEFAULT_TIMEOUT = 0;
 
   @Override

@@ -15,9 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Aeron Cluster's own client, with an embedded media driver, both driven by the polling thread, as
- * Hotpair's client does it. It connects again when its session is closed; messages that were on
- * their way are lost then, as its documentation says, and are given up.
+ * Aeron Cluster's client with an embedded media driver. The polling thread drives both, as in Hotpair's client. The client reconnects when its session closes. As Aeron documents, messages in flight are then lost, so they are counted as abandoned.
  */
 final class AeronClusterTarget implements LoadTarget, EgressListener {
   private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -133,7 +131,9 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
     }
   }
 
-  /** Answers come in order, so all behind the last one are lost with the session. */
+  /**
+   * Abandons all unanswered messages. Answers arrive in order, so these are the messages after the last answer.
+   */
   private void giveUpUnanswered() {
     givenUp += offered - lastAnswered;
     lastAnswered = offered;

@@ -16,13 +16,19 @@ import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** A library that a node is built on, with nothing around it, on the client's own thread. */
+/**
+ * A baseline that measures one of the node's libraries in isolation, on the client's thread.
+ */
 public record BarePart(String name, BiFunction<Scratch, AnswerSink, LoadTarget> opener)
     implements BenchSystem {
-  /** A Chronicle Queue that is only appended to. */
+  /**
+   * Appends each operation to a Chronicle Queue.
+   */
   public static final BarePart QUEUE = new BarePart("queue alone", QueueTarget::new);
 
-  /** A Disruptor ring that operations are copied into, and taken from. */
+  /**
+   * Copies each operation into a Disruptor ring, and consumes it.
+   */
   public static final BarePart RING =
       new BarePart("ring alone", (scratch, sink) -> new RingTarget(sink));
 
@@ -114,7 +120,7 @@ public record BarePart(String name, BiFunction<Scratch, AnswerSink, LoadTarget> 
 
     @Override
     public void close() {
-      // it is on the heap
+      // The ring is on the heap, so there is nothing to close.
     }
   }
 }

@@ -2,14 +2,22 @@ package io.hotpair.benchmarks.system;
 
 import java.util.Map;
 
-/** A kind of system, with its settings: Hotpair, a peer, or the floor. */
+/**
+ * A configured system under test: Hotpair, a competing system, or a baseline.
+ */
 public interface BenchSystem {
-  /** Its name in results: lower case. */
+  /**
+   * Returns the system's lowercase name for the results.
+   */
   String name();
 
-  /** How it is set up, for the report: value by setting, in order. */
+  /**
+   * Returns the system's settings for the report, in display order.
+   */
   Map<String, String> settings();
 
-  /** Starts its processes and waits until it serves; it is said why if it does not come up. */
+  /**
+   * Starts the system's processes, and waits until the system is serving. If it does not start, an exception gives the reason.
+   */
   RunningSystem start(Scratch scratch);
 }

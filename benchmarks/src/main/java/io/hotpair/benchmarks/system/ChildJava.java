@@ -6,14 +6,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How every process of every system is started, so that none has an advantage: with this Java and
- * class path. They are to end with their standard input, so they never outlive this process.
+ * Builds the command lines of child processes. All systems use this JVM and class path, so that none has an advantage. A child must exit when its standard input closes, so that it never outlives this process.
  */
 public final class ChildJava {
   /**
-   * JDK 17 has a safepoint each second: every thread waits there for one that is not running at the
-   * moment. A client whose failovers are measured does without the optimising compiler; they do
-   * not.
+   * Options for every child. They disable JDK 17's safepoint once per second, at which all threads wait for any descheduled thread. They also enable the optimizing compiler, even if the client runs without it to measure failovers.
    */
   private static final List<String> OPTIONS =
       List.of(
@@ -23,13 +20,17 @@ public final class ChildJava {
 
   private ChildJava() {}
 
-  /** Command line of a process on this host's own network. */
+  /**
+   * Returns the command line for a process in the host's network namespace.
+   */
   static List<String> command(Class<?> mainClass, Object... arguments) {
     return command(
         List.of(), mainClass.getName(), Stream.of(arguments).map(String::valueOf).toList());
   }
 
-  /** Command line of a process, behind what may have to come before it. */
+  /**
+   * Returns the command line for a process, preceded by a wrapper command if {@code prefix} is not empty.
+   */
   public static List<String> command(
       List<String> prefix, String mainClass, List<String> arguments) {
     List<String> options = new ArrayList<>(OPTIONS);
@@ -45,7 +46,9 @@ public final class ChildJava {
     return command;
   }
 
-  /** Options that matter for speed, for people. */
+  /**
+   * Describes the options that affect performance, for the report.
+   */
   public static String options() {
     return String.join(" ", JavaCommand.OF_NODES)
         + " "

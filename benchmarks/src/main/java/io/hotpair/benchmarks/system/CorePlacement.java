@@ -6,26 +6,32 @@ import java.util.Locale;
 import net.openhft.affinity.Affinity;
 
 /**
- * Where the threads of a system's nodes run. Nodes that share a machine share its cores, which they
- * would not have to in use; and as long as their threads yield and never sleep, the system sees no
- * reason to move two of them from one core while the load generator has another to itself.
+ * How the nodes' threads are assigned to cores. In a benchmark, the nodes share one machine's cores, unlike in production. If their threads yield but never sleep, the scheduler may leave two nodes on one core while the load generator has another core to itself.
  */
 public enum CorePlacement {
-  /** Where the system puts them. */
+  /**
+   * Lets the operating system place the threads.
+   */
   ANY,
 
-  /** Each node's on one core, the next node's on the next one. */
+  /**
+   * Pins each node's threads to one core, and successive nodes to successive cores.
+   */
   SPREAD;
 
-  /** The core of a node's threads, of those that this process may use; negative for any. */
+  /**
+   * Returns the core for a node's threads, chosen from this process's allowed cores. A negative result means any core.
+   */
   public int coreOf(int nodeId) {
     return this == ANY ? PinnedAgent.ANY_CORE : coreOf(nodeId, Affinity.getAffinity());
   }
 
-  /** Ids below 0 count from the last core. */
+  /**
+   * Returns a node's core from the allowed set. Negative ids count back from the last core.
+   */
   static int coreOf(int nodeId, BitSet allowed) {
     if (allowed.isEmpty()) {
-      return PinnedAgent.ANY_CORE; // the system does not say
+      return PinnedAgent.ANY_CORE; // The operating system does not report the affinity.
     }
     int core = allowed.nextSetBit(0);
     for (int i = 0; i < Math.floorMod(nodeId, allowed.cardinality()); i++) {

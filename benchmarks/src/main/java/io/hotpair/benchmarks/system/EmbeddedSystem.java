@@ -14,10 +14,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 
-/** A pair of which the client embeds the primary. */
+/**
+ * A pair whose primary is embedded in the client's process.
+ */
 record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSystem {
 
-  /** A load collects its heap before it begins, and here the primary stands still meanwhile. */
+  /**
+   * A long failure-detection timeout. The load generator runs a garbage collection before it starts, which also pauses the embedded primary.
+   */
   static final long PATIENCE_US = 2_000_000;
 
   @Override

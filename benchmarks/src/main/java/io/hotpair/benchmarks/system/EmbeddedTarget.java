@@ -8,9 +8,13 @@ import io.hotpair.engine.replica.Replica;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 
-/** A client in the primary's process. Its answers come on the thread that applies, in order. */
+/**
+ * A client in the primary's process. Its answers arrive in order on the apply thread.
+ */
 final class EmbeddedTarget implements LoadTarget, InProcessAnswers {
-  /** More than can be without an answer. */
+  /**
+   * The size of the timestamp ring, which exceeds the maximum number of unanswered operations.
+   */
   private static final int CAPACITY = 1 << 20;
 
   private final AnswerSink sink;

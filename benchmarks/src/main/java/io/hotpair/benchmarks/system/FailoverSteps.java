@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Points in time of a failover, made into steps. A point that is missing is left out, and so is one
- * that lies before the one it should follow: it belongs to something else.
+ * Converts the timestamps of a failover into step durations. A step is omitted if its timestamp is missing. It is also omitted if its timestamp precedes the previous step, because that event is unrelated.
  */
 final class FailoverSteps {
   private static final double NS_PER_US = 1_000.0;
@@ -32,7 +31,9 @@ final class FailoverSteps {
     return this;
   }
 
-  /** The next answer ends the failover, whatever silence comes later. */
+  /**
+   * Adds the final step, which ends with the next answer. Later gaps are not part of the failover.
+   */
   FailoverSteps toAnswer(LongUnaryOperator answerAfter) {
     return to("first answer", answerAfter.applyAsLong(lastNs));
   }

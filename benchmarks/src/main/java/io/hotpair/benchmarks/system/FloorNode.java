@@ -14,14 +14,19 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.IdleStrategy;
 
-/** A process of the floor. */
+/**
+ * One process of the {@link FloorSystem} baseline.
+ */
 public final class FloorNode {
   private static final int LIMIT = 16;
   private static final String CLUSTER = "floor";
 
   private FloorNode() {}
 
-  /** Runs until standard input ends or a signal comes; takes the hops and a file of settings. */
+  /**
+   * Runs until standard input closes or a signal arrives.
+   * @param arguments the number of hops, and the settings file
+   */
   public static void main(String[] arguments) throws InterruptedException {
     Settings settings = Settings.load(Path.of(arguments[1]));
     Lifetime lifetime = new Lifetime(true);

@@ -20,8 +20,7 @@ import org.agrona.concurrent.SystemEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends and sends on, without sessions, deduplication, views, commits or a service. One thread;
- * nothing is allocated per operation.
+ * Journals and forwards operations, without sessions, deduplication, views, commits or a service. It allocates nothing per operation. Not thread-safe.
  */
 final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
   private static final int WINDOW = 4096;

@@ -13,15 +13,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The floor: two processes that do nothing but append each operation to a journal and send it on,
- * over the same channels, with the same media driver, threads and client as Hotpair. With three
- * hops the second answers; with four the first does, once the second has acknowledged.
+ * A baseline of two processes that only journal and forward each operation. It uses the same channels, media driver, threads and client as Hotpair. With three hops, the second process answers. With four hops, the first process answers after the second has acknowledged.
  */
 record FloorSystem(Settings pair, CorePlacement cores, int hops) implements BenchSystem {
-  /** The process that clients' operations are meant for. */
+  /**
+   * The id of the process that receives clients' operations.
+   */
   static final int FIRST = 0;
 
-  /** The process behind it. */
+  /**
+   * The id of the process that the first process forwards to.
+   */
   static final int SECOND = 1;
 
   @Override

@@ -23,7 +23,9 @@ final class FuturesTarget implements LoadTarget {
   private final AnswerSink sink;
   private final AsyncClient client;
 
-  /** As many operations as the polling client can have in flight. */
+  /**
+   * The maximum number of operations in flight, which is the same as for the polling client.
+   */
   private final int window;
 
   private final ManyToOneConcurrentArrayQueue<Completion> completions;

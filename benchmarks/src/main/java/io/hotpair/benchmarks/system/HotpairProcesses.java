@@ -19,14 +19,18 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 
-/** A pair that runs. */
+/**
+ * The running processes of a Hotpair cluster.
+ */
 class HotpairProcesses extends RunningSystem {
   private static final int MOVE_TIMEOUT_S = 10;
 
   private final Site site;
   private final PairObserver observer;
 
-  /** The watchdog starts first, so it ends first: nobody is promoted because another node ends. */
+  /**
+   * The watchdog starts first and therefore also stops first, so that shutdown causes no failover.
+   */
   HotpairProcesses(Scratch scratch, Site site) {
     this(scratch, site, site::command);
   }
@@ -44,7 +48,9 @@ class HotpairProcesses extends RunningSystem {
     super.start(nodeId);
   }
 
-  /** Of a node. */
+  /**
+   * Returns a node's settings.
+   */
   Settings settings(int nodeId) {
     return Settings.load(site.directory().resolve(Site.nameOf(nodeId) + ".properties"));
   }
@@ -60,7 +66,9 @@ class HotpairProcesses extends RunningSystem {
     return connect(site.clientSettings(), sink);
   }
 
-  /** Listens to what the service tells it unasked, too, if there is such a thing. */
+  /**
+   * Connects a client. If the service publishes outputs, the client also subscribes to them.
+   */
   static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink) {
     ClientContext context = new ClientContext().settings(settings.with(Setting.THREADS, "shared"));
     if (settings.get(Setting.SERVICE).equals(SpeakingService.class.getName())) {
@@ -80,7 +88,9 @@ class HotpairProcesses extends RunningSystem {
     return observer.primary();
   }
 
-  /** How many nodes the latest view has; 0 before the first one. */
+  /**
+   * Returns the number of members in the latest view, or 0 before the first view.
+   */
   int members() {
     observer.poll();
     return observer.members();
@@ -125,7 +135,7 @@ class HotpairProcesses extends RunningSystem {
     FailoverSteps steps = new FailoverSteps(killedAtNs);
     long fromNs = granted.atNs();
     if (moved != null) {
-      // The old primary answers until it takes up the new view, so clients wait from there on.
+      // The old primary answers until it installs the new view, so the outage starts then.
       LoggedEvent left = events.first(killedAtNs, e -> e.is("view") && e.isFrom(nodeId));
       if (left == null) {
         return Map.of();

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Hotpair: a watchdog and two nodes, each a process. The nodes have another main class unless that
- * is null.
+ * A Hotpair cluster with a watchdog and two nodes, each in its own process.
+ * @param nodeClass a custom main class for the nodes, or null for the standard node
  */
 public record HotpairSystem(
     String name, Settings pair, Class<?> nodeClass, CorePlacement cores, boolean isInLab)
@@ -38,8 +38,8 @@ public record HotpairSystem(
           "backoff");
 
   /**
-   * One with Hotpair's defaults, but for what is given; where that names a core, that one counts.
-   * The size of the operations decides about the service.
+   * Creates a system with Hotpair's default settings and the given overrides. A core in the overrides takes precedence over {@code cores}.
+   * @param size the operation length, which determines the service
    */
   public static HotpairSystem of(int size, CorePlacement cores, Map<String, String> overrides) {
     Settings settings =
@@ -48,19 +48,20 @@ public record HotpairSystem(
             .with(
                 Setting.OPERATION_MAX_LENGTH,
                 Math.max(size, Integer.parseInt(Setting.OPERATION_MAX_LENGTH.defaultValue())))
-            // What was lost is counted in the whole journal.
+            // Counting lost operations requires the entire journal.
             .with(Setting.RETENTION, "keep");
     return new HotpairSystem(NAME, with(settings, overrides), null, cores, false);
   }
 
-  /** The same with other nodes, whose main class gets the arguments of {@code hotpair}. */
+  /**
+   * Returns a copy whose nodes run the given main class, which receives the arguments of {@code hotpair}.
+   */
   public HotpairSystem withNodes(Class<?> mainClass) {
     return new HotpairSystem(name, pair, mainClass, cores, isInLab);
   }
 
   /**
-   * The same with each process and the client in a network namespace of its own, on a switch that
-   * is a thread of this process: links can be cut, but each hop takes longer.
+   * Returns a copy in which the client and each process have their own network namespace. A thread of this process acts as the switch. This allows partitions, but makes each hop slower.
    */
   public HotpairSystem inLab() {
     NetworkLab.whyUnavailable()
@@ -71,15 +72,17 @@ public record HotpairSystem(
     return new HotpairSystem(name, pair, nodeClass, cores, true);
   }
 
-  /** The same with other settings; the tables call it as the variant, behind "hotpair". */
+  /**
+   * Returns a copy with additional settings. Its name in the results is "hotpair" followed by the variant.
+   */
   public HotpairSystem variant(String variant, Map<String, String> overrides) {
     return new HotpairSystem(
         NAME + " " + variant, with(pair, overrides), nodeClass, cores, isInLab);
   }
 
   /**
-   * The same with one node in the process that offers the load, as an engine with its gateway has
-   * it; alone if the other node is dead.
+   * Returns a copy with the primary embedded in the client's process, like an engine with an in-process gateway.
+   * @param isAlone whether to kill the other node before the load starts
    */
   public BenchSystem embedded(boolean isAlone) {
     Settings patient =
@@ -90,8 +93,7 @@ public record HotpairSystem(
   }
 
   /**
-   * The same for a crowd of this many sessions and subscribers. Unless they are given, it has the
-   * timeouts that docs/tuning.md recommends, and idle threads that leave the cores to the crowd.
+   * Returns a copy for the given number of sessions and subscribers. Unless overridden, it uses the timeouts recommended in docs/tuning.md, and an idle strategy that leaves the cores to the clients.
    */
   public HotpairSystem forCrowd(int count) {
     return new HotpairSystem(name, pair.with(Setting.CLIENTS_MAX, count), nodeClass, cores, isInLab)
@@ -109,19 +111,25 @@ public record HotpairSystem(
     return new HotpairSystem(name, settings, nodeClass, cores, isInLab);
   }
 
-  /** The floor of this pair, with 3 hops or 4. */
+  /**
+   * Returns the {@link FloorSystem} baseline for these settings, with 3 or 4 hops.
+   */
   public BenchSystem floor(int hops) {
     return new FloorSystem(pair, cores, hops);
   }
 
-  /** On free ports, and with its drivers where all that the system writes is deleted. */
+  /**
+   * Returns the settings with free ports, and with the media drivers in the scratch directory.
+   */
   static Settings in(Scratch scratch, Settings settings) {
     return settings
         .with(Setting.PORT_BASE, FreePorts.findBase())
         .with(Setting.AERON_DIR, scratch.memory());
   }
 
-  /** {@code hotpair.dir} of a node. */
+  /**
+   * Returns a node's {@code hotpair.dir}.
+   */
   public static Path directoryOf(Scratch scratch, int nodeId) {
     return scratch.directory().resolve(HOME).resolve(Site.nameOf(nodeId));
   }
@@ -161,7 +169,9 @@ public record HotpairSystem(
     return new HotpairProcesses(scratch, site(scratch)).launch();
   }
 
-  /** Sets it up as a drill does it. */
+  /**
+   * Sets up the cluster in the same way as a drill.
+   */
   Site site(Scratch scratch) {
     Settings own = in(scratch, pair);
     NetworkLab lab = isInLab ? NetworkLab.create(Testbed.hostsOf(own), SEED) : null;
@@ -173,7 +183,9 @@ public record HotpairSystem(
     }
   }
 
-  /** Starts processes with the options of all systems, and each node on its core. */
+  /**
+   * Starts processes with the JVM options that all systems share, and pins each node to its core.
+   */
   private record BenchTestbed(NetworkLab lab, Class<?> nodeClass, CorePlacement cores)
       implements Testbed {
 

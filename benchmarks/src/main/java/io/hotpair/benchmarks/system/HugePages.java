@@ -7,11 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What of this process, and so of its children, lies on huge pages: the hotpair script sees to it
- * where the system lets it. Latencies with and without do not compare.
+ * Reports which memory of this process and its children uses huge pages. The hotpair script enables huge pages where possible. Latencies with and without huge pages are not comparable.
  */
 final class HugePages {
-  /** The JVM's option that asks for them. */
+  /**
+   * The JVM option that enables huge pages for the heap.
+   */
   static final String OF_HEAP = "-XX:+UseTransparentHugePages";
 
   private HugePages() {}
@@ -20,7 +21,9 @@ final class HugePages {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().contains(OF_HEAP);
   }
 
-  /** "heap and Aeron's buffers" at best, "nothing" at worst. */
+  /**
+   * Returns a description that ranges from "nothing" to "heap and Aeron's buffers".
+   */
   static String here() {
     try {
       return describe(isHeap(), Files.readAllLines(Path.of("/proc/self/mounts")));
@@ -29,7 +32,9 @@ final class HugePages {
     }
   }
 
-  /** Of several mounts on one place the last one is seen. */
+  /**
+   * Describes the use of huge pages. If /dev/shm is mounted several times, only the last mount is visible.
+   */
   static String describe(boolean isHeap, List<String> mounts) {
     boolean isShared =
         mounts.stream()

@@ -7,8 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * What a peer's nodes write about themselves: {@code processStarted}, {@code role}, and {@code
- * settled} or {@code electing}.
+ * The event log of an Aeron Cluster or Ratis node. The events are {@code processStarted}, {@code role}, {@code settled} and {@code electing}.
  */
 final class PeerEvents implements AutoCloseable {
   private final EventLog log;

@@ -13,7 +13,9 @@ import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
-/** The nodes of a Raft cluster that run, each a process that writes {@link PeerEvents}. */
+/**
+ * The running processes of a Raft cluster. Each node writes {@link PeerEvents}.
+ */
 final class RaftProcesses extends RunningSystem {
   static final int NODES = 3;
   private static final List<String> NAMES =
@@ -21,7 +23,9 @@ final class RaftProcesses extends RunningSystem {
 
   private final EventLogs events;
 
-  /** Each node has the command line for its id. */
+  /**
+   * Creates the cluster. {@code commands} maps a node id to its command line.
+   */
   RaftProcesses(
       Scratch scratch,
       IntFunction<List<String>> commands,
@@ -46,7 +50,9 @@ final class RaftProcesses extends RunningSystem {
     return leader() >= 0 && IntStream.range(0, NODES).allMatch(this::isSettled);
   }
 
-  /** Whether a node's latest process has come out of its last election. */
+  /**
+   * Returns whether a node's latest process has completed its latest election.
+   */
   private boolean isSettled(int nodeId) {
     long pid = node(nodeId).pid();
     LoggedEvent started =

@@ -26,7 +26,9 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** A server of Apache Ratis, with Hotpair's reference service as its state machine. */
+/**
+ * An Apache Ratis server with Hotpair's reference service as its state machine.
+ */
 public final class RatisNode extends BaseStateMachine {
   private static final UUID GROUP_ID = new UUID(0x686f747061697200L, 1);
   private static final long NS_PER_MS = 1_000_000;
@@ -43,14 +45,15 @@ public final class RatisNode extends BaseStateMachine {
   }
 
   /**
-   * Runs until standard input ends or a signal comes; takes node id, port base, directory, service.
+   * Runs until standard input closes or a signal arrives.
+   * @param arguments the node id, base port, directory and service
    */
   public static void main(String[] arguments) {
     try {
       run(arguments);
       System.exit(0);
     } catch (IOException | InterruptedException | RuntimeException e) {
-      // Threads of the peer may still run; without its node this process is of no use.
+      // Exit explicitly, because Ratis's threads could keep the failed process alive.
       e.printStackTrace();
       System.exit(1);
     }

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** Apache Ratis: three servers over gRPC, each one process. */
+/**
+ * A three-node Apache Ratis cluster over gRPC, with one process per node.
+ */
 public record RatisSystem(int size) implements BenchSystem {
 
   @Override

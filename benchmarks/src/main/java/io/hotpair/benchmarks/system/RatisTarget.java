@@ -14,8 +14,7 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Ratis's asynchronous client. Its threads note when an answer came; the polling thread hands it
- * on. It repeats by itself what a leader's death left unanswered.
+ * Ratis's asynchronous client. Its threads timestamp each answer, and the polling thread passes the answer to the sink. After a leader failure, the client automatically retries unanswered requests.
  */
 final class RatisTarget implements LoadTarget {
   private static final int WINDOW = 4096;
@@ -45,7 +44,9 @@ final class RatisTarget implements LoadTarget {
     findLeader();
   }
 
-  /** A read that asks nothing of the service, so that the client knows the leader. */
+  /**
+   * Sends a request that does not involve the service, so that the client discovers the leader.
+   */
   private void findLeader() {
     try {
       client

@@ -14,7 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
-/** A system whose processes run. One thread, but for the targets. */
+/**
+ * The running processes of a system under test. Not thread-safe, but the connected targets may be used on another thread.
+ */
 public class RunningSystem implements AutoCloseable {
   static final long START_TIMEOUT_S = 60;
   private static final long STEP_MS = 1;
@@ -24,8 +26,7 @@ public class RunningSystem implements AutoCloseable {
   private final Function<LoadTarget.AnswerSink, LoadTarget> connector;
 
   /**
-   * None of its processes runs yet; they end with the scratch at the latest. A node's is called as
-   * {@link Site#nameOf} has it.
+   * Creates the system without starting any process. Closing the scratch also ends the processes. Node processes must be named by {@link Site#nameOf}.
    */
   RunningSystem(
       Scratch scratch,
@@ -42,65 +43,88 @@ public class RunningSystem implements AutoCloseable {
     return connector.apply(sink);
   }
 
-  /** The settings with which a Hotpair client reaches this system. */
+  /**
+   * Returns the settings for connecting a Hotpair client to this system.
+   */
   public Settings clientSettings() {
     throw new UnsupportedOperationException("it is not a Hotpair cluster");
   }
 
-  /** The node that leads now, which is the first where nobody is elected; -1 if none is known. */
+  /**
+   * Returns the current leader's id, or -1 if it is unknown. A system without elections returns 0.
+   */
   public int leader() {
     return 0;
   }
 
-  /** Whether all nodes serve. */
+  /**
+   * Returns whether all nodes are serving.
+   */
   public boolean isWhole() {
     return processes().stream().allMatch(ChildProcess::isAlive);
   }
 
-  /** Its latest processes, without clients. */
+  /**
+   * Returns the latest process of each node and watchdog. Clients are not included.
+   */
   public List<ChildProcess> processes() {
     return fleet.all();
   }
 
-  /** The latest process of a node. */
+  /**
+   * Returns a node's latest process.
+   */
   public ChildProcess node(int nodeId) {
     return fleet.process(Site.nameOf(nodeId));
   }
 
-  /** Starts a node, also one that has died. */
+  /**
+   * Starts or restarts a node.
+   */
   public void start(int nodeId) {
     fleet.start(Site.nameOf(nodeId));
   }
 
-  /** Cuts a node's links, but for those to watchdog and clients if only nodes are meant. */
+  /**
+   * Isolates a node from the network.
+   * @param isFromNodesOnly whether to keep the node's links to the watchdog and the clients
+   */
   public void cut(int nodeId, boolean isFromNodesOnly) {
     throw new UnsupportedOperationException("no links to cut");
   }
 
-  /** Makes all links good again. */
+  /**
+   * Ends all network partitions.
+   */
   public void heal() {
     throw new UnsupportedOperationException("no links to heal");
   }
 
-  /** Has another node lead than this one while all live. */
+  /**
+   * Performs a planned switchover from the given node to another node.
+   */
   public void move(int nodeId) {
     throw new UnsupportedOperationException("it does not support a switchover");
   }
 
   /**
-   * The steps of a failover in microseconds, in order, as far as the system's own logs tell them.
-   * The function tells when the first answer came from a moment on.
+   * Returns the duration of each failover step in microseconds, in order. Only steps that appear in the system's logs are included.
+   * @param answerAfter maps a time to the time of the next answer
    */
   public Map<String, Double> steps(long killedAtNs, int nodeId, LongUnaryOperator answerAfter) {
     return Map.of();
   }
 
-  /** Operations in the leader's journal; -1 if it cannot be told. */
+  /**
+   * Returns the number of operations in the leader's journal, or -1 if it is unknown.
+   */
   public long operationsKept() {
     return -1;
   }
 
-  /** What the duty threads of a node in this process have allocated; empty if there is none. */
+  /**
+   * Returns the bytes allocated by an embedded node's duty threads, or empty if there is no embedded node.
+   */
   public OptionalLong allocatedBytes() {
     return OptionalLong.empty();
   }
@@ -109,7 +133,9 @@ public class RunningSystem implements AutoCloseable {
     names.forEach(fleet::start);
   }
 
-  /** Starts its processes, and waits until it is whole; it is closed if that fails. */
+  /**
+   * Starts the processes, and waits until all nodes are serving. Closes the system on failure.
+   */
   final RunningSystem launch() {
     try {
       startAll();
@@ -125,7 +151,10 @@ public class RunningSystem implements AutoCloseable {
     }
   }
 
-  /** Waits, within bounds, for processes to do something; the check throws if they never will. */
+  /**
+   * Waits for a condition, and throws after the timeout.
+   * @param check throws if the condition can no longer become true
+   */
   public static void await(String what, long timeoutS, BooleanSupplier condition, Runnable check) {
     try {
       if (!Polling.until(condition, timeoutS, STEP_MS, check::run)) {
@@ -137,7 +166,9 @@ public class RunningSystem implements AutoCloseable {
     }
   }
 
-  /** Ends its processes in the order of their start. */
+  /**
+   * Stops the processes in the order in which they were started.
+   */
   @Override
   public void close() {
     processes().forEach(ChildProcess::close);

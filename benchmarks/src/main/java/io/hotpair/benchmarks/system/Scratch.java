@@ -11,8 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.IoUtil;
 
 /**
- * The directories of one start of one system, and its processes: all gone once it is closed, or
- * this process ends. One thread.
+ * The temporary directories and the processes of one system instance. They are cleaned up on close, or when this process exits. Not thread-safe.
  */
 public final class Scratch implements AutoCloseable {
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
@@ -27,9 +26,12 @@ public final class Scratch implements AutoCloseable {
     this.memory = memory;
   }
 
-  /** Makes new directories for a system, on disk in the parent. */
+  /**
+   * Creates the directories for a system. The data directory is created in {@code parent}.
+   */
   public static Scratch create(Path parent, String systemName) {
-    String name = systemName.replaceAll("[^A-Za-z0-9.=-]+", "-"); // a setting may be a path
+    // The system's name may include a setting whose value is a path.
+    String name = systemName.replaceAll("[^A-Za-z0-9.=-]+", "-");
     try {
       Files.createDirectories(parent);
       Path directory = Files.createTempDirectory(parent.toAbsolutePath(), name + "-");
@@ -52,31 +54,39 @@ public final class Scratch implements AutoCloseable {
     }
   }
 
-  /** Processes that end with this, and print into its directory. */
+  /**
+   * Creates a fleet whose processes log to the data directory and are killed on close.
+   */
   ProcessFleet newFleet(ProcessFleet.Commands commands) {
     ProcessFleet fleet = new ProcessFleet(directory, commands);
     fleets.add(fleet);
     return fleet;
   }
 
-  /** On disk. */
+  /**
+   * Returns the data directory, which is on disk.
+   */
   public Path directory() {
     return directory;
   }
 
-  /** In memory, for media drivers. */
+  /**
+   * Returns the shared-memory directory for media drivers.
+   */
   public Path memory() {
     return memory;
   }
 
-  /** Kills what still runs and deletes everything. */
+  /**
+   * Kills the remaining processes and deletes the directories.
+   */
   @Override
   public void close() {
     clean();
     try {
       Runtime.getRuntime().removeShutdownHook(cleaner);
     } catch (IllegalStateException e) {
-      // The process is ending: the hook itself runs.
+      // The JVM is shutting down, and the hook is already running.
       return;
     }
   }
@@ -84,7 +94,7 @@ public final class Scratch implements AutoCloseable {
   private void clean() {
     for (ProcessFleet fleet : fleets) {
       fleet.destroyAll();
-      fleet.all().forEach(ChildProcess::close); // waits for its end
+      fleet.all().forEach(ChildProcess::close); // Waits for each process to exit.
     }
     if (System.getenv("HOTPAIR_BENCH_KEEP") == null) {
       IoUtil.delete(directory.toFile(), true);

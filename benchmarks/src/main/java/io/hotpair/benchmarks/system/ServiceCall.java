@@ -9,7 +9,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Hotpair's reference service, called without a node. One thread; allocates nothing. */
+/**
+ * Calls a service directly, without a node. Allocation-free and not thread-safe.
+ */
 public final class ServiceCall implements ServiceContext {
   private final ReplicatedService service;
   private final MutableDirectBuffer answer = new ExpandableArrayBuffer();
@@ -21,7 +23,9 @@ public final class ServiceCall implements ServiceContext {
     service.onStart(this);
   }
 
-  /** Applies an operation; the answer is in {@link #answer} then. Returns its length. */
+  /**
+   * Applies an operation, writes its answer to {@link #answer}, and returns the answer's length.
+   */
   public int apply(DirectBuffer buffer, int offset, int length, long nowNs) {
     sequence++;
     return service.onOperation(operation.wrap(buffer, offset, length).at(sequence, nowNs), answer);
@@ -41,7 +45,9 @@ public final class ServiceCall implements ServiceContext {
     return false;
   }
 
-  /** Nobody listens: the service says what it has to say, and it ends here. */
+  /**
+   * Returns outputs that discard everything that the service publishes.
+   */
   @Override
   public Outputs outputs(String... streams) {
     return new Unheard();

@@ -6,11 +6,12 @@ import io.hotpair.engine.service.ServiceContext;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Counts operations, and says each of them unasked, to the owner who offers them all and on a
- * stream: so the difference to its parent is what two outputs cost.
+ * Counts operations, and publishes each operation to an owner and on a stream. Comparing this service with its superclass shows the cost of two outputs.
  */
 public final class SpeakingService extends CountingService {
-  /** Whom it tells. */
+  /**
+   * The owner id of the client that offers the operations.
+   */
   static final long OWNER = 1;
 
   private Outputs outputs;

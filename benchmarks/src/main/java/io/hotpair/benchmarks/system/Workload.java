@@ -8,11 +8,12 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The operations of a load: generated orders for the order book, or puts of one exact size for the
- * key-value service. The same seed gives the same operations. Allocates nothing per operation.
+ * Generates the operations for a load: either orders for the order book, or fixed-size puts for the key-value service. The same seed produces the same operations. It allocates nothing per operation.
  */
 public final class Workload implements OperationSource {
-  /** Size that stands for generated orders, each as long as it is. */
+  /**
+   * The size value that selects generated orders, whose lengths vary.
+   */
   public static final int ORDERS = 0;
 
   private static final int LEAST_SIZE = 48;
@@ -31,7 +32,10 @@ public final class Workload implements OperationSource {
     value = new UnsafeBuffer(new byte[valueLength]);
   }
 
-  /** Operations of so many bytes each, or {@link #ORDERS}, from the first one on. */
+  /**
+   * Creates a source of operations.
+   * @param size the operation length in bytes, or {@link #ORDERS}
+   */
   public static OperationSource of(int size, long seed) {
     if (size == ORDERS) {
       return FlowSources.generatedOrders(seed, Long.MAX_VALUE);
@@ -44,7 +48,9 @@ public final class Workload implements OperationSource {
     return new Workload(size, size - overhead);
   }
 
-  /** The service that understands the operations of a size. */
+  /**
+   * Returns the service that handles the operations of the given size.
+   */
   public static ServiceKind service(int size) {
     return size == ORDERS ? ServiceKind.ORDERBOOK : ServiceKind.KV;
   }

@@ -1,6 +1,4 @@
 /**
- * The systems under test, and the operations that all of them get: Hotpair, its peers by their
- * public artifacts, and the floor. Must never measure, nor touch a process or a directory that was
- * not made here.
+ * The systems under test and their shared workload. The systems are Hotpair, baselines, and competing systems built from their public artifacts. This package must not contain measurement code, and must not touch processes or directories that it did not create.
  */
 package io.hotpair.benchmarks.system;

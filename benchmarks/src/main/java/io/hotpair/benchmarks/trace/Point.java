@@ -1,28 +1,52 @@
 package io.hotpair.benchmarks.trace;
 
-/** The moments in an operation's way of which a process takes stamps. */
+/**
+ * The points on an operation's path at which a process records a timestamp.
+ */
 enum Point {
-  /** The client has offered it. */
+  /**
+   * The client has offered the operation.
+   */
   OFFERED,
-  /** A node has taken it from the client. */
+  /**
+   * A node has received the operation from the client.
+   */
   INGRESS,
-  /** The primary has given it its sequence. */
+  /**
+   * The primary has assigned the sequence number.
+   */
   SEQUENCED,
-  /** Another node has heard its record. */
+  /**
+   * A standby has received the record.
+   */
   RECEIVED,
-  /** It is in a node's journal. */
+  /**
+   * A node has appended the record to its journal.
+   */
   JOURNALED,
-  /** The primary has handed its record to the network. */
+  /**
+   * The primary has sent the record.
+   */
   SENT,
-  /** Another node has handed the ack that includes it to the network. */
+  /**
+   * A standby has sent an ack that covers the record.
+   */
   ACKED,
-  /** A node knows that every member holds it. */
+  /**
+   * A node knows that every member has appended the record.
+   */
   COMMITTED,
-  /** A node's service has applied it. */
+  /**
+   * A node's service has applied the operation.
+   */
   APPLIED,
-  /** A node has handed its answer to the network. */
+  /**
+   * A node has sent the answer.
+   */
   ANSWERED,
-  /** The client has heard the first answer. */
+  /**
+   * The client has received the first answer.
+   */
   HEARD;
 
   static final int COUNT = values().length;

@@ -22,10 +22,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** Where the time goes, at one rate, with one client. One thread. */
+/**
+ * Measures the latency of each pipeline stage, at one rate and with one client. Not thread-safe.
+ */
 public record StageRig(LoadOptions options, long rate) implements Rig {
 
-  /** The system is Hotpair with {@link TracedNode}s. */
+  /**
+   * Performs one run. The system must be a Hotpair cluster that runs {@link TracedNode}s.
+   */
   @Override
   public void run(BenchSystem traced, int run, Findings findings) {
     try (Scratch scratch = Scratch.create(options.parent(), "stages")) {

@@ -6,9 +6,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * The stages of operations out of the stamps of client, primary and hot node. Those that begin with
- * "stage" follow each other on the way to the first answer, which is the hot node's as a rule.
- * Pure.
+ * Computes stage latencies from the timestamps of the client, the primary and the hot standby. The metrics whose names start with "stage" are consecutive steps on the path to the first answer. That answer usually comes from the hot standby. This class performs no I/O.
  */
 final class Stages {
 
@@ -26,7 +24,9 @@ final class Stages {
     this.hot = hot;
   }
 
-  /** Of the operations from a number on of which every stamp is there. */
+  /**
+   * Analyzes the sampled operations from {@code firstNumber} onward that have all timestamps.
+   */
   static Stages of(Stamps client, Stamps primary, Stamps hot, long firstNumber) {
     Stages stages = new Stages(client, primary, hot);
     for (long row = Math.max(1, firstNumber / Stamps.EVERY); row < Stamps.ROWS; row++) {
@@ -65,7 +65,9 @@ final class Stages {
     record(stage, to.at(end, row) - from.at(begin, row));
   }
 
-  /** Operations that were looked at. */
+  /**
+   * Returns the number of operations analyzed.
+   */
   long count() {
     return stages.values().stream().mapToLong(Histogram::getTotalCount).max().orElse(0);
   }

@@ -10,8 +10,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A service that stamps operations as they pass the node's stages and once they are applied. State
- * and answers are those of the service behind it.
+ * Wraps a service, and records timestamps as operations pass the node's stages and are applied. The wrapped service's state and answers are unchanged.
  */
 final class StampingService implements ReplicatedService, StageObserver {
   private static final int UNACKED = 1 << 12;

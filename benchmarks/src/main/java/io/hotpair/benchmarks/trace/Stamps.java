@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A process's stamps of every {@link #EVERY}th operation, on the host's monotonic clock. The first
- * stamp of a point counts. Stamping allocates nothing; operations behind the capacity are left out.
- * Each point belongs to one thread.
+ * One process's timestamps for every {@link #EVERY}th operation, from the host's monotonic clock. Only the first timestamp for each point is kept, and operations beyond the capacity are ignored. Recording does not allocate. Each point must be written by only one thread.
  */
 final class Stamps {
   static final int EVERY = 16;
 
-  /** Row r has the stamps of operation r * {@link #EVERY}. */
+  /**
+   * The capacity in rows. Row r holds the timestamps of operation r * {@link #EVERY}.
+   */
   static final int ROWS = 1 << 17;
 
   private final long[] times = new long[Point.COUNT * ROWS];
@@ -26,7 +26,9 @@ final class Stamps {
     stamp(point, number, System.nanoTime());
   }
 
-  /** Of one that is not sampled nothing is noted. */
+  /**
+   * Records a timestamp if the operation is sampled.
+   */
   void stamp(Point point, long number, long atNs) {
     long row = number / EVERY;
     if (isSampled(number) && row < ROWS) {
@@ -37,7 +39,9 @@ final class Stamps {
     }
   }
 
-  /** When an operation passed a point, or 0. */
+  /**
+   * Returns the time at which a row's operation passed a point, or 0 if none was recorded.
+   */
   long at(Point point, long row) {
     return times[(int) row * Point.COUNT + point.ordinal()];
   }

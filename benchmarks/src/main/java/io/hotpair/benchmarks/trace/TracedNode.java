@@ -11,18 +11,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A node as the command {@code hotpair node} runs it, with a service and an observer that take
- * stamps.
+ * Runs a node like {@code hotpair node}, but records timestamps for each pipeline stage.
  */
 public final class TracedNode {
   private TracedNode() {}
 
-  /** Where a node's stamps go when it ends. */
+  /**
+   * Returns the file to which a node writes its timestamps on exit.
+   */
   static Path file(Path directory) {
     return directory.resolve("stamps");
   }
 
-  /** Runs until standard input ends or a signal comes; the third argument is its settings' file. */
+  /**
+   * Runs until standard input closes or a signal arrives. The third argument is the settings file.
+   */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Settings settings = Settings.load(Path.of(arguments[2]));
     Lifetime lifetime = new Lifetime(true);

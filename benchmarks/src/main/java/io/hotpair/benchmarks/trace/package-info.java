@@ -1,5 +1,4 @@
 /**
- * Where the time of an operation goes, by stamps that an observer of the pipeline's stages, a
- * wrapped service and a wrapped client take. Must never be used for latency figures.
+ * Breaks an operation's latency down by stage. The timestamps come from a stage observer, a wrapped service and a wrapped client. Do not use this package to measure overall latency.
  */
 package io.hotpair.benchmarks.trace;

@@ -20,17 +20,23 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The archive, unpacked where there is neither Maven nor a JDK, and called from elsewhere. */
+/**
+ * Runs the unpacked archive from another directory, without Maven or a JDK.
+ */
 class ArchiveIT {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final Path JAVA =
       Path.of(System.getProperty("hotpair.java", System.getProperty("java.home") + "/bin/java"));
 
-  /** What the script may ask of a system, beside Java. */
+  /**
+   * The only programs besides Java that the script may require.
+   */
   private static final List<String> TOOLS =
       List.of("bash", "cat", "dirname", "getconf", "head", "locale", "readlink", "sed");
 
-  /** The modules of a runtime that has no compiler, as most vendors' JRE. */
+  /**
+   * Limits the JVM to the modules of a typical JRE, which has no compiler.
+   */
   private static final String RUNTIME_ONLY =
       "--limit-modules=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.zipfs";
 
@@ -86,7 +92,9 @@ class ArchiveIT {
         .orElseThrow(() -> new AssertionError(tool + " is not on the PATH"));
   }
 
-  /** Standard output and error of a command that must succeed. */
+  /**
+   * Runs a command that must succeed, and returns its standard output and error.
+   */
   private static String run(ProcessBuilder command) throws IOException, InterruptedException {
     Process process = command.directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);

@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One unit serves all three hosts, each with only the settings that docs/deploy.md puts there. */
+/**
+ * Checks that one systemd unit works on all three hosts, each with only the settings files from docs/deploy.md.
+ */
 class ConsoleUnitTest {
   private static final Path UNIT =
       Path.of(System.getProperty("hotpair.home", "../.."))

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script in a checkout whose Maven and Java only write down what is asked of them. */
+/**
+ * Tests the hotpair script in a checkout with stubs for Maven and Java that record their calls.
+ */
 class HotpairScriptTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("hotpair.home", "../..")).resolve("hotpair");
@@ -27,7 +29,9 @@ class HotpairScriptTest {
       List.of("transport", "journal", "engine/core", "engine/samples", "engine/tools");
   private static final Instant LONG_AGO = Instant.parse("2026-01-01T00:00:00Z");
 
-  /** What the root's and the module's pom.xml do, as far as the script sees it. */
+  /**
+   * A Maven stub that creates the files that the script expects from a build.
+   */
   private static final String MAVEN =
       """
       #!/bin/sh
@@ -40,7 +44,9 @@ class HotpairScriptTest {
       cp -p begun engine/dist/target/hotpair-built
       """;
 
-  /** Says which build is on its class path, and lives until its input ends. */
+  /**
+   * A Java stub that prints which build is on its class path, and runs until its input closes.
+   */
   private static final String JAVA =
       """
       #!/bin/sh
@@ -96,7 +102,8 @@ class HotpairScriptTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("PATH", home.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("JAVA_HOME", home.resolve("jdk").toString());
-    builder.environment().remove("MAVEN_CMD_LINE_ARGS"); // no build has started this script
+    // The script must not appear to have been started by Maven.
+    builder.environment().remove("MAVEN_CMD_LINE_ARGS");
     return builder.start();
   }
 
@@ -178,7 +185,9 @@ class HotpairScriptTest {
     assertFalse(Files.exists(used));
   }
 
-  /** Version 1 and 2; the limit of a group above; a way that does not exist in the container. */
+  /**
+   * Covers cgroup v1 and v2, a limit on a parent group, and a cgroup path that is not visible in the container.
+   */
   @ParameterizedTest
   @CsvSource({
     "0::/unit, unit/memory.max, 1073741824, 512m",

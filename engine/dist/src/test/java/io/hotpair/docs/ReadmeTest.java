@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the README and the manual show must be what the build compiles; what they name must exist.
+ * Checks that the code in the README and the manual is compiled by the build, and that the names in them exist.
  */
 class ReadmeTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
@@ -31,7 +31,9 @@ class ReadmeTest {
   private static final Pattern MESSAGE =
       Pattern.compile("<sbe:message name=\"([A-Za-z]+)\" id=\"([0-9]+)\"");
 
-  /** The README, the manual and the page of each module. */
+  /**
+   * Returns the README, the manual and each module's README.
+   */
   static List<Path> documents() throws IOException {
     List<Path> documents = new ArrayList<>(List.of(README, HOME.resolve("CONTRIBUTING.md")));
     for (String module : List.of("transport", "journal", "engine", "benchmarks")) {
@@ -47,7 +49,9 @@ class ReadmeTest {
     }
   }
 
-  /** What of a kind the documents name, and nothing is. */
+  /**
+   * Returns the names in the documents that match the pattern but do not exist.
+   */
   private static List<String> missing(Pattern pattern, Predicate<String> isThere)
       throws IOException {
     List<String> missing = new ArrayList<>();

@@ -15,7 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tour names methods: each must be there, and the way must stay short. */
+/**
+ * Checks that every method in the code tour exists, and that each path visits only a few classes.
+ */
 class TourTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
   private static final Pattern STEP = Pattern.compile("`([A-Z][A-Za-z]*)\\.([a-z][A-Za-z]*)`");

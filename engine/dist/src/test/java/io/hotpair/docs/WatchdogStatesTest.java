@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The table of watchdog states in the manual is the one that the code enforces. */
+/**
+ * Checks that the manual's table of watchdog states matches the code.
+ */
 class WatchdogStatesTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
 

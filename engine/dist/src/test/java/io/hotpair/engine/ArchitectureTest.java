@@ -17,7 +17,9 @@ class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> GENERATED =
       JavaClass.Predicates.resideInAPackage("..sbe..");
 
-  /** What is not for users may change at any time, so no program may come to need it. */
+  /**
+   * Internal types may change at any time, so the public API must not expose them.
+   */
   @ArchTest
   static final ArchRule usersShouldMeetNoInternals =
       classes()
@@ -120,7 +122,9 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("io.aeron..", "net.openhft..", "io.hotpair.transport..");
 
-  /** So that the simulator runs the same nodes as production does. */
+  /**
+   * This rule lets the simulator run the production node code.
+   */
   @ArchTest
   static final ArchRule nodeShouldUseNoClockThreadFileOrChance =
       noClasses()
@@ -176,7 +180,9 @@ class ArchitectureTest {
           .should()
           .beFinal();
 
-  /** Whoever makes a directory first has to force its name: those after him find it there. */
+  /**
+   * The code that creates a directory must fsync its parent. Later callers find the directory and assume that it is durable.
+   */
   @ArchTest
   static final ArchRule directoriesShouldSurviveALossOfPower =
       noClasses()

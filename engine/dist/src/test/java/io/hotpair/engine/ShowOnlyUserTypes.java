@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** No public or protected signature names a type that is not for users. */
+/**
+ * Checks that no public or protected signature exposes an internal type.
+ */
 final class ShowOnlyUserTypes extends ArchCondition<JavaClass> {
   ShowOnlyUserTypes() {
     super("show only types that are for users");

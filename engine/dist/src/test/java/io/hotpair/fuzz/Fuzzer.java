@@ -58,7 +58,9 @@ public final class Fuzzer {
 
   private Fuzzer() {}
 
-  /** A table whose decoders are package-private is in the package of those decoders. */
+  /**
+   * Returns all targets. The targets for package-private decoders are declared in those decoders' packages.
+   */
   private static List<Target> targets() throws IOException {
     return Stream.of(
             TransportTargets.all(),

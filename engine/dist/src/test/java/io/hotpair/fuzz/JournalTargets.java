@@ -84,8 +84,7 @@ final class JournalTargets {
   }
 
   /**
-   * A file of Chronicle Queue is too large to be an input, and is mostly zeros. So the input is a
-   * list of patches: each is the number of a word that is not zero, and the bytes to write there.
+   * Returns a target whose input is a list of patches, because a Chronicle Queue file is large and mostly zeros. Each patch is the index of a non-zero word, followed by the bytes to write there.
    */
   private Target patching(String name, String suffix, int fromOffset) {
     Path file = last(suffix);

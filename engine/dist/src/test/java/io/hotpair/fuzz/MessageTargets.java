@@ -330,7 +330,9 @@ public final class MessageTargets {
       return followedOwner;
     }
 
-    /** The arguments are what was decoded; evaluating them is the test. */
+    /**
+     * Counts a message. The caller passes the decoded values, because decoding them is the test.
+     */
     private boolean take(Object... unused) {
       received++;
       return true;

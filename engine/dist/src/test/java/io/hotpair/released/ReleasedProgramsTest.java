@@ -34,7 +34,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs written for the first release compile as they are, and do what they did. */
+/**
+ * Checks that programs written for the first release still compile unchanged and behave the same.
+ */
 @Tag("slow")
 class ReleasedProgramsTest {
   private static final int OPERATIONS = 5_000;
