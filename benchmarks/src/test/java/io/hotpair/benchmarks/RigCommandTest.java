@@ -34,7 +34,9 @@ class RigCommandTest {
     assertTrue(Files.readString(json).contains("\"gap µs\""));
   }
 
-  /** Finds one thing, and not all. */
+  /**
+   * A command whose run records one result and then aborts.
+   */
   @Command(name = "interrupted")
   static final class Interrupted extends RigCommand {
     @Override

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A process with {@link CommandsInTurn}, and what it says to each. */
+/**
+ * A child process that runs {@link CommandsInTurn}, and captures each command's output.
+ */
 final class CommandProcess implements AutoCloseable {
   private static final long PAUSE_MS = 5;
 
@@ -19,7 +21,9 @@ final class CommandProcess implements AutoCloseable {
     out = process.inputReader(UTF_8);
   }
 
-  /** Has a command carried out, and returns what it has printed if that was no success. */
+  /**
+   * Runs a command. Returns its output if it failed, otherwise an empty string.
+   */
   String failure(List<String> words, long timeoutS) throws IOException, InterruptedException {
     process.getOutputStream().write((String.join("\t", words) + "\n").getBytes(UTF_8));
     process.getOutputStream().flush();

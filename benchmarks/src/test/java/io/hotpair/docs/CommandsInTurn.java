@@ -12,21 +12,26 @@ import java.util.Arrays;
 import picocli.CommandLine;
 
 /**
- * A process that carries out one command after the other: most take less time than a JVM to start.
- * A command is a line with tabs between its words; behind what it prints stands its exit code.
+ * Runs many commands in one JVM, because most commands take less time than JVM startup. Each input line is a command with tab-separated words. Its output is followed by its exit code.
  */
 public final class CommandsInTurn {
-  /** What comes before an exit code. */
+  /**
+   * The prefix of the line with the exit code.
+   */
   static final String END = "exit code of the manual's command: ";
 
   private CommandsInTurn() {}
 
-  /** Whether a command is one of the benchmarks, which the archive does not have. */
+  /**
+   * Returns whether a command is a benchmark. The benchmarks are not part of the archive.
+   */
   static boolean isBench(String[] words) {
     return words[0].equals("bench");
   }
 
-  /** What knows the command, and its options. */
+  /**
+   * Returns the command-line parser for a command.
+   */
   static CommandLine line(String[] words) {
     return new CommandLine(isBench(words) ? Bench.class : Hotpair.class)
         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -34,12 +39,16 @@ public final class CommandsInTurn {
         .setExecutionExceptionHandler(OneLineErrors::onFailure);
   }
 
-  /** What that gets. */
+  /**
+   * Returns the arguments for that parser.
+   */
   static String[] arguments(String[] words) {
     return isBench(words) ? Arrays.copyOfRange(words, 1, words.length) : words;
   }
 
-  /** Runs until its input ends. */
+  /**
+   * Runs until standard input closes.
+   */
   public static void main(String[] none) throws IOException {
     BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String next = in.readLine(); next != null; next = in.readLine()) {

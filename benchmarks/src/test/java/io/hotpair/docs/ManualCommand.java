@@ -1,11 +1,9 @@
 package io.hotpair.docs;
 
 /**
- * A command that a page shows.
- *
- * @param page it is on.
- * @param line in which it ends.
- * @param text as the shell gets it.
+ * A command that appears in the manual.
+ * @param line the number of the command's last line
+ * @param text the command as it is passed to the shell
  */
 record ManualCommand(String page, int line, String text) {
   @Override

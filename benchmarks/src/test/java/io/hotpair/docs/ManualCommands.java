@@ -9,9 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The commands that the README, the manual and the modules' pages show: each line of an indented
- * block, and what stands in a line of text as {@code ./hotpair ...}. Blocks between fences show
- * what is printed, drawings and code.
+ * Extracts the commands from the README, the manual and the modules' pages. A command is a line in an indented block, or inline code of the form {@code ./hotpair ...}. Fenced blocks hold output, diagrams and code, and are ignored.
  */
 final class ManualCommands {
   private static final Pattern INDENTED = Pattern.compile(" {4,}\\S.*");
@@ -20,8 +18,7 @@ final class ManualCommands {
       Pattern.compile("`((?:cd /tmp && )?[./a-z]*/hotpair [^`]+)`");
 
   /**
-   * A line of a settings file or a unit has blanks only around its equals sign and in lists; code
-   * ends so.
+   * Matches lines that are not commands. A setting has spaces only around its equals sign and in lists, and a line of code ends with a semicolon.
    */
   private static final Pattern SETTING = Pattern.compile("[A-Za-z.]+( = |=)(\\S+, )*\\S+|.*;");
 
@@ -35,7 +32,9 @@ final class ManualCommands {
     this.page = page;
   }
 
-  /** All of them, page by page, in their order. */
+  /**
+   * Returns the commands of all pages, in order.
+   */
   static List<ManualCommand> read(Path home) throws IOException {
     List<Path> pages =
         new ArrayList<>(List.of(home.resolve("README.md"), home.resolve("CONTRIBUTING.md")));
@@ -52,7 +51,9 @@ final class ManualCommands {
     return all;
   }
 
-  /** Those of one page. */
+  /**
+   * Returns the commands of one page.
+   */
   static List<ManualCommand> of(String page, List<String> lines) {
     ManualCommands commands = new ManualCommands(page);
     for (int i = 0; i < lines.size(); i++) {
@@ -77,7 +78,9 @@ final class ManualCommands {
     }
   }
 
-  /** Behind a prompt stands a command, and in the lines without one what it prints. */
+  /**
+   * Handles a line of an indented block. If the block has prompts, lines without a prompt are output.
+   */
   private void onCode(int number, String line) {
     isPrompted |= line.startsWith("$ ");
     if (isPrompted && !line.startsWith("$ ")) {

@@ -19,15 +19,15 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * Runs every command that the README and the manual show, in the order of the pages, with the least
- * load that it takes: what a reader copies has to work. {@link SmallerCommands} says what is
- * changed, and what is only looked at.
+ * Runs the commands from the README and the manual in page order, with minimal load, so that a reader can rely on copying them. {@link SmallerCommands} defines how commands are adapted, and which commands are only parsed.
  */
 class ManualCommandsIT {
   private static final Path HOME =
       Path.of(System.getProperty("hotpair.home", "..")).toAbsolutePath().normalize();
 
-  /** Those in which this is found, as page:line: command; all by default. */
+  /**
+   * Selects the commands to run by searching "page:line: command". By default, all commands run.
+   */
   private static final Pattern ONLY = Pattern.compile(System.getProperty("manual.commands", ""));
 
   private static final List<String> PAIR =
@@ -36,11 +36,15 @@ class ManualCommandsIT {
           "./hotpair watchdog --config watchdog.properties --create",
           "./hotpair node --config node.properties");
 
-  /** What runs before the commands of a page, or of all the short ones in a directory. */
+  /**
+   * The setup commands for a page, or for all pages in a directory.
+   */
   private static final Map<String, List<String>> BEFORE =
       Map.of("docs/monitoring.md", PAIR, "docs/paged", PAIR);
 
-  /** What runs behind a command: the other node that the text speaks of, and some orders. */
+  /**
+   * The commands to run after a given command, such as starting the second node and sending orders.
+   */
   private static final Map<String, List<String>> BEHIND =
       Map.of(
           "./hotpair node --config node.properties",
@@ -122,7 +126,9 @@ class ManualCommandsIT {
     }
   }
 
-  /** Whether there is such a command, and it has these options. */
+  /**
+   * Checks that a command and its options exist, without running it.
+   */
   private static void look(String[] words) {
     CommandLine line = CommandsInTurn.line(words);
     String[] arguments = CommandsInTurn.arguments(words);

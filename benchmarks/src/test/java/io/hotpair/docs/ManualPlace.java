@@ -21,13 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A directory in which the manual's commands find what they name, and the servers that run there.
+ * A working directory with the files and servers that the manual's commands need.
  */
 final class ManualPlace implements AutoCloseable {
   private static final long TIMEOUT_S = 300;
   private static final long PAUSE_MS = 50;
 
-  /** On a machine that others use, too: no failover is measured here. */
+  /**
+   * A long failure-detection timeout for shared machines. This test does not measure failovers.
+   */
   private static final String PATIENT = "hotpair.patience.floor.us = 100000\n";
 
   private final Path home;
@@ -60,14 +62,16 @@ final class ManualPlace implements AutoCloseable {
     write("orders.csv", "34200.1,1,5,18,5853300,1\n34200.2,1,6,10,5853300,-1\n34200.3,3,5,8,1,1\n");
     write("operations", "\0\0\0\10count it");
     writeJar();
-    Files.createDirectory(directory.resolve("lib")); // what the jar would need
+    Files.createDirectory(directory.resolve("lib")); // For the jar's dependencies.
   }
 
   private void write(String name, String content) throws IOException {
     Files.writeString(directory.resolve(name), content);
   }
 
-  /** As the script beside the README, but with the classes under test. */
+  /**
+   * Writes a script like {@code ./hotpair} that runs the classes under test.
+   */
   private void writeScript(String name, String main, String classPath) throws IOException {
     String java =
         """
@@ -80,7 +84,9 @@ final class ManualPlace implements AutoCloseable {
     assertTrue(directory.resolve(name).toFile().setExecutable(true));
   }
 
-  /** The file on the page about systems, with all hosts on this one. */
+  /**
+   * Returns the settings file from docs/system.md, with all hosts replaced by loopback.
+   */
   private String system() throws IOException {
     String page = Files.readString(home.resolve("docs/system.md"));
     String file = page.split("```properties\n")[1].split("```")[0];
@@ -108,7 +114,9 @@ final class ManualPlace implements AutoCloseable {
     return bash.redirectErrorStream(true);
   }
 
-  /** Runs a command until it ends, and returns what it has printed if that was no success. */
+  /**
+   * Runs a command to completion. Returns its output if it failed, otherwise an empty string.
+   */
   private String failure(String command) throws IOException, InterruptedException {
     if (command.startsWith("./hotpair ") && !command.startsWith("./hotpair drill")) {
       if (inTurn == null || !inTurn.isAlive()) {
@@ -128,13 +136,17 @@ final class ManualPlace implements AutoCloseable {
         : "exit code " + process.exitValue() + ": " + Files.readString(output);
   }
 
-  /** Runs a command that has to succeed. */
+  /**
+   * Runs a command, which must succeed.
+   */
   void run(String command) throws IOException, InterruptedException {
     String failure = failure(command);
     assertTrue(failure.isEmpty(), () -> command + "\n" + failure);
   }
 
-  /** The same for one that asks a pair, which may still be starting. */
+  /**
+   * Runs a command that needs a running pair, and retries while the pair is starting.
+   */
   void ask(String command) throws IOException, InterruptedException {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
     String failure = failure(command);
@@ -147,7 +159,9 @@ final class ManualPlace implements AutoCloseable {
     }
   }
 
-  /** Starts a command that serves until it is ended, and waits for the line that says so. */
+  /**
+   * Starts a server command, and waits until it prints that it is ready.
+   */
   void serve(String command) throws IOException, InterruptedException {
     Path output = Files.createTempFile(directory, "server", "");
     Process process = bash(command).redirectOutput(output.toFile()).start();
@@ -161,7 +175,9 @@ final class ManualPlace implements AutoCloseable {
     }
   }
 
-  /** The words behind the program of a command, as the shell splits them. */
+  /**
+   * Returns a command's arguments, as split by the shell.
+   */
   String[] words(String command) throws IOException, InterruptedException {
     String said = "said() { printf '%s\\t' \"$@\"; }; " + command.replace("./hotpair", "said");
     Process process = bash(said).start();
@@ -170,7 +186,9 @@ final class ManualPlace implements AutoCloseable {
     return words.strip().split("\t", -1);
   }
 
-  /** Ends all servers. */
+  /**
+   * Kills all servers.
+   */
   void endServers() {
     for (Process server : servers) {
       server.descendants().forEach(ProcessHandle::destroyForcibly);

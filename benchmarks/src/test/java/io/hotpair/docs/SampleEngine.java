@@ -6,7 +6,9 @@ import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Stands for a reader's own engine: its jar says all that the commands ask. */
+/**
+ * A stand-in for a reader's own service. Its jar declares everything that the commands need.
+ */
 public final class SampleEngine extends CountingService implements OperationGenerator {
   @Override
   public int next(RandomGenerator random, MutableDirectBuffer operation) {

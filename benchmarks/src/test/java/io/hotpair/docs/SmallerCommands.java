@@ -7,41 +7,49 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What becomes of a page's command so that a test can run it: files that are there, small loads.
+ * Adapts the manual's commands for a test, by substituting existing files and small loads.
  */
 final class SmallerCommands {
-  /** Where a drill has left the directories that commands name. */
+  /**
+   * The output directory of a drill, which holds the journals that other commands refer to.
+   */
   static final String JOURNALS = "drilled";
 
-  /** What needs another place, and is only looked at; where a test does the same, it is named. */
+  /**
+   * The commands that cannot run here and are only parsed. The comments name the tests that cover them.
+   */
   private static final List<String> ELSEWHERE =
       List.of(
-          "\\./hotpair (journal|journal diff|node)", // a name in a sentence
+          "\\./hotpair (journal|journal diff|node)", // only mentioned in prose
           "(git|mvn|export) .*", // the build that this test is part of, and docs/tally/run
           "(java|keytool) .*", // docs/tally/run, FixGatewayIT, FixAccessIT
-          "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // root; ArchiveIT
-          "(perf|jfr) .*", // tools of others
-          // kinds of drills: DrillIT
+          "(tar|ln|useradd|install|cp|systemctl daemon-reload).*", // need root; ArchiveIT
+          "(perf|jfr) .*", // third-party tools
+          // Drill variants: DrillIT
           ".* drill .*(--kill (?!none)|--fault|--orders|--service|--jar|--system|--set|--netns).*",
           ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
           ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT, WhoIsWhoIT
-          ".* watchdog .*--component .*", // adds to a system that runs
+          ".* watchdog .*--component .*", // extends a running system
           ".* shadow .*", // ShadowIT
           ".* drill --restore", // RestoreDrillIT
-          ".* skip .*", // asks for a service that has failed
-          ".* --breaks", // minutes; BreaksTest
-          ".* (soak|matrix) .*", // minutes; FaultMatrixIT
+          ".* skip .*", // needs a failed service
+          ".* --breaks", // takes minutes; BreaksTest
+          ".* (soak|matrix) .*", // take minutes; FaultMatrixIT
           ".* (soak|matrix)",
-          // longer than the others of their kind, which run
+          // These take longer than the similar commands that do run.
           ".* bench (backup|state|durability|floor|outputs|stages|throughput|report).*",
           ".* bench .*(--against|--blow|--measure (failover|throughput|cost)) .*",
           "HOTPAIR_CHILD_OPTIONS=.*",
           "\\./hotpair (follow|move|snapshot|status --check) .*--config .*"); // run with --system
 
-  /** Names on the pages, and what they stand for here. */
+  /**
+   * Maps the names in the manual to names that exist in the test.
+   */
   private static final Map<String, String> NAMES = new LinkedHashMap<>();
 
-  /** The options that make a command small, in place of its own; the first that fits counts. */
+  /**
+   * The options that override a command's own options to reduce its load. The first match applies.
+   */
   private static final Map<String, String> LOADS = new LinkedHashMap<>();
 
   static {
@@ -68,7 +76,7 @@ final class SmallerCommands {
     LOADS.put("bench micro", " -f 0 -wi 0 -i 1 -r 1ms");
     LOADS.put("bench throughput", "--runs 1 --seconds 0.2 --warm-up 0 --start 1 --p99-us 0.001");
     LOADS.put("bench crowd", "--runs 1 --count 2");
-    // With this seed the random moment comes at once.
+    // With this seed, the random delay before the fault is short.
     LOADS.put("bench failover", bench + " --repeat 1 --seed 121");
     LOADS.put("bench", bench);
     LOADS.put("drill .*--system", "--count 1000 --rate 500 --repeat 1");
@@ -78,29 +86,37 @@ final class SmallerCommands {
     LOADS.put("soak", "--windows 1 --window 1 --book 1000 --fill-rate 5000 --rate 500");
     LOADS.put("simulate", "--seeds 2");
     LOADS.put("check", "--count 100");
-    LOADS.put("journal export", "--overwrite"); // several pages have a file of that name
+    LOADS.put("journal export", "--overwrite"); // Several pages use the same file name.
     LOADS.put("load", "--rate 1000 --count 2000");
     LOADS.put("follow", "--from 1 --count 1");
   }
 
   private SmallerCommands() {}
 
-  /** Whether a command can only be looked at here. */
+  /**
+   * Returns whether a command can only be parsed, not run.
+   */
   static boolean isElsewhere(String text) {
     return ELSEWHERE.stream().anyMatch(place -> text.matches("(?s)" + place));
   }
 
-  /** Whether it serves until it is ended. */
+  /**
+   * Returns whether a command runs until it is stopped.
+   */
   static boolean isServer(String text) {
     return text.matches(".*\\./hotpair (watchdog|node|console) .*");
   }
 
-  /** Whether it asks servers that run. */
+  /**
+   * Returns whether a command needs running servers.
+   */
   static boolean isOfPair(String text) {
     return text.matches(".*\\./hotpair (status|load|follow|snapshot|move|drain) .*");
   }
 
-  /** The same command with names that exist here. */
+  /**
+   * Returns the command with names that exist in the test.
+   */
   static String here(String text) {
     String changed = text;
     for (Map.Entry<String, String> name : NAMES.entrySet()) {
@@ -109,7 +125,9 @@ final class SmallerCommands {
     return changed;
   }
 
-  /** The same command with its least load. */
+  /**
+   * Returns the command with a minimal load.
+   */
   static String small(String text) {
     for (Map.Entry<String, String> load : LOADS.entrySet()) {
       if (Pattern.compile("hotpair " + load.getKey() + "\\b").matcher(text).find()) {

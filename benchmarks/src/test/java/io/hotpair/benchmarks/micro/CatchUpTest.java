@@ -16,7 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A hot node that was dropped, and catches up, while the primary goes on alone. */
+/**
+ * Tests a hot standby that is removed from the view and catches up while the primary serves alone.
+ */
 @Tag("slow")
 final class CatchUpTest {
   private static final int OPERATIONS = 20_000;
@@ -66,7 +68,9 @@ final class CatchUpTest {
     assertTrue(pair.liveRecords() >= live + 100, "live: " + (pair.liveRecords() - live));
   }
 
-  /** Returns how many records had been sent live before: none is from then on. */
+  /**
+   * Returns the number of live records sent before the removal. None may be sent afterwards.
+   */
   private long dropTheHotNodeAndGoOn() {
     adopt(new View(2, 1, 0, List.of(new Member(0, 1))));
     long live = pair.liveRecords();
@@ -82,7 +86,9 @@ final class CatchUpTest {
     return live;
   }
 
-  /** As the primary's heartbeats do, which the pair has not. */
+  /**
+   * Sends the primary's position to the standby, because {@link PipelinePair} has no heartbeats.
+   */
   private void tellHowFarThePrimaryIs() {
     long committed = pair.node(0).protocol().committed();
     long nowNs = System.nanoTime();

@@ -16,7 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The JVM's own per-thread counter says how much a node's thread allocates. */
+/**
+ * Measures a node's allocations with the JVM's per-thread counter.
+ */
 @Tag("slow")
 final class SteadyStateAllocationTest {
   private static final int WINDOW = 200_000;
@@ -38,9 +40,7 @@ final class SteadyStateAllocationTest {
   }
 
   /**
-   * On a busy machine the compiler takes its time, and uncompiled code allocates where compiled
-   * code does not: so the windows go on until one is free of it. One that is cannot hide an
-   * allocation per operation.
+   * Repeats measurement windows until one is allocation-free. Code may allocate until it is compiled, which can take long on a busy machine. A real per-operation allocation would show in every window.
    */
   private void requireNone(int size, Supplier<ReplicatedService> services) {
     OperationSource workload = Workload.of(size, 1);
@@ -52,7 +52,7 @@ final class SteadyStateAllocationTest {
             new PipelinePair(List.of(first.journal(), second.journal()), services)) {
       double least = Double.MAX_VALUE;
       for (int window = 1; window <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; window++) {
-        // The generator of orders may allocate, so the operations are made beforehand.
+        // The order generator may allocate, so generate the operations in advance.
         for (int i = 0; i < WINDOW; i++) {
           lengths[i] = workload.next(operation, 0);
           operations.putBytes(i * SLOT, operation, 0, lengths[i]);

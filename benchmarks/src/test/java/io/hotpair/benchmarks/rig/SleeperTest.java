@@ -15,7 +15,7 @@ class SleeperTest {
   void shouldAddUpLongStandstillsWhileTheLoadCounts() {
     wakeLateBy(500);
     isCounting = true;
-    wakeLateBy(200); // the collection in front of what counts
+    wakeLateBy(200); // The GC before the measurement must not count.
     wakeLateBy(5);
     wakeLateBy(100);
     wakeLateBy(40);

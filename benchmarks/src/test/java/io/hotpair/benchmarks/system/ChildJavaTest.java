@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ChildJavaTest {
   @TempDir private Path directory;
 
-  /** What a child runs: says how its media driver would poll. */
+  /**
+   * A child process that prints its media driver's polling threshold.
+   */
   static final class Child {
     public static void main(String[] arguments) {
       System.out.println(TransportPoller.ITERATION_THRESHOLD);

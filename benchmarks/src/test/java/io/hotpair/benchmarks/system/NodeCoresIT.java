@@ -18,13 +18,15 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where the threads of real node processes run, as Linux says it. */
+/**
+ * Checks the CPU affinity of the threads in real node processes, as reported by Linux.
+ */
 @EnabledOnOs(OS.LINUX)
 class NodeCoresIT {
   private static final int SIZE = 100;
   private static final int MTU = 1408;
 
-  // Linux keeps 15 characters of a name.
+  // Linux truncates thread names to 15 characters.
   private static final String SEQUENCING_THREAD = "[hotpair-sequen";
   private static final String PEER_THREAD = "consensus-modul";
 
@@ -60,7 +62,9 @@ class NodeCoresIT {
     return HotpairSystem.of(SIZE, cores, Map.of("hotpair.idle", "backoff"));
   }
 
-  /** For each node, where its threads of that name may run. */
+  /**
+   * Returns, for each node, the allowed cores of its threads with the given name.
+   */
   private List<Set<String>> coresOf(BenchSystem system, int nodes, String threadName) {
     try (Scratch scratch = Scratch.create(directory, system.name());
         RunningSystem running = system.start(scratch)) {
@@ -81,7 +85,9 @@ class NodeCoresIT {
     }
   }
 
-  /** Empty if it has ended meanwhile, as compiler threads do. */
+  /**
+   * Returns a thread's name, or an empty string if the thread has exited, as compiler threads do.
+   */
   private static String nameOf(Path thread) {
     try {
       return Files.readString(thread.resolve("comm"));

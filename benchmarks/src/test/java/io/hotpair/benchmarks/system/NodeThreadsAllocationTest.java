@@ -23,8 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A real pair on loopback in one process: what the threads of its nodes allocate, by the JVM's own
- * counter for each thread. The media drivers have threads of their own, which are not counted.
+ * Measures the allocations of the node threads in a real in-process pair, with the JVM's per-thread counters. The media drivers' own threads are not counted.
  */
 @Tag("slow")
 final class NodeThreadsAllocationTest {
@@ -33,7 +32,7 @@ final class NodeThreadsAllocationTest {
   private static final int MOST_WINDOWS = 6;
   private static final int NODES = 2;
   private static final List<String> THREADS = List.of("hotpair-sequencing", "hotpair-apply");
-  // Aeron's client and driver look at files and timers now and then, whatever the load.
+  // Aeron's client and driver periodically check files and timers, regardless of the load.
   private static final double MOST_BYTES_PER_OPERATION = 0.1;
 
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[512]);
@@ -43,7 +42,9 @@ final class NodeThreadsAllocationTest {
 
   @TempDir private Path directory;
 
-  /** With the second list the client cannot reach the primary, so the hot standby relays. */
+  /**
+   * With the second node list, the client cannot reach the primary, so the hot standby relays.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"0=127.0.0.1,1=127.0.0.1", "0=127.0.0.9,1=127.0.0.1"})
   void shouldAllocateNothingPerOperationOnTheThreadsOfTheNodes(String nodesOfClient) {
@@ -59,7 +60,7 @@ final class NodeThreadsAllocationTest {
         HotpairClient client = connect(pair, nodesOfClient)) {
       PairHarness.await("the pair is whole", client, () -> pair.isWhole() && client.isOpen());
       double least = Double.MAX_VALUE;
-      // Until the compiler has caught up: uncompiled code allocates where compiled code does not.
+      // Repeat until the code is compiled, because uncompiled code may allocate.
       for (int i = 1; i <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; i++) {
         long before = allocated();
         drive(client, WINDOW);
@@ -72,7 +73,9 @@ final class NodeThreadsAllocationTest {
     }
   }
 
-  /** It also listens to the two outputs that each operation makes. */
+  /**
+   * Connects a client that also subscribes to its owner's outputs.
+   */
   private HotpairClient connect(PairHarness pair, String nodes) {
     return HotpairClient.connect(
         new ClientContext()

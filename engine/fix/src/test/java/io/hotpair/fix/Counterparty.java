@@ -36,20 +36,30 @@ import quickfix.field.Username;
 import quickfix.fix44.NewOrderSingle;
 import quickfix.fix44.UserRequest;
 
-/** A counterparty with a FIX engine that nobody here wrote, and its own file store. */
+/**
+ * A counterparty that uses an independent FIX engine, QuickFIX/J, with a file store.
+ */
 final class Counterparty implements Application, AutoCloseable {
   static final String STORE_PASSWORD = "open sesame";
 
-  /** So long that no stall of the machine ends a connection. */
+  /**
+   * A heartbeat interval that is long enough for a connection to survive a machine stall.
+   */
   private static final int PATIENT_HEARTBEAT_S = 120;
 
-  /** How often each execution came. */
+  /**
+   * The number of times that each execution was received.
+   */
   final Map<Integer, Integer> executions = new ConcurrentHashMap<>();
 
-  /** ExecTypes of each order, in the order in which they came. */
+  /**
+   * The ExecTypes of each order, in order of arrival.
+   */
   final Map<String, String> orders = new ConcurrentHashMap<>();
 
-  /** What must not happen: resets, rejects, logouts. */
+  /**
+   * The unexpected events: resets, rejects and logouts.
+   */
   final List<String> surprises = new ArrayList<>();
 
   private final String password;
@@ -64,7 +74,9 @@ final class Counterparty implements Application, AutoCloseable {
     this(compId, port, store, heartbeatSeconds, null, null);
   }
 
-  /** One that trusts a gateway's certificate, and says a password. */
+  /**
+   * Creates a counterparty that trusts the gateway's certificate and sends a password.
+   */
   static Counterparty encrypted(
       String compId, int port, Path directory, Path certificate, String password)
       throws ConfigError {
@@ -107,7 +119,9 @@ final class Counterparty implements Application, AutoCloseable {
     return Session.lookupSession(session).isLoggedOn();
   }
 
-  /** Enters an order; while there is no connection it waits in the store. */
+  /**
+   * Sends an order. While there is no connection, the order waits in the store.
+   */
   void order(int id, boolean isBuy) throws SessionNotFound {
     NewOrderSingle order =
         new NewOrderSingle(
@@ -128,7 +142,9 @@ final class Counterparty implements Application, AutoCloseable {
     Session.sendToTarget(request, session);
   }
 
-  /** The numbers of the orders in its store, in which none may be missing. */
+  /**
+   * Returns the ids of the orders in the store, which must contain every order.
+   */
   List<Integer> storedOrders() throws IOException {
     List<String> messages = new ArrayList<>();
     Session own = Session.lookupSession(session);

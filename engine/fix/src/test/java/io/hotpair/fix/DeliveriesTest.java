@@ -60,7 +60,9 @@ class DeliveriesTest {
     }
   }
 
-  /** What was sent, without the time of now. */
+  /**
+   * Returns the sent messages, with the current time masked.
+   */
   private List<String> sent() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     while (!sender.isEmpty()) {
@@ -76,7 +78,9 @@ class DeliveriesTest {
                 .split("10=\\d{3}\\|"));
   }
 
-  /** Plays the follower, which goes where it is sent, up to the last output that there is. */
+  /**
+   * Simulates the subscriber, which reads from each requested position up to the last output.
+   */
   private void follow(Deliveries deliveries) {
     for (long next = deliveries.next(at); next < texts.size(); next = deliveries.next(at)) {
       at = next + 1;

@@ -9,14 +9,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What FIX 4.4 says of orders, most of it in the matrices of its order state changes. */
+/**
+ * Tests order handling against FIX 4.4, mostly against its order state change matrices.
+ */
 class Fix44OrderRulesTest {
   private final FixDictionary dictionary = new FixDictionary();
   private ServedSessions served = ServedSessions.ready();
   private final LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
   private final LogonAnswer bob = served.logOn("BOB", Kind.LOGON, 1);
 
-  /** A limit order at 10. */
+  /**
+   * Returns the fields of a limit order at price 10.
+   */
   private static String order(String id, int side, int quantity) {
     return "11=" + id + "|55=5|54=" + side + "|38=" + quantity + "|40=2|44=10|60=x|";
   }
@@ -25,7 +29,9 @@ class Fix44OrderRulesTest {
     return "11=" + id + "|55=5|54=" + side + "|38=" + quantity + "|40=1|60=x|";
   }
 
-  /** Says something, and gives these fields of what comes of it for both. */
+  /**
+   * Sends a message, and returns the given fields of the resulting messages to both sessions.
+   */
   private List<String> say(LogonAnswer who, char type, String rest, Integer... tags) {
     served.take();
     served.say(who, who.equals(alice) ? "ALICE" : "BOB", type, served.next(who), rest);
@@ -211,7 +217,9 @@ class Fix44OrderRulesTest {
     assertEquals(List.of("", "", "1=fund 7"), say(bob, 'D', order("b", 2, 5), 1));
   }
 
-  /** Two that answer each other's would never end. */
+  /**
+   * Two sides that reject each other's rejects would loop forever.
+   */
   @Test
   void shouldNotRejectABusinessReject() {
     assertEquals(List.of(), say(alice, 'j', "45=2|372=8|380=0|", 35));

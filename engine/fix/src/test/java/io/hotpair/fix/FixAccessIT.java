@@ -15,7 +15,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Counterparties that speak TLS, and have a password or only say so. */
+/**
+ * Tests TLS counterparties with correct and incorrect passwords.
+ */
 class FixAccessIT {
   private static final String PASSWORD = "correct horse battery";
 
@@ -40,7 +42,9 @@ class FixAccessIT {
     assertEquals(0, maker.waitFor());
   }
 
-  /** In what the node has journaled; other files come and go while it runs. */
+  /**
+   * Searches only the node's journal segments, because other files appear and disappear while it runs.
+   */
   private boolean isInTheJournal(String text) {
     Path segments = directory.resolve("node-0/segments");
     try (DirectoryStream<Path> all = Files.newDirectoryStream(segments, "[0-9]*")) {

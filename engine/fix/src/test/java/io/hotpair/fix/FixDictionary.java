@@ -9,7 +9,9 @@ import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 
-/** Holds messages against FIX 4.4 as another FIX engine knows it: fields, values and types. */
+/**
+ * Validates the fields, values and types of messages against QuickFIX/J's FIX 4.4 dictionary.
+ */
 final class FixDictionary {
   private final DataDictionary dictionary;
 
@@ -22,7 +24,7 @@ final class FixDictionary {
   }
 
   /**
-   * Checks what was said to a session, with | between fields: MsgType and those behind the header.
+   * Validates an outgoing message, given as MsgType and the body fields, delimited by |.
    */
   void check(String said) {
     int type = said.indexOf('|') + 1;

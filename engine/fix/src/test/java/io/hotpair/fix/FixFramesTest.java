@@ -21,7 +21,9 @@ class FixFramesTest {
     return text + "10=" + Integer.toString(sum).substring(1) + '\1';
   }
 
-  /** Gives the stream piece by piece, and takes what is found. */
+  /**
+   * Feeds a stream to the framer in chunks, and returns the messages found.
+   */
   private static List<String> found(String stream, int piece) throws IOException {
     FixFrames frames = new FixFrames();
     List<String> found = new ArrayList<>();

@@ -18,18 +18,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes, killed under a counterparty that goes on as FIX has it. */
+/**
+ * Kills real processes while a counterparty trades and recovers according to the FIX protocol.
+ */
 class FixGatewayIT {
   private static final int ORDERS = Integer.getInteger("fix.orders", 10_000);
 
   private static final long TIMEOUT_S = 180;
 
-  /** Only the next heartbeat reveals that the last orders before it were not transmitted. */
+  /**
+   * A short heartbeat interval, because only the next heartbeat reveals that the last orders were lost.
+   */
   private static final int HEARTBEAT_S = 5;
 
   @TempDir private static Path directory;
 
-  /** Shared: each test has sessions of its own, and leaves the order book empty. */
+  /**
+   * The pair that all tests share. Each test uses its own sessions, and leaves the order book empty.
+   */
   private static ProcessesOfPair pair;
 
   @BeforeAll

@@ -17,7 +17,9 @@ class FixPasswordIT {
 
   @TempDir private Path directory;
 
-  /** Java cannot open a terminal, so an stty that succeeds and records its calls stands in. */
+  /**
+   * Java cannot open a terminal, so the test uses an stty stub that records its calls.
+   */
   @Test
   @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void shouldPromptWithoutEchoWhileItsOutputIsRedirected() throws Exception {

@@ -234,7 +234,9 @@ class FixServiceTest {
     assertEquals(List.of("0 2 35=5|58=messages 1 to 9 are gone|"), served.take());
   }
 
-  /** A service that throws stops its node. */
+  /**
+   * An exception from the service would stop its node.
+   */
   @Test
   @Tag("slow")
   void shouldNeverThrowWhateverComes() {

@@ -25,7 +25,9 @@ final class FixText {
     return bytes(text + "10=" + Integer.toString(sum).substring(1) + '|').byteArray();
   }
 
-  /** What the gateway passes on of a message body. */
+  /**
+   * Returns the part of a message body that the gateway forwards.
+   */
   static String filtered(String body) {
     MessageFilter filter = new MessageFilter();
     return text(filter.result(), filter.filter(bytes(body), 0, body.length()));

@@ -9,7 +9,9 @@ import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Journals replay as they were answered: version 2 of the rules says what it said, to the byte. */
+/**
+ * Checks that service version 2 still produces identical bytes, so that old journals replay correctly.
+ */
 class FormerRulesTest {
   private static final String[] ORDERS = {
     "38=%d|40=2|44=10.25|",
@@ -57,7 +59,9 @@ class FormerRulesTest {
     served.offer(kind, 0, 0, header + number + one("|108=30|", "|108=0|", "|", "|108=9|141=Y|"));
   }
 
-  /** Another client changes one of the last orders. */
+  /**
+   * Changes a recent order from a non-FIX client.
+   */
   private void operate() {
     long id = lastOrder - random.nextInt(10);
     boolean isCancel = random.nextBoolean();

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** No message of a counterparty may stop the service, make replicas differ, or reach a session. */
+/**
+ * Checks that no message from a counterparty can stop the service, make replicas diverge, or affect another session.
+ */
 class MalformedMessagesTest {
   private static final String ORDER = "11=a|55=1|54=1|60=x|38=5|40=2|44=10|";
   private static final List<String> TAGS =
@@ -101,7 +103,9 @@ class MalformedMessagesTest {
     }
   }
 
-  /** A valid message with up to two odd fields in front, where they take precedence. */
+  /**
+   * Returns a valid message, preceded by up to two unusual fields that take precedence.
+   */
   private static String randomMessage(SplittableRandom random, int id, long sequence) {
     List<String> fields = new ArrayList<>();
     for (int odd = random.nextInt(3); odd > 0; odd--) {

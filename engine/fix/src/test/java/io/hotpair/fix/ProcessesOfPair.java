@@ -17,9 +17,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Two nodes and a gateway as processes that can be killed, and a watchdog in this one. */
+/**
+ * Runs two nodes and a gateway as killable processes, and a watchdog in the test's process.
+ */
 final class ProcessesOfPair implements AutoCloseable {
-  /** A killed node is detected at once, by its liveness connection; a slow one never is. */
+  /**
+   * A very long timeout, so that a slow node is never removed. A killed node is still detected at once through its liveness connection.
+   */
   private static final long FAILURE_TIMEOUT_MS = 60_000;
 
   private static final long HEARTBEAT_INTERVAL_US = 10_000;
@@ -103,7 +107,9 @@ final class ProcessesOfPair implements AutoCloseable {
     gateway = start(gatewayName, FixGateway.class, properties.toArray(String[]::new));
   }
 
-  /** Whether the gateway has, on its standard error. */
+  /**
+   * Returns whether the gateway has logged the text to standard error.
+   */
   boolean hasSaid(String text) {
     try {
       return Files.readString(directory.resolve(gatewayName + ".log")).contains(text);
@@ -125,7 +131,9 @@ final class ProcessesOfPair implements AutoCloseable {
     return role(0).equals("fix node: PRIMARY") ? 0 : 1;
   }
 
-  /** Waits until one node is primary and the other one hot. */
+  /**
+   * Waits until there is a primary and a hot standby.
+   */
   void awaitWhole() {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
     while (!role(primary()).endsWith("PRIMARY") || !role(1 - primary()).endsWith("HOT")) {

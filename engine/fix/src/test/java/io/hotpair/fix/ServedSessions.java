@@ -19,7 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The service as a node carries it, and what it says to FIX sessions, with | between fields. */
+/**
+ * Runs the FIX service as a node does, and captures its outgoing messages with | as the delimiter.
+ */
 final class ServedSessions implements AnswerOutput {
   /** Trading days end at 22:00 UTC. */
   static final long DAY_END_S = TimeUnit.HOURS.toSeconds(22);
@@ -31,12 +33,16 @@ final class ServedSessions implements AnswerOutput {
   private long sequence;
   private long startNs;
 
-  /** One in which all rules are in force, and a client's session is open. */
+  /**
+   * Creates a service at its latest version, with an open client session.
+   */
   static ServedSessions ready() {
     return ready(new FixService().rulesVersion());
   }
 
-  /** One in which a version of the service's rules is in force, and a client's session is open. */
+  /**
+   * Creates a service at the given version, with an open client session.
+   */
   static ServedSessions ready(int rules) {
     ServedSessions served = new ServedSessions();
     served.state.onRules(new RuleVersions(ReplicatedState.RULES, rules));
@@ -44,35 +50,47 @@ final class ServedSessions implements AnswerOutput {
     return served;
   }
 
-  /** A counterparty logs on; null if it is not answered. */
+  /**
+   * Logs a counterparty on. Returns the answer, or null if there is none.
+   */
   LogonAnswer logOn(String compId, Kind kind, long number) {
     return logOn(compId, kind, number, "98=0|108=30|");
   }
 
-  /** The same, with other fields behind the header. */
+  /**
+   * Logs a counterparty on with the given body fields.
+   */
   LogonAnswer logOn(String compId, Kind kind, long number, String rest) {
     answer = null;
     offer(kind, 0, DAY_END_S, "35=A|49=" + compId + "|34=" + number + "|52=x|" + rest);
     return answer;
   }
 
-  /** Lets replicated time go on. */
+  /**
+   * Advances replicated time.
+   */
   void sleep(long ns) {
     startNs += ns;
   }
 
-  /** A counterparty says something: MsgType, number, and the rest. */
+  /**
+   * Sends a message from a counterparty, given its MsgType, MsgSeqNum and body fields.
+   */
   void say(LogonAnswer session, String compId, char type, long number, String rest) {
     String header = "35=" + type + "|49=" + compId + "|56=HOTPAIR|34=" + number + "|52=x|";
     offer(Kind.MESSAGE, session.owner(), session.connection(), header + rest);
   }
 
-  /** What the service knows of a session. */
+  /**
+   * Returns the service's state for a session.
+   */
   FixSession known(LogonAnswer session) {
     return service.session(session.owner());
   }
 
-  /** The number that the counterparty's next message must have. */
+  /**
+   * Returns the MsgSeqNum expected in the counterparty's next message.
+   */
   long next(LogonAnswer session) {
     return known(session).next;
   }
@@ -93,14 +111,18 @@ final class ServedSessions implements AnswerOutput {
         new BytesOperation().wrap(operation, 0, length).at(sequence, nowNs).by(1, sequence));
   }
 
-  /** What was said since the last asking: the owner's number, MsgSeqNum, and the message. */
+  /**
+   * Returns the messages published since the last call, each with its owner number and MsgSeqNum.
+   */
   List<String> take() {
     List<String> taken = List.copyOf(said);
     said.clear();
     return taken;
   }
 
-  /** Of what the service writes as a snapshot, byte for byte. */
+  /**
+   * Returns a hash of the bytes of the service's snapshot.
+   */
   int snapshotHash() {
     int[] hash = {0};
     service.writeSnapshot(
@@ -112,7 +134,9 @@ final class ServedSessions implements AnswerOutput {
     return hash[0];
   }
 
-  /** The same one after a restart from a snapshot. */
+  /**
+   * Returns a copy that is restored from a snapshot.
+   */
   ServedSessions restored() {
     ArrayDeque<byte[]> frames = new ArrayDeque<>();
     state.writeSnapshot(

@@ -6,7 +6,9 @@ import io.hotpair.fix.FixOperation.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What FIX 4.4, volume 2, says of Logons and of numbers. */
+/**
+ * Tests Logons and sequence numbers against FIX 4.4, volume 2.
+ */
 class SessionRulesTest {
   private static final String ORDER = "11=a|55=5|54=1|38=1|40=2|44=10|60=x|";
 

@@ -37,7 +37,9 @@ class BadPairTest {
     }
   }
 
-  /** The node whose state differs leaves the pair, and does not come back. */
+  /**
+   * Waits for the diverged node to leave the view, and then for it to rejoin, which never happens.
+   */
   private static void awaitNotHot(TestPair pair) {
     while (pair.isHot()) {
       Thread.yield();

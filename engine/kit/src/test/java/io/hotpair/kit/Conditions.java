@@ -5,7 +5,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Waits for a state, and shows the last one if it does not come. */
+/**
+ * Waits for a condition on a state, and reports the last state on timeout.
+ */
 final class Conditions {
   private Conditions() {}
 

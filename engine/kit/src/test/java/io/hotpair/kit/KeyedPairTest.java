@@ -39,7 +39,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pair with a key, beside processes that do not have it. */
+/**
+ * Tests a pair with a key against processes that do not have the key.
+ */
 @Tag("slow")
 class KeyedPairTest implements AnswerListener {
   private static final List<String> PROCESSES = List.of("node-0", "node-1", "watchdog");
@@ -147,7 +149,9 @@ class KeyedPairTest implements AnswerListener {
     }
   }
 
-  /** A service without outputs refuses owners, too: those that come so far. */
+  /**
+   * Asserts that a subscriber is refused. An authorized subscriber is refused too, because the service has no outputs.
+   */
   private static void assertRefused(TestPair pair, Path key, long owner, String why) {
     List<String> stopped = new ArrayList<>();
     OutputListener listener =
@@ -179,7 +183,7 @@ class KeyedPairTest implements AnswerListener {
     try (HotpairClient stranger =
         HotpairClient.connect(
             new ClientContext().settings(settings).errorHandler(error -> {}).listener(this))) {
-      // With its patience over it says what it has seen so far, which is what is looked for here.
+      // After its timeout, the client reports what it has observed. The test checks that report.
       for (int i = 0; i < 60 && stranger.standstill() == null; i++) {
         assertThrows(IllegalStateException.class, () -> stranger.awaitOpen(1000));
       }
@@ -223,7 +227,9 @@ class KeyedPairTest implements AnswerListener {
     }
   }
 
-  /** Some 10,000 datagrams a second that look like Aeron's, or like signed ones, to all. */
+  /**
+   * Sends about 10,000 datagrams per second to the pair's ports. They resemble Aeron frames or signed datagrams.
+   */
   private static void flood(Settings settings, AtomicBoolean isOver) {
     int base = settings.getInt(Setting.PORT_BASE, 0, 1 << 16);
     Random random = new Random(1);
@@ -233,7 +239,7 @@ class KeyedPairTest implements AnswerListener {
         for (byte version : new byte[] {0, 'H'}) {
           byte[] frame = new byte[96];
           random.nextBytes(frame);
-          Arrays.fill(frame, frame.length - 24, frame.length - 16, (byte) 7); // a key's id
+          Arrays.fill(frame, frame.length - 24, frame.length - 16, (byte) 7); // the key id
           frame[4] = version;
           frame[6] = type;
           frame[7] = 0;

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What clients are told by linearizable questions, among the writes of others. */
+/**
+ * Tests linearizable queries while other clients write.
+ */
 @Tag("slow")
 class LinearizableQueryTest {
   private static final int WRITES = 1_000;
@@ -42,7 +44,9 @@ class LinearizableQueryTest {
     CloseHelper.closeAll(writer, reader, otherReader);
   }
 
-  /** A value is seen from its answer on, by everybody, and none comes back. */
+  /**
+   * Once a write is acknowledged, every client must see it, and no client may see an older value again.
+   */
   @Test
   void shouldSeeWhatWasAnsweredBeforeItWasAskedThroughAFailover() {
     long seen = 0;
@@ -55,7 +59,7 @@ class LinearizableQueryTest {
       Asker next = i % 2 == 0 ? reader : otherReader;
       next.ask(true);
       while (!writer.isIdle() || !next.isIdle()) {
-        // both are under way at once
+        // The write and the query are in flight at the same time.
       }
       assertTrue(next.seen() >= i - 1, next.seen() + " after " + (i - 1) + " was answered");
       assertTrue(next.seen() >= seen, next.seen() + " after " + seen + " was seen");
@@ -65,7 +69,9 @@ class LinearizableQueryTest {
     assertEquals(WRITES, answers);
   }
 
-  /** The node that nobody but clients hears takes itself for a member. */
+  /**
+   * A node that only clients can reach still believes that it is a member.
+   */
   @Test
   void shouldNotBeAnsweredByANodeThatWasLeftBehind() {
     int primary = pair.primary();
@@ -90,7 +96,9 @@ class LinearizableQueryTest {
     assertEquals(2, otherReader.seen());
   }
 
-  /** Keeps the last number that it was given. */
+  /**
+   * A service that stores the last number that it received.
+   */
   private static final class LatestValue implements ReplicatedService {
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
     private long value;
@@ -119,7 +127,9 @@ class LinearizableQueryTest {
     }
   }
 
-  /** A client that does one thing at a time. */
+  /**
+   * A client with at most one request in flight.
+   */
   private static final class Asker implements AnswerListener, AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Long.BYTES]);
     private final HotpairClient client;
@@ -138,7 +148,9 @@ class LinearizableQueryTest {
       }
     }
 
-    /** Asks for the value beside the log, or for the latest one. */
+    /**
+     * Queries the value, with either a linearizable query or a query that may be stale.
+     */
     void ask(boolean isLinearizable) {
       isWaiting = true;
       if (isLinearizable) {

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A client with its own key whose settings have a wrong address for the primary, so that it reaches
- * only the hot standby from its start.
+ * Tests a client that has its own key and a wrong address for the primary. From the start, it can reach only the hot standby.
  */
 @Tag("slow")
 class RelayedClientTest implements AnswerListener {

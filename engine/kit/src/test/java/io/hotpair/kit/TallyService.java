@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The smallest engine: adds the number in each operation to a tally, and answers with the tally.
+ * A minimal service that adds each operation's number to a tally, and answers with the tally.
  */
 final class TallyService implements ReplicatedService {
   private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
@@ -19,7 +19,9 @@ final class TallyService implements ReplicatedService {
     this(0);
   }
 
-  /** One that does not begin with 0, so that its answers are other ones. */
+  /**
+   * Creates a service with a different initial tally, so that its answers diverge.
+   */
   TallyService(long tally) {
     this.tally = tally;
   }

@@ -17,7 +17,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.agrona.MutableDirectBuffer;
 
-/** Hears all orders and all that matching says of them, and adds them up in the plainest way. */
+/**
+ * A reference model that receives all orders and the matching component's outputs, and sums them naively.
+ */
 final class Tape implements ReplicatedService {
   record Place(long account, int symbolId) {}
 
@@ -48,7 +50,7 @@ final class Tape implements ReplicatedService {
         executions.merge(execution.status(), 1, Integer::sum);
       }
       default -> {
-        // It changes no owner and no account.
+        // Other messages affect no owner and no account.
       }
     }
     return 0;

@@ -5,7 +5,9 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderBookSettings;
 import io.hotpair.engine.risk.RiskService;
 
-/** Risk check, matching and clearing, connected as they are meant to be. */
+/**
+ * The risk, matching and clearing services, linked as in production.
+ */
 final class TradingSystem {
   final Component risk = new Component("risk", RiskService::new);
   final Component matching;
@@ -18,7 +20,9 @@ final class TradingSystem {
     matching.feed("executions", clearing);
   }
 
-  /** Takes one thing from one of the three links, if there is one. */
+  /**
+   * Applies the next message from one of the three links, if there is one.
+   */
   boolean take(int link) {
     return switch (link) {
       case 0 -> matching.take(0);
@@ -27,7 +31,9 @@ final class TradingSystem {
     };
   }
 
-  /** Goes on until nothing is on the way. */
+  /**
+   * Applies messages until all links are empty.
+   */
   void settle() {
     boolean isMoving = true;
     while (isMoving) {

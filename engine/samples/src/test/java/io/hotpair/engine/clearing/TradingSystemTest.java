@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Orders go through risk check, matching and clearing, in all the ways in which they can mix. */
+/**
+ * Sends orders through the risk, matching and clearing services, with random interleavings.
+ */
 @Tag("slow")
 class TradingSystemTest {
   private static final int OPERATIONS = 30_000;
@@ -39,7 +41,9 @@ class TradingSystemTest {
   private static final long SMALL_POSITION = 400;
   private static final long SMALL_VALUE = 30_000_000;
 
-  /** So few orders and fills that matching refuses and cancels some. */
+  /**
+   * Limits that are low enough for the matching component to reject and cancel some orders.
+   */
   private static final OrderBookSettings SETTINGS = new OrderBookSettings(SYMBOLS, 150, 5, 16);
 
   private static final Set<Reason> EXPECTED =
@@ -107,7 +111,7 @@ class TradingSystemTest {
     }
     system.settle();
     for (int link = 0; link < 3; link++) {
-      // Whose the orders are comes first, then what they traded.
+      // The tape needs the orders' owners before their trades.
       boolean isMore = true;
       while (isMore) {
         isMore = listener.take(link);
@@ -178,7 +182,9 @@ class TradingSystemTest {
     }
   }
 
-  /** What rests in the book, by owner; adds up what it is worth, too. */
+  /**
+   * Returns the resting quantity by owner, and adds its value to {@code values}.
+   */
   private Map<Long, Long> open(int symbolId, Side side, Map<Long, Long> values) {
     Map<Long, Long> quantities = new HashMap<>();
     ((OrderBookService) system.matching.service())

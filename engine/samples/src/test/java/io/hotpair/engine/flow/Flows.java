@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Files and streams of operations as tests need them. */
+/**
+ * Test helpers for order files and operation sources.
+ */
 final class Flows {
   private static final int OFFSET = 7;
 
@@ -43,7 +45,9 @@ final class Flows {
     }
   }
 
-  /** All operations of a source, as the order book's codec describes them; closes the source. */
+  /**
+   * Returns all operations of a source as JSON, and closes the source.
+   */
   static List<String> describe(OperationSource source) {
     final UnsafeBuffer buffer =
         new UnsafeBuffer(new byte[OFFSET + OperationSource.MAX_OPERATION_LENGTH]);
@@ -61,7 +65,9 @@ final class Flows {
     return operations;
   }
 
-  /** Reads a file that is wrong, and checks that its one message says all of this. */
+  /**
+   * Asserts that an invalid file is rejected with a one-line message that contains all given parts.
+   */
   static void refuse(Path file, String... parts) {
     final FlowException refused = assertThrows(FlowException.class, () -> FlowSources.check(file));
     assertTrue(refused.getMessage().startsWith(file.toString()), refused.getMessage());

@@ -56,9 +56,8 @@ class GeneratedOrdersTest {
     share("replaces", kinds[ReplaceOrderDecoder.TEMPLATE_ID], run.total, 0.02, 0.04);
     share("reduces", kinds[ReduceOrderDecoder.TEMPLATE_ID], run.total, 0.005, 0.02);
     share("fills", run.fills, run.total, 0.02, 0.15);
-    // One cancel in 64 is late on purpose. More would mean that the generator's idea of what lives
-    // is
-    // not what an engine that matches by price and time says.
+    // One cancel in 64 is deliberately late. A higher rate would mean that the generator's model of
+    // the live orders differs from price-time matching.
     final int cancels = kinds[CancelOrderDecoder.TEMPLATE_ID];
     share("late", rejected(run, RejectReason.UNKNOWN_ORDER), cancels, 0.9 / 64, 1.1 / 64);
     share("halted", rejected(run, RejectReason.SYMBOL_HALTED), run.total, 0.00001, 0.05);

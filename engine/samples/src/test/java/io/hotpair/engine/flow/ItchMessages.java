@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes ITCH 5.0 messages, each behind its length. */
+/**
+ * Writes length-prefixed ITCH 5.0 messages.
+ */
 final class ItchMessages {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(bytes);

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** LOBSTER files as they are downloaded, and as spreadsheets and data frames write them again. */
+/**
+ * Tests LOBSTER files as downloaded, and as rewritten by spreadsheets and data frames.
+ */
 class LobsterFormsTest {
   private static final String[] ROWS = {
     "34200.004241176,1,501,20,2500000,1",

@@ -12,7 +12,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Recorded order flow, where it is there, and twins of the same shape that always run. */
+/**
+ * Tests recorded order flow if the files are available. Generated files of the same shape are always tested.
+ */
 class RealFilesTest {
   private static final int ALL = Integer.MAX_VALUE;
 

@@ -10,7 +10,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file says which orders its market matched: no other one may trade for them, then or later. */
+/**
+ * Checks that only the orders that traded in the recorded market trade when its file is replayed.
+ */
 class TradesAsInTheMarketTest {
   private static final int SYMBOL = 1;
 
@@ -46,7 +48,7 @@ class TradesAsInTheMarketTest {
         new ItchMessages()
             .add(SYMBOL, 1, 'S', 100, "X", 1_000)
             .add(SYMBOL, 2, 'S', 100, "X", 1_000)
-            .executed(SYMBOL, 2, 100) // second in line
+            .executed(SYMBOL, 2, 100) // second in the queue
             .add(SYMBOL, 3, 'B', 100, "X", 900)
             .deleted(SYMBOL, 1)
             .add(SYMBOL, 4, 'S', 50, "X", 900 + 1)
@@ -66,7 +68,7 @@ class TradesAsInTheMarketTest {
             "1,1,11,10,1000,-1",
             "2,1,12,10,1100,-1",
             "3,4,12,4,1100,-1", // not the best price
-            "4,4,11,4,990,-1", // at a better price than its own
+            "4,4,11,4,990,-1", // better than the order's limit price
             "5,4,11,1,1000,-1"));
     assertEquals(1, run.fills);
     assertEquals(2, altered);

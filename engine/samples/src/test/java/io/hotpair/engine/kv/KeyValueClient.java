@@ -10,7 +10,9 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Drives a service directly, and reads its answers, as a test needs it. */
+/**
+ * A test client that calls a service directly and decodes its answers.
+ */
 final class KeyValueClient {
   private static final int OFFSET = 3;
 
@@ -76,7 +78,9 @@ final class KeyValueClient {
     return decoder.status();
   }
 
-  /** The last operation once more, as a question. */
+  /**
+   * Sends the last operation again as a query.
+   */
   Status ask() {
     answerLength = service.onQuery(operation, OFFSET, operationLength, answer);
     return status();

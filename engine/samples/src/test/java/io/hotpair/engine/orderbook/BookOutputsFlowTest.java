@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Whoever follows the book from its beginning knows it as well as the book itself. */
+/**
+ * Checks that a subscriber that reads all outputs can reconstruct the book.
+ */
 class BookOutputsFlowTest {
   private static final OrderBookSettings SETTINGS = new OrderBookSettings(3, 10_000, 5, 16);
   private static final int OPERATIONS = 20_000;
@@ -91,7 +93,7 @@ class BookOutputsFlowTest {
           follow(new ExecutionDecoder().wrapAndApplyHeader(said.bytes(), 0, header));
       default -> {
         var report = new OwnerReportDecoder().wrapAndApplyHeader(said.bytes(), 0, header);
-        // Ids ascend, so that of the order which rested is the lower one.
+        // Ids ascend, so the resting order has the lower id.
         if (report.what() == OwnerEvent.FILLED && report.orderId() < report.otherOrderId()) {
           assertEquals(owners.get(report.orderId()), said.stream());
           toldToOwners += report.quantity();

@@ -16,13 +16,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A service in memory, whose streams can feed others. What is fed waits until it is taken, as on a
- * network, and nothing allocates per operation.
+ * An in-memory service whose streams can feed other components. Linked messages are queued until {@link #take} is called, as on a network. It allocates nothing per operation.
  */
 public final class Component implements ServiceContext, Outputs {
   private static final long FIRST_LINK = 1L << 32;
 
-  /** What one stream says to one component, each with its length before it. */
+  /**
+   * The queue of length-prefixed messages from one stream to one component.
+   */
   private static final class Link {
     private final String name;
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(1 << 16);
@@ -46,7 +47,9 @@ public final class Component implements ServiceContext, Outputs {
   private long made;
   private long toOwners;
 
-  /** One that is started, with all its rules in force. */
+  /**
+   * Starts a service at its latest version.
+   */
   public Component(String name, Supplier<ReplicatedService> services) {
     this.name = name;
     this.services = services;
@@ -64,24 +67,32 @@ public final class Component implements ServiceContext, Outputs {
     return service;
   }
 
-  /** How many outputs it has made. */
+  /**
+   * Returns the number of outputs published.
+   */
   public long made() {
     return made;
   }
 
-  /** How many of them went to owners. */
+  /**
+   * Returns the number of outputs published to owners.
+   */
   public long toOwners() {
     return toOwners;
   }
 
-  /** Feeds another component with a stream of this one. */
+  /**
+   * Links one of this component's streams to another component.
+   */
   public void feed(String stream, Component to) {
     Link link = new Link(name + "." + stream);
     followers.get(streams.indexOf(stream)).add(link);
     to.links.add(link);
   }
 
-  /** Applies an operation of a client, and returns the length of the {@link #answer}. */
+  /**
+   * Applies a client's operation, and returns the length of the {@link #answer}.
+   */
   public int apply(long sessionId, DirectBuffer buffer, int length) {
     return service.onOperation(operation.wrap(buffer, 0, length).by(sessionId), answer);
   }
@@ -90,7 +101,9 @@ public final class Component implements ServiceContext, Outputs {
     return answer;
   }
 
-  /** Applies the next operation that a link has brought, if there is one. */
+  /**
+   * Applies the next operation from a link, if there is one.
+   */
   public boolean take(int linkIndex) {
     Link link = links.get(linkIndex);
     if (link.read == link.written) {
@@ -108,7 +121,9 @@ public final class Component implements ServiceContext, Outputs {
     return true;
   }
 
-  /** Goes on with a new instance out of a snapshot, which must write the same one again. */
+  /**
+   * Replaces the service with an instance restored from a snapshot, which must write an identical snapshot.
+   */
   public void restart() {
     Frames frames = Frames.of(service);
     ReplicatedService restored = start();

@@ -9,12 +9,18 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A snapshot in memory. */
+/**
+ * An in-memory snapshot.
+ */
 public final class Frames implements SnapshotOutput {
-  /** Each frame's bytes, which may be changed. */
+  /**
+   * The bytes of each frame, which tests may modify.
+   */
   public final List<byte[]> all = new ArrayList<>();
 
-  /** What a service writes now. */
+  /**
+   * Takes a snapshot of a service.
+   */
   public static Frames of(ReplicatedService service) {
     Frames frames = new Frames();
     service.writeSnapshot(frames);
@@ -31,7 +37,9 @@ public final class Frames implements SnapshotOutput {
     all.add(bytes);
   }
 
-  /** Gives them out once, not at the beginning of a buffer. */
+  /**
+   * Returns an input that delivers each frame once, at a non-zero offset.
+   */
   public SnapshotInput input() {
     Iterator<byte[]> left = all.iterator();
     return handler -> {

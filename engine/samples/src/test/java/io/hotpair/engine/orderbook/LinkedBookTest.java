@@ -18,11 +18,15 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** What the book says where orders come from another component, which hears no answers. */
+/**
+ * Tests the book's outputs for orders that arrive over a link, which discards answers.
+ */
 class LinkedBookTest {
   private static final long OWNER = 7;
 
-  /** Passes on what it is given, and notes what it hears. */
+  /**
+   * Forwards clients' operations, and records the messages that it receives.
+   */
   private static final class Relay implements ReplicatedService {
     private final List<String> heard = new ArrayList<>();
     private int longest;

@@ -101,7 +101,9 @@ class MalformedOperationTest {
     return bytes.length == 12 && bytes[2] == 7;
   }
 
-  /** Halt, resume and query look alike but for the template, and so do cancel and none else. */
+  /**
+   * Halt, resume and query differ only in their template id, so changing that id can yield a valid operation.
+   */
   private static boolean isAnotherTemplateOfThatLength(byte[] bytes) {
     int template = bytes[2];
     return bytes.length == 12 && bytes[3] == 0 && template >= 5 && template <= 7 && isHeader(bytes);

@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The order book as one would explain it: one list of all orders in the order in which they came to
- * rest, scanned from the beginning for everything. Slow, and obviously right.
+ * A slow but obviously correct reference model of the order book. It keeps all orders in one list, in arrival order, and scans the list for every operation.
  */
 final class NaiveBook implements OrderEntry {
   private static final BigInteger LIMIT = BigInteger.valueOf(Long.MAX_VALUE);
@@ -238,7 +237,9 @@ final class NaiveBook implements OrderEntry {
     return left;
   }
 
-  /** Matches a copy of the book and looks whether anything is left. */
+  /**
+   * Matches an order against a copy of the book, to find out whether it would be filled completely.
+   */
   private boolean tryOut(int symbolId, Side side, long price, long quantity) {
     List<Order> before = orders;
     orders = new ArrayList<>();
@@ -250,7 +251,9 @@ final class NaiveBook implements OrderEntry {
     return left == 0;
   }
 
-  /** The resting order that an incoming one of a side and price trades with first, or null. */
+  /**
+   * Returns the resting order that an incoming order would match first, or null.
+   */
   private Order bestMaker(int symbolId, Side side, long price, boolean anyPrice) {
     Order best = null;
     for (Order order : orders) {

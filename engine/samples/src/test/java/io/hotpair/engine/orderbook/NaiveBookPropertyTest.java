@@ -16,8 +16,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random operation streams against {@link NaiveBook}. Run one again with {@code
- * -Dhotpair.test.seed=N}; {@code -Dhotpair.test.streams=N} sets how many there are.
+ * Compares the service with {@link NaiveBook} on random operation streams. Use {@code -Dhotpair.test.seed=N} to repeat a stream, and {@code -Dhotpair.test.streams=N} to set the number of streams.
  */
 class NaiveBookPropertyTest {
   private static final OrderType[] TYPES = {
@@ -43,7 +42,8 @@ class NaiveBookPropertyTest {
     if (streams < 100) {
       return;
     }
-    // Some answers are rare: more streams until each kind was seen, so that chance decides nothing.
+    // Some answers are rare. Run more streams until every kind has occurred, so that coverage does
+    // not depend on chance.
     Set<Enum<?>> expected = everyKind();
     for (int i = streams; i < MOST_STREAMS && !seen.equals(expected); i++) {
       new Stream(first + i, seen).run(1500);

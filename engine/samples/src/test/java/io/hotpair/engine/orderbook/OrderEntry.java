@@ -7,7 +7,9 @@ import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.List;
 
-/** What the real service and the naive one are asked in tests, and what they answer. */
+/**
+ * The common test interface of the real service and the reference model.
+ */
 interface OrderEntry {
   record Fill(long maker, long price, long quantity, long makerRemaining) {}
 
@@ -39,9 +41,13 @@ interface OrderEntry {
 
   Report resume(int symbolId);
 
-  /** For a symbol id within the bounds. */
+  /**
+   * Returns the top of the book. The symbol id must be valid.
+   */
   Top top(int symbolId);
 
-  /** All orders: by symbol, bids before asks, best price first, oldest first. */
+  /**
+   * Returns all orders by symbol, bids before asks, in price-time priority.
+   */
   List<Resting> contents();
 }

@@ -5,7 +5,9 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.SplittableRandom;
 import org.agrona.MutableDirectBuffer;
 
-/** Endless random operations around a wandering price; allocates nothing per operation. */
+/**
+ * Generates endless random operations around a drifting price. It allocates nothing per operation.
+ */
 public final class RandomFlow {
   private static final OrderType[] TYPES = {
     OrderType.LIMIT, OrderType.MARKET, OrderType.IOC, OrderType.FOK, OrderType.POST_ONLY
@@ -19,14 +21,18 @@ public final class RandomFlow {
   private int oldest;
   private boolean hasOwners;
 
-  /** A flow in which about so many orders are live. */
+  /**
+   * Creates a flow that keeps about {@code liveOrders} orders live.
+   */
   public RandomFlow(long seed, int symbols, int liveOrders) {
     random = new SplittableRandom(seed);
     this.symbols = symbols;
     recentIds = new long[liveOrders];
   }
 
-  /** Two orders of three belong to one of five owners. */
+  /**
+   * Assigns two thirds of the orders to five owners.
+   */
   public RandomFlow withOwners() {
     hasOwners = true;
     return this;

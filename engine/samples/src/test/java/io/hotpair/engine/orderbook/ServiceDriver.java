@@ -13,9 +13,13 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Asks a real service through bytes, as a client does. */
+/**
+ * Drives a real service with encoded operations, as a client does.
+ */
 final class ServiceDriver implements OrderEntry {
-  /** Operations do not begin at 0, so that a forgotten offset shows. */
+  /**
+   * A non-zero offset, which exposes code that ignores the offset.
+   */
   private static final int OFFSET = 5;
 
   private final OrderCommands commands = new OrderCommands();

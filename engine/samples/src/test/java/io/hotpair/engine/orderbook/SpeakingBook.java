@@ -16,9 +16,13 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** An order book as a node carries it, and all that it said. */
+/**
+ * Runs an order book as a node does, and captures all of its outputs.
+ */
 final class SpeakingBook implements AnswerOutput {
-  /** One output: of an owner, or of a stream with its number below 0. */
+  /**
+   * One output. {@code stream} is an owner id, or the negated number of a public stream.
+   */
   record Said(long stream, long number, UnsafeBuffer bytes) {
     String json() {
       StringBuilder json = new StringBuilder();
@@ -40,7 +44,9 @@ final class SpeakingBook implements AnswerOutput {
     state = new ReplicatedState(service, this, 8);
   }
 
-  /** One in which all rules are in force and the sessions 1 to 3 are open. */
+  /**
+   * Creates a book at its latest version, with sessions 1 to 3 open.
+   */
   static SpeakingBook ready(OrderBookSettings settings) {
     SpeakingBook book = new SpeakingBook(settings);
     book.state.onRules(new RuleVersions(ReplicatedState.RULES, book.service.rulesVersion()));
@@ -54,21 +60,27 @@ final class SpeakingBook implements AnswerOutput {
     }
   }
 
-  /** Applies what is in the buffer. */
+  /**
+   * Applies the operation in the buffer.
+   */
   void apply(long session, int length) {
     operation.wrap(buffer, 0, length).by(session);
     state.at(1, operation.sequence(), operation.timestampNs());
     state.onOperation(operation);
   }
 
-  /** What was said on a stream from the last asking on. */
+  /**
+   * Returns a stream's outputs since the last call.
+   */
   List<String> take(long stream) {
     List<String> taken = new ArrayList<>();
     said.removeIf(one -> one.stream == stream && taken.add(one.json()));
     return taken;
   }
 
-  /** The same one after a restart from a snapshot. */
+  /**
+   * Returns a copy that is restored from a snapshot.
+   */
   SpeakingBook restored(OrderBookSettings settings) {
     Frames frames = new Frames();
     state.writeSnapshot(frames);

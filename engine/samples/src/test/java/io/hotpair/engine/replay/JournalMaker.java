@@ -13,12 +13,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes journals as a primary does. Records are a millisecond apart. */
+/**
+ * Writes journals as a primary does. The records' timestamps are one millisecond apart.
+ */
 public final class JournalMaker implements AutoCloseable {
-  /** When record 1 is sequenced: 2026-01-01T00:00:00.001Z is the time of record 1. */
+  /**
+   * The base timestamp. Record 1 is one step later, at 2026-01-01T00:00:00.001Z.
+   */
   public static final long START_NS = 1_767_225_600_000_000_000L;
 
-  /** Nanoseconds between two records. */
+  /**
+   * The interval between two records.
+   */
   public static final long STEP_NS = 1_000_000;
 
   private final ChronicleJournal journal;
@@ -32,12 +38,16 @@ public final class JournalMaker implements AutoCloseable {
     this.journal = journal;
   }
 
-  /** Opens a journal, or creates it, of small blocks. */
+  /**
+   * Opens or creates a journal with small blocks.
+   */
   public static JournalMaker open(Path directory, int nodeId) {
     return open(directory, nodeId, 1 << 20, Long.MAX_VALUE);
   }
 
-  /** Opens a journal, or creates it. */
+  /**
+   * Opens or creates a journal.
+   */
   public static JournalMaker open(
       Path directory, int nodeId, int blockBytes, long segmentMaxRecords) {
     ChronicleJournal.Context context =
@@ -52,17 +62,20 @@ public final class JournalMaker implements AutoCloseable {
     return new JournalMaker(ChronicleJournal.open(context));
   }
 
-  /** The journal. */
   public ChronicleJournal journal() {
     return journal;
   }
 
-  /** Begins the next epoch. */
+  /**
+   * Starts the next epoch.
+   */
   public JournalMaker epoch() {
     return epochAfter(journal.epochs().lastEpoch());
   }
 
-  /** Begins the next epoch with a record that names another epoch before it. */
+  /**
+   * Starts the next epoch with a record that names the given previous epoch.
+   */
   public JournalMaker epochAfter(long previousEpoch) {
     EpochStartEncoder start = new EpochStartEncoder().wrap(payload, 0);
     long epoch = journal.epochs().lastEpoch() + 1;
@@ -75,7 +88,9 @@ public final class JournalMaker implements AutoCloseable {
     return append(RecordKind.EPOCH_START, epoch, 0, 0, payload, start.encodedLength());
   }
 
-  /** From here on other rules are in force. */
+  /**
+   * Appends a record that changes the rules version.
+   */
   public JournalMaker rules(int hotpair, int service) {
     RulesEncoder rules = new RulesEncoder().wrap(payload, 0);
     rules.hotpair(hotpair).service(service).formerHotpair(1).formerService(1);
@@ -105,7 +120,9 @@ public final class JournalMaker implements AutoCloseable {
     return append(RecordKind.OPERATION, sessionId, clientSequence, bytes, length);
   }
 
-  /** Appends a question. */
+  /**
+   * Appends a query.
+   */
   public JournalMaker query(long sessionId, long number, byte[] question) {
     new QueryEncoder().wrap(payload, 0).atLeast(0).isAgain((short) 0);
     payload.putBytes(QueryEncoder.BLOCK_LENGTH, question);

@@ -31,7 +31,9 @@ class JournalReplayTest {
   private final OrderCommands commands = new OrderCommands();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
 
-  /** Notes what became of each operation. */
+  /**
+   * Records the outcome of each operation.
+   */
   private static final class Notes implements ReplayListener {
     private final List<String> lines = new ArrayList<>();
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the journals of a pair that ran for real replay to. */
+/**
+ * Replays the journals of a real pair.
+ */
 @Tag("slow")
 class ReplayOfPairTest {
   private static final int COUNT = 5_000;
@@ -29,7 +31,9 @@ class ReplayOfPairTest {
 
   @TempDir Path directory;
 
-  /** Notes the answers of a client in the order of its operations. */
+  /**
+   * Records a client's answers in operation order.
+   */
   private static final class Answers implements AnswerListener {
     private final List<Integer> hashes = new ArrayList<>();
 

@@ -5,16 +5,16 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.nio.file.Path;
 
-/** How to look at a book as it stood, from code. */
+/**
+ * Shows how to inspect a past state of an order book from code.
+ */
 public final class ReplaySample {
   private ReplaySample() {}
 
   /**
-   * Tells what a session's operations were answered, and the best bid of a symbol after a record.
-   *
-   * @param directory of a node; it may be running.
-   * @param sequence of the record.
-   * @return text for people.
+   * Returns readable text with the operations' answers and a symbol's best bid after a given record.
+   * @param directory the directory of a node, which may be running
+   * @param sequence the sequence number of the last record to replay
    */
   public static String bestBidAt(Path directory, long sequence) {
     StringBuilder text = new StringBuilder();

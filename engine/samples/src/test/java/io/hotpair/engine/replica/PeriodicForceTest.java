@@ -24,7 +24,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The journal on the disk, as the file that says how far it was forced shows it. */
+/**
+ * Tests periodic fsync by reading the journal's FORCED file, which records the fsynced position.
+ */
 class PeriodicForceTest {
   private static final long INTERVAL_NS = 1_000_000;
 
@@ -123,7 +125,9 @@ class PeriodicForceTest {
     }
   }
 
-  /** What the newest segment says. */
+  /**
+   * Returns the fsynced position of the newest segment.
+   */
   private long forced() throws IOException {
     try (Stream<Path> files = Files.list(directory.resolve("segments"))) {
       Path newest =

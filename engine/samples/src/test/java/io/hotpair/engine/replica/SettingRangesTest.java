@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node takes the ranges that the manual gives, and nothing beyond. */
+/**
+ * Checks that a node accepts exactly the ranges that the manual documents.
+ */
 class SettingRangesTest {
   private static final Pattern RANGE = Pattern.compile("\\b([0-9]+) to ([0-9]+)\\b");
 
@@ -55,7 +57,9 @@ class SettingRangesTest {
     assertEquals(0, directory.toFile().list().length, "it leaves no trace");
   }
 
-  /** The ring lies beside the heap, and has as many slots as find room there. */
+  /**
+   * The ring is off-heap, and its number of slots adapts to the available memory.
+   */
   @Test
   void shouldTakeTheLongestOperationsWithoutAnotherSetting() {
     conclude(

@@ -53,7 +53,9 @@ class RiskServiceTest {
     return "{\"status\":\"REFUSED\",\"reason\":\"" + reason + "\",\"id\":" + id + "}";
   }
 
-  /** Open value, position, open buys and open sells. */
+  /**
+   * Asserts an account's open value, position, open buys and open sells.
+   */
   private void assertExposure(long account, long value, long position, long buys, long sells) {
     String json = ask(commands.queryExposure(buffer, 0, account, SYMBOL));
     assertEquals(
@@ -205,7 +207,9 @@ class RiskServiceTest {
     assertExposure(ALICE, most, 0, most, 0);
   }
 
-  /** A position of any size that was not checked here must not let an order slip through. */
+  /**
+   * A huge position from orders that bypassed the risk check must not let a later order exceed the limit.
+   */
   @Test
   void shouldBookWhatDidNotComeThroughIt() {
     for (int i = 0; i < 4; i++) {

@@ -14,7 +14,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes that end abruptly while they take snapshots and prune. */
+/**
+ * Kills real processes while they take snapshots and prune the journal.
+ */
 class SnapshotCrashIT {
   private static final int KILLS = 6;
 

@@ -22,7 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Background snapshots that fail, in simulated time. */
+/**
+ * Tests failures of background snapshots, in simulated time.
+ */
 class SnapshotFailureTest implements SnapshotEvents {
   private static final int INTERVAL_RECORDS = 100;
 
@@ -39,7 +41,9 @@ class SnapshotFailureTest implements SnapshotEvents {
   private int instances;
   private boolean isRetentionBroken;
 
-  /** The step of the service that fails, and how. */
+  /**
+   * The service step in which {@link #failure} is thrown.
+   */
   private String failingStep = "";
 
   private Runnable failure;

@@ -180,7 +180,7 @@ class SnapshotFileTest {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       assertEquals(0, node.replay(null, 3).state().digest());
       node.wrongDigestAt = 3;
-      node.liveDigest = 1; // as DigestLog keeps it
+      node.liveDigest = 1; // the value that DigestLog stores
       assertEquals(3, node.snapshotter().take(3).sequence());
     }
   }

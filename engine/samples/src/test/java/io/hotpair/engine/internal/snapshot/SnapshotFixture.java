@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A node's directory with a journal of generated operations, and what takes snapshots of it. */
+/**
+ * A node's directory with a journal of generated operations, and the means to snapshot it.
+ */
 final class SnapshotFixture implements AutoCloseable, JournalSource {
   static final int WINDOW = 64;
   private static final int SEGMENT_RECORDS = 1000;
@@ -66,7 +68,9 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
         store, this, services(), "test", WINDOW, Pacer.none(), SystemNanoClock.INSTANCE);
   }
 
-  /** The state after the journal's records up to one, from a snapshot or from nothing. */
+  /**
+   * Returns the state at a sequence number, replayed from a snapshot or, if that is null, from the start.
+   */
   ShadowState replay(SnapshotFile base, long toSequence) {
     ShadowState state = new ShadowState(services().get(), WINDOW);
     if (base != null) {

@@ -18,7 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A second instance that outgrows a real heap, in a JVM that exits on any OutOfMemoryError. */
+/**
+ * Tests a second service instance that outgrows the heap, in a JVM that exits on any OutOfMemoryError.
+ */
 class SnapshotHeapIT {
   @TempDir private Path directory;
 
@@ -52,7 +54,9 @@ class SnapshotHeapIT {
     }
   }
 
-  /** Keeps 64 KiB for each operation. */
+  /**
+   * Retains 64 KiB for each operation.
+   */
   static final class Hog implements ReplicatedService {
     private final List<byte[]> state = new ArrayList<>();
 

@@ -14,21 +14,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each look at the clock is a slice later, so a rest shows the share of a core. */
+/**
+ * Tests snapshot pacing. Each clock reading advances by one slice, so a pause's length reveals the CPU share.
+ */
 @Tag("slow")
 class SnapshotKeeperTest {
   private static final long SLICE_NS = 100_000;
   private static final int PERCENT = 25;
 
-  /** For a quarter of a core: the whole share. */
+  /**
+   * The pause for the full share, which is a quarter of a core.
+   */
   private static final long REST_NS = 3 * SLICE_NS;
 
-  /** For a tenth. */
+  /**
+   * The pause for a tenth of a core.
+   */
   private static final long LONG_REST_NS = 9 * SLICE_NS;
 
   private static final int REPLAY_RECORDS = 1000;
 
-  /** More than are replayed in a piece. */
+  /**
+   * More operations than are replayed in one batch.
+   */
   private static final int OPERATIONS = 70_000;
 
   @TempDir private Path directory;
@@ -93,7 +101,9 @@ class SnapshotKeeperTest {
     assertWholeShare();
   }
 
-  /** The first slice may have begun long ago. */
+  /**
+   * Asserts that the full share was used. Other pauses are allowed, because the first slice may have started long ago.
+   */
   private void assertWholeShare() {
     assertTrue(rests.contains(REST_NS) && !rests.contains(LONG_REST_NS), rests::toString);
   }

@@ -16,7 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replay that begins with a snapshot in place of record 1. */
+/**
+ * Tests replays that start from a snapshot instead of record 1.
+ */
 class SnapshotReplayTest {
   @TempDir Path directory;
 

@@ -4,7 +4,7 @@ import io.hotpair.engine.flow.FlowKind;
 import java.nio.file.Path;
 
 /**
- * A process that appends, takes snapshots and prunes, without end, and says how far it has come.
+ * A process that endlessly appends, takes snapshots and prunes, and prints its progress.
  */
 final class SnapshottingProcess {
   private static final int STEP = 400;
