@@ -33,9 +33,7 @@ import picocli.CommandLine.Command;
 public final class Bench {
   private Bench() {}
 
-  /**
-   * Runs a command and exits with 0 on success, 1 on failure, or 2 for an invalid option.
-   */
+  /** Runs a command and exits with 0 on success, 1 on failure, or 2 for an invalid option. */
   public static void main(String[] arguments) {
     System.exit(
         new CommandLine(new Bench())
@@ -46,7 +44,8 @@ public final class Bench {
   }
 
   /**
-   * Handles a command's exception. An {@link IllegalArgumentException} is reported as an invalid option.
+   * Handles a command's exception. An {@link IllegalArgumentException} is reported as an invalid
+   * option.
    */
   static int onFailure(Exception error, CommandLine command, CommandLine.ParseResult parsed) {
     boolean isOption = error instanceof IllegalArgumentException;

@@ -9,9 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Compares Hotpair with another system, or with itself under different settings.
- */
+/** Compares Hotpair with another system, or with itself under different settings. */
 @Command(
     name = "compare",
     description =
@@ -25,9 +23,7 @@ final class CompareCommand extends RateCommand {
     COST
   }
 
-  /**
-   * The system that Hotpair is compared with.
-   */
+  /** The system that Hotpair is compared with. */
   static final class Other {
     @Option(names = "--peer", description = "aeron-cluster, ratis or floor.", paramLabel = "PEER")
     private LoadArguments.Peer peer;

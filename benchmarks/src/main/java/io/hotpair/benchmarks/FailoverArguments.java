@@ -5,14 +5,10 @@ import picocli.CommandLine.Option;
 
 /** Options of the failover rig. */
 final class FailoverArguments {
-  /**
-   * The total number of faults with {@code --quick}. Each takes 20 to 30 s, including recovery.
-   */
+  /** The total number of faults with {@code --quick}. Each takes 20 to 30 s, including recovery. */
   private static final int QUICK_KILLS = 4;
 
-  /**
-   * With {@code --quick}, each warm-up is as long as if this many loads shared the time budget.
-   */
+  /** With {@code --quick}, each warm-up is as long as if this many loads shared the time budget. */
   private static final int QUICK_LOADS = 6;
 
   @Option(
@@ -34,13 +30,11 @@ final class FailoverArguments {
             + " network namespaces (root). 'move' is a planned switchover."
       },
       defaultValue = "kill")
-  private FailoverRig.Blow blow;
+  private FailoverRig.Fault blow;
 
-  /**
-   * Returns whether the fault is a partition, which needs network namespaces.
-   */
+  /** Returns whether the fault is a partition, which needs network namespaces. */
   boolean needsLab() {
-    return blow == FailoverRig.Blow.CUT || blow == FailoverRig.Blow.LINK;
+    return blow == FailoverRig.Fault.CUT || blow == FailoverRig.Fault.LINK;
   }
 
   FailoverRig rig(LoadArguments load, int systems, long rate) {

@@ -17,9 +17,7 @@ import picocli.CommandLine.Option;
 
 /** Options that the rigs share. */
 final class LoadArguments {
-  /**
-   * The systems that Hotpair can be compared with.
-   */
+  /** The systems that Hotpair can be compared with. */
   enum Peer {
     AERON_CLUSTER,
     RATIS,
@@ -31,9 +29,7 @@ final class LoadArguments {
     }
   }
 
-  /**
-   * The default warm-up, which is long enough for the JIT compiler to optimize the hot path.
-   */
+  /** The default warm-up, which is long enough for the JIT compiler to optimize the hot path. */
   private static final double WARM_UP_S = 40;
 
   private static final double SECONDS = 20;
@@ -132,7 +128,9 @@ final class LoadArguments {
 
   /**
    * Returns the load options.
-   * @param loads the number of systems times the number of rates. With {@code --quick}, these loads share two minutes.
+   *
+   * @param loads the number of systems times the number of rates. With {@code --quick}, these loads
+   *     share two minutes.
    */
   LoadOptions options(int loads) {
     return new LoadOptions(
@@ -146,7 +144,9 @@ final class LoadArguments {
   }
 
   /**
-   * Returns the warm-up per load with {@code --quick}. Warm-ups get most of the two minutes, because JIT compilation dominates at first. Two seconds after startup, any system measures 5 ms instead of 0.1 ms.
+   * Returns the warm-up per load with {@code --quick}. Warm-ups get most of the two minutes,
+   * because JIT compilation dominates at first. Two seconds after startup, any system measures 5 ms
+   * instead of 0.1 ms.
    */
   static double quickWarmUpSeconds(int loads) {
     double left = QUICK_ALL_S / loads - START_S - QUICK_SECONDS;
@@ -165,9 +165,7 @@ final class LoadArguments {
     return HotpairSystem.of(size, cores, settings);
   }
 
-  /**
-   * Returns Hotpair, followed by the systems to compare it with.
-   */
+  /** Returns Hotpair, followed by the systems to compare it with. */
   List<BenchSystem> hotpairAnd(Peer peer) {
     int both = mtu == null ? DriverSettings.MTU_LENGTH : mtu;
     return switch (peer) {

@@ -10,9 +10,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Unmatched;
 
-/**
- * Runs the JMH microbenchmarks.
- */
+/** Runs the JMH microbenchmarks. */
 @Command(
     name = "micro",
     description = {
@@ -26,9 +24,7 @@ import picocli.CommandLine.Unmatched;
 final class MicroCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  /**
-   * Keeps picocli from rejecting JMH's options. JMH receives the original arguments in order.
-   */
+  /** Keeps picocli from rejecting JMH's options. JMH receives the original arguments in order. */
   @Unmatched private final List<String> options = new ArrayList<>();
 
   @Parameters(hidden = true)

@@ -7,7 +7,7 @@ import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.CountingService;
 import io.hotpair.benchmarks.system.FuturesSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
-import io.hotpair.benchmarks.system.SpeakingService;
+import io.hotpair.benchmarks.system.PublishingService;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.ArrayList;
@@ -16,9 +16,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * The base class for commands that measure the latency of several systems at fixed rates.
- */
+/** The base class for commands that measure the latency of several systems at fixed rates. */
 abstract class RateCommand extends RigCommand {
 
   @Option(
@@ -31,11 +29,12 @@ abstract class RateCommand extends RigCommand {
 
   /**
    * Measures latency, and compares the first system with each of the others.
-   * @param isCosted whether to also measure CPU, memory, network and disk usage
+   *
+   * @param measuresCost whether to also measure CPU, memory, network and disk usage
    */
-  final void latency(List<BenchSystem> systems, boolean isCosted) {
+  final void latency(List<BenchSystem> systems, boolean measuresCost) {
     LoadOptions options = load.options(systems.size() * rates.size());
-    measure(systems, new LatencyRig(options, rates, isCosted));
+    measure(systems, new LatencyRig(options, rates, measuresCost));
   }
 
   @Command(
@@ -109,7 +108,7 @@ abstract class RateCommand extends RigCommand {
       List<BenchSystem> systems =
           List.of(
               with("without outputs", CountingService.class),
-              with("with two outputs", SpeakingService.class));
+              with("with two outputs", PublishingService.class));
       latency(systems, true);
     }
 

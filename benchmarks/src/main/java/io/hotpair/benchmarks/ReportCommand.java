@@ -15,9 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/**
- * Converts JSON results to an HTML page and Markdown tables.
- */
+/** Converts JSON results to an HTML page and Markdown tables. */
 @Command(
     name = "report",
     description =

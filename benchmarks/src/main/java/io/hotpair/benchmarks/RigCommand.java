@@ -5,7 +5,7 @@ import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.benchmarks.result.Machine;
 import io.hotpair.benchmarks.result.Terminal;
 import io.hotpair.benchmarks.rig.CrowdRig;
-import io.hotpair.benchmarks.rig.Findings;
+import io.hotpair.benchmarks.rig.ResultCollector;
 import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
@@ -24,9 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * The base class for commands that run a {@link Rig} on several systems and print the results.
- */
+/** The base class for commands that run a {@link Rig} on several systems and print the results. */
 @Command(mixinStandardHelpOptions = true)
 abstract class RigCommand implements Runnable {
   @Spec private CommandSpec spec;
@@ -38,9 +36,7 @@ abstract class RigCommand implements Runnable {
       description = "Write all results to this file as JSON.")
   private Path json;
 
-  /**
-   * Runs the rig, and compares the first system with each of the others.
-   */
+  /** Runs the rig, and compares the first system with each of the others. */
   final void measure(List<BenchSystem> systems, Rig rig) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     Machine machine = Machine.here();
@@ -50,7 +46,7 @@ abstract class RigCommand implements Runnable {
       settings.put(system.name(), system.settings());
       out.println(Terminal.wrap(system.name() + ": " + system.settings()));
     }
-    Findings findings = new Findings(out);
+    ResultCollector findings = new ResultCollector(out);
     findings.gather(rig, systems, load.runs());
     String command = String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
     BenchResult result = BenchResult.of("bench " + command, machine, settings, findings.results());

@@ -9,7 +9,8 @@ final class SearchArguments {
   private static final double PRECISION = 1.05;
 
   /**
-   * The number of loads per system that a quick search budgets for. Each load either warms up new processes or tries several rates.
+   * The number of loads per system that a quick search budgets for. Each load either warms up new
+   * processes or tries several rates.
    */
   private static final int QUICK_LOADS = 4;
 

@@ -11,7 +11,7 @@ class QuickLookTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 6, 8})
-  void shouldAnswerWithinTwoMinutesAndWarmUpForMostOfThem(int loads) {
+  void shouldFinishWithinTwoMinutesAndSpendMostOfThemOnWarmUp(int loads) {
     double warmUp = LoadArguments.quickWarmUpSeconds(loads);
     assertTrue(loads * (warmUp + LoadArguments.QUICK_SECONDS) < 120);
     assertTrue(warmUp == FULL || loads * warmUp > 30, "warm-up " + warmUp);
@@ -19,7 +19,7 @@ class QuickLookTest {
 
   @ParameterizedTest
   @ValueSource(ints = {12, 1000})
-  void shouldWarmUpAtLeastForAMoment(int loads) {
+  void shouldApplyAMinimumWarmUp(int loads) {
     assertEquals(2, LoadArguments.quickWarmUpSeconds(loads));
   }
 }

@@ -22,7 +22,7 @@ class RigCommandTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldWriteWhatWasFoundAndFailIfARunEndedEarly() throws IOException {
+  void shouldWritePartialResultsAndFailIfARunAborts() throws IOException {
     Path json = directory.resolve("found.json");
     StringWriter errors = new StringWriter();
     CommandLine command = new CommandLine(new Interrupted());
@@ -34,9 +34,7 @@ class RigCommandTest {
     assertTrue(Files.readString(json).contains("\"gap µs\""));
   }
 
-  /**
-   * A command whose run records one result and then aborts.
-   */
+  /** A command whose run records one result and then aborts. */
   @Command(name = "interrupted")
   static final class Interrupted extends RigCommand {
     @Override

@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A child process that runs {@link CommandsInTurn}, and captures each command's output.
- */
+/** A child process that runs {@link CommandLoop}, and captures each command's output. */
 final class CommandProcess implements AutoCloseable {
   private static final long PAUSE_MS = 5;
 
@@ -21,9 +19,7 @@ final class CommandProcess implements AutoCloseable {
     out = process.inputReader(UTF_8);
   }
 
-  /**
-   * Runs a command. Returns its output if it failed, otherwise an empty string.
-   */
+  /** Runs a command. Returns its output if it failed, otherwise an empty string. */
   String failure(List<String> words, long timeoutS) throws IOException, InterruptedException {
     process.getOutputStream().write((String.join("\t", words) + "\n").getBytes(UTF_8));
     process.getOutputStream().flush();
@@ -32,8 +28,8 @@ final class CommandProcess implements AutoCloseable {
     while (process.isAlive() || out.ready()) {
       if (out.ready()) {
         String line = out.readLine();
-        if (line.startsWith(CommandsInTurn.END)) {
-          return line.equals(CommandsInTurn.END + 0) ? "" : line + "\n" + said;
+        if (line.startsWith(CommandLoop.END)) {
+          return line.equals(CommandLoop.END + 0) ? "" : line + "\n" + said;
         }
         said.append(line).append('\n');
       } else if (System.nanoTime() - deadlineNs > 0) {

@@ -2,6 +2,7 @@ package io.hotpair.docs;
 
 /**
  * A command that appears in the manual.
+ *
  * @param line the number of the command's last line
  * @param text the command as it is passed to the shell
  */

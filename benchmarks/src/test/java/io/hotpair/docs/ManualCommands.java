@@ -9,7 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Extracts the commands from the README, the manual and the modules' pages. A command is a line in an indented block, or inline code of the form {@code ./hotpair ...}. Fenced blocks hold output, diagrams and code, and are ignored.
+ * Extracts the commands from the README, the manual and the modules' pages. A command is a line in
+ * an indented block, or inline code of the form {@code ./hotpair ...}. Fenced blocks hold output,
+ * diagrams and code, and are ignored.
  */
 final class ManualCommands {
   private static final Pattern INDENTED = Pattern.compile(" {4,}\\S.*");
@@ -18,7 +20,8 @@ final class ManualCommands {
       Pattern.compile("`((?:cd /tmp && )?[./a-z]*/hotpair [^`]+)`");
 
   /**
-   * Matches lines that are not commands. A setting has spaces only around its equals sign and in lists, and a line of code ends with a semicolon.
+   * Matches lines that are not commands. A setting has spaces only around its equals sign and in
+   * lists, and a line of code ends with a semicolon.
    */
   private static final Pattern SETTING = Pattern.compile("[A-Za-z.]+( = |=)(\\S+, )*\\S+|.*;");
 
@@ -32,9 +35,7 @@ final class ManualCommands {
     this.page = page;
   }
 
-  /**
-   * Returns the commands of all pages, in order.
-   */
+  /** Returns the commands of all pages, in order. */
   static List<ManualCommand> read(Path home) throws IOException {
     List<Path> pages =
         new ArrayList<>(List.of(home.resolve("README.md"), home.resolve("CONTRIBUTING.md")));
@@ -51,9 +52,7 @@ final class ManualCommands {
     return all;
   }
 
-  /**
-   * Returns the commands of one page.
-   */
+  /** Returns the commands of one page. */
   static List<ManualCommand> of(String page, List<String> lines) {
     ManualCommands commands = new ManualCommands(page);
     for (int i = 0; i < lines.size(); i++) {
@@ -79,7 +78,8 @@ final class ManualCommands {
   }
 
   /**
-   * Handles a line of an indented block. If the block has prompts, lines without a prompt are output.
+   * Handles a line of an indented block. If the block has prompts, lines without a prompt are
+   * output.
    */
   private void onCode(int number, String line) {
     isPrompted |= line.startsWith("$ ");

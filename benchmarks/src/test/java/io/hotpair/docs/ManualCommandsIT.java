@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * Runs the commands from the README and the manual in page order, with minimal load, so that a reader can rely on copying them. {@link SmallerCommands} defines how commands are adapted, and which commands are only parsed.
+ * Runs the commands from the README and the manual in page order, with minimal load, so that a
+ * reader can rely on copying them. {@link SmallerCommands} defines how commands are adapted, and
+ * which commands are only parsed.
  */
 class ManualCommandsIT {
   private static final Path HOME =
@@ -36,16 +38,14 @@ class ManualCommandsIT {
           "./hotpair watchdog --config watchdog.properties --create",
           "./hotpair node --config node.properties");
 
-  /**
-   * The setup commands for a page, or for all pages in a directory.
-   */
+  /** The setup commands for a page, or for all pages in a directory. */
   private static final Map<String, List<String>> BEFORE =
       Map.of("docs/monitoring.md", PAIR, "docs/paged", PAIR);
 
   /**
    * The commands to run after a given command, such as starting the second node and sending orders.
    */
-  private static final Map<String, List<String>> BEHIND =
+  private static final Map<String, List<String>> AFTER =
       Map.of(
           "./hotpair node --config node.properties",
           List.of(
@@ -57,14 +57,14 @@ class ManualCommandsIT {
               "./hotpair load --system trading.properties --component risk"));
 
   @TempDir private static Path directory;
-  private static ManualPlace place;
+  private static ManualWorkspace place;
 
   private final Set<String> done = new HashSet<>();
   private String page = "";
 
   @BeforeAll
   static void prepare() throws IOException {
-    place = new ManualPlace(HOME, directory);
+    place = new ManualWorkspace(HOME, directory);
   }
 
   @AfterAll
@@ -121,17 +121,15 @@ class ManualCommandsIT {
     } else {
       place.run(small);
     }
-    for (String behind : BEHIND.getOrDefault(text, List.of())) {
+    for (String behind : AFTER.getOrDefault(text, List.of())) {
       run(behind);
     }
   }
 
-  /**
-   * Checks that a command and its options exist, without running it.
-   */
+  /** Checks that a command and its options exist, without running it. */
   private static void look(String[] words) {
-    CommandLine line = CommandsInTurn.line(words);
-    String[] arguments = CommandsInTurn.arguments(words);
+    CommandLine line = CommandLoop.line(words);
+    String[] arguments = CommandLoop.arguments(words);
     if (Stream.of(arguments).allMatch(word -> word.matches("[a-z]+"))) {
       for (String word : arguments) {
         line = line.getSubcommands().get(word);

@@ -6,9 +6,7 @@ import java.util.random.RandomGenerator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * A stand-in for a reader's own service. Its jar declares everything that the commands need.
- */
+/** A stand-in for a reader's own service. Its jar declares everything that the commands need. */
 public final class SampleEngine extends CountingService implements OperationGenerator {
   @Override
   public int next(RandomGenerator random, MutableDirectBuffer operation) {

@@ -6,17 +6,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Adapts the manual's commands for a test, by substituting existing files and small loads.
- */
+/** Adapts the manual's commands for a test, by substituting existing files and small loads. */
 final class SmallerCommands {
-  /**
-   * The output directory of a drill, which holds the journals that other commands refer to.
-   */
+  /** The output directory of a drill, which holds the journals that other commands refer to. */
   static final String JOURNALS = "drilled";
 
   /**
-   * The commands that cannot run here and are only parsed. The comments name the tests that cover them.
+   * The commands that cannot run here and are only parsed. The comments name the tests that cover
+   * them.
    */
   private static final List<String> ELSEWHERE =
       List.of(
@@ -42,9 +39,7 @@ final class SmallerCommands {
           "HOTPAIR_CHILD_OPTIONS=.*",
           "\\./hotpair (follow|move|snapshot|status --check) .*--config .*"); // run with --system
 
-  /**
-   * Maps the names in the manual to names that exist in the test.
-   */
+  /** Maps the names in the manual to names that exist in the test. */
   private static final Map<String, String> NAMES = new LinkedHashMap<>();
 
   /**
@@ -93,30 +88,22 @@ final class SmallerCommands {
 
   private SmallerCommands() {}
 
-  /**
-   * Returns whether a command can only be parsed, not run.
-   */
+  /** Returns whether a command can only be parsed, not run. */
   static boolean isElsewhere(String text) {
     return ELSEWHERE.stream().anyMatch(place -> text.matches("(?s)" + place));
   }
 
-  /**
-   * Returns whether a command runs until it is stopped.
-   */
+  /** Returns whether a command runs until it is stopped. */
   static boolean isServer(String text) {
     return text.matches(".*\\./hotpair (watchdog|node|console) .*");
   }
 
-  /**
-   * Returns whether a command needs running servers.
-   */
+  /** Returns whether a command needs running servers. */
   static boolean isOfPair(String text) {
     return text.matches(".*\\./hotpair (status|load|follow|snapshot|move|drain) .*");
   }
 
-  /**
-   * Returns the command with names that exist in the test.
-   */
+  /** Returns the command with names that exist in the test. */
   static String here(String text) {
     String changed = text;
     for (Map.Entry<String, String> name : NAMES.entrySet()) {
@@ -125,9 +112,7 @@ final class SmallerCommands {
     return changed;
   }
 
-  /**
-   * Returns the command with a minimal load.
-   */
+  /** Returns the command with a minimal load. */
   static String small(String text) {
     for (Map.Entry<String, String> load : LOADS.entrySet()) {
       if (Pattern.compile("hotpair " + load.getKey() + "\\b").matcher(text).find()) {

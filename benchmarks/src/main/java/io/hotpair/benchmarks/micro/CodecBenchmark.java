@@ -21,9 +21,7 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * Measures the encoding and decoding of hot-path messages with 64-byte payloads.
- */
+/** Measures the encoding and decoding of hot-path messages with 64-byte payloads. */
 @State(Scope.Thread)
 public class CodecBenchmark extends NanosBenchmark {
   private static final int PAYLOAD = 64;
@@ -44,9 +42,7 @@ public class CodecBenchmark extends NanosBenchmark {
   private final RecordFlyweight record = new RecordFlyweight();
   private long count;
 
-  /**
-   * Encodes and decodes a client's operation.
-   */
+  /** Encodes and decodes a client's operation. */
   @Benchmark
   public long offer() {
     offer
@@ -88,9 +84,7 @@ public class CodecBenchmark extends NanosBenchmark {
     return ackDecoder.held() + ackDecoder.epoch() + ackDecoder.committed();
   }
 
-  /**
-   * Encodes and decodes a heartbeat that lists one peer.
-   */
+  /** Encodes and decodes a heartbeat that lists one peer. */
   @Benchmark
   public long heartbeat() {
     heartbeat
@@ -113,9 +107,7 @@ public class CodecBenchmark extends NanosBenchmark {
     return heartbeatDecoder.held() + heartbeatDecoder.version() + heartbeatDecoder.applied();
   }
 
-  /**
-   * Encodes and decodes a record, including computing and verifying its checksum.
-   */
+  /** Encodes and decodes a record, including computing and verifying its checksum. */
   @Benchmark
   public RecordCheck record() {
     int length = writer.encode(buffer, 0, RecordKind.OPERATION, 1, ++count, payload, 0, PAYLOAD);

@@ -12,16 +12,12 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/**
- * Measures journal appends and reads.
- */
+/** Measures journal appends and reads. */
 @State(Scope.Thread)
 public class JournalBenchmark extends NanosBenchmark {
   private static final int RECORDS = 100_000;
 
-  /**
-   * The payload length in bytes.
-   */
+  /** The payload length in bytes. */
   @Param({"64", "256", "1024"})
   public int size;
 
@@ -33,7 +29,8 @@ public class JournalBenchmark extends NanosBenchmark {
   private long sequence;
 
   /**
-   * Creates one journal for appends and one for reads. This runs once per trial, so that its allocations are not attributed to records.
+   * Creates one journal for appends and one for reads. This runs once per trial, so that its
+   * allocations are not attributed to records.
    */
   @Setup(Level.Trial)
   public void setUp() {
@@ -60,9 +57,7 @@ public class JournalBenchmark extends NanosBenchmark {
     to.journal().append(record, 0, length);
   }
 
-  /**
-   * Timestamps, checksums and appends one record.
-   */
+  /** Timestamps, checksums and appends one record. */
   @Benchmark
   public void append() {
     append(written);

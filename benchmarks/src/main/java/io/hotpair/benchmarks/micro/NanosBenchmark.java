@@ -8,9 +8,7 @@ import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * The JMH settings that all microbenchmarks share: average time in nanoseconds, with one fork.
- */
+/** The JMH settings that all microbenchmarks share: average time in nanoseconds, with one fork. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 3, time = 1)

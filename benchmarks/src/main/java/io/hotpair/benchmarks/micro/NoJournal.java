@@ -7,7 +7,8 @@ import io.hotpair.journal.RecordFlyweight;
 import org.agrona.DirectBuffer;
 
 /**
- * A journal that tracks only its position, for measuring the code around the journal. Not thread-safe.
+ * A journal that tracks only its position, for measuring the code around the journal. Not
+ * thread-safe.
  */
 public final class NoJournal implements Journal {
   private final EpochTable epochs = new EpochTable();

@@ -12,18 +12,14 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * Measures order book operations on a book with ten orders at each price level.
- */
+/** Measures order book operations on a book with ten orders at each price level. */
 @State(Scope.Thread)
 public class OrderBookBenchmark extends NanosBenchmark {
   private static final int ORDERS_PER_LEVEL = 10;
   private static final long MIDDLE = 1_000_000;
   private static final long QUANTITY = 100;
 
-  /**
-   * The number of price levels on each side.
-   */
+  /** The number of price levels on each side. */
   @Param({"10", "1000"})
   public int depth;
 
@@ -54,18 +50,14 @@ public class OrderBookBenchmark extends NanosBenchmark {
     return call.apply(operation, 0, length, 0);
   }
 
-  /**
-   * Enters a resting limit order and cancels it.
-   */
+  /** Enters a resting limit order and cancels it. */
   @Benchmark
   public int restAndCancel() {
     order(Side.BUY, OrderType.LIMIT, MIDDLE - 1 - orderId % depth, QUANTITY);
     return apply(commands.cancelOrder(operation, 0, orderId));
   }
 
-  /**
-   * Enters a limit order, then reduces, replaces and cancels it.
-   */
+  /** Enters a limit order, then reduces, replaces and cancels it. */
   @Benchmark
   public int restReduceReplaceCancel() {
     order(Side.BUY, OrderType.LIMIT, MIDDLE - 1 - orderId % depth, QUANTITY);
@@ -77,9 +69,7 @@ public class OrderBookBenchmark extends NanosBenchmark {
     return apply(commands.cancelOrder(operation, 0, orderId));
   }
 
-  /**
-   * Enters a resting order at the best price, and then an order that matches it.
-   */
+  /** Enters a resting order at the best price, and then an order that matches it. */
   @Benchmark
   public int restAndMatch() {
     order(Side.SELL, OrderType.LIMIT, MIDDLE, QUANTITY);

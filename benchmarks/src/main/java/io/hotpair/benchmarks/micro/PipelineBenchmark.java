@@ -19,25 +19,20 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures one operation from claiming its slot, through journaling, commit and apply, to its answer. It runs on one node or on a primary and a hot standby, with or without a real journal.
+ * Measures one operation from claiming its slot, through journaling, commit and apply, to its
+ * answer. It runs on one node or on a primary and a hot standby, with or without a real journal.
  */
 @State(Scope.Thread)
 public class PipelineBenchmark extends NanosBenchmark {
-  /**
-   * The number of nodes in the view.
-   */
+  /** The number of nodes in the view. */
   @Param({"1", "2"})
   public int nodes;
 
-  /**
-   * The journal implementation.
-   */
+  /** The journal implementation. */
   @Param({"none", "chronicle"})
   public String journal;
 
-  /**
-   * The operation length in bytes, or 0 for generated orders.
-   */
+  /** The operation length in bytes, or 0 for generated orders. */
   @Param({"0", "100"})
   public int size;
 
@@ -48,7 +43,8 @@ public class PipelineBenchmark extends NanosBenchmark {
   private long expected;
 
   /**
-   * Starts the nodes. This runs once per trial, so that its allocations are not attributed to operations.
+   * Starts the nodes. This runs once per trial, so that its allocations are not attributed to
+   * operations.
    */
   @Setup(Level.Trial)
   public void setUp() {
@@ -75,9 +71,7 @@ public class PipelineBenchmark extends NanosBenchmark {
     temporary.clear();
   }
 
-  /**
-   * Offers one operation, and waits until all nodes have answered it.
-   */
+  /** Offers one operation, and waits until all nodes have answered it. */
   @Benchmark
   public void claimToAnswer() {
     int length = workload.next(operation, 0);

@@ -21,15 +21,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs one or two complete nodes in one process, with method calls in place of the network. It exercises all of a node's code and none of Aeron's. A single thread drives all nodes.
+ * Runs one or two complete nodes in one process, with method calls in place of the network. It
+ * exercises all of a node's code and none of Aeron's. A single thread drives all nodes.
  */
 public final class PipelinePair implements AutoCloseable {
   private static final long SESSION = 1;
   private static final long TIMEOUT_NS = 10_000_000_000L;
 
-  /**
-   * Acks are not delayed for batching, because there are no datagrams that they could share.
-   */
+  /** Acks are not delayed for batching, because there are no datagrams that they could share. */
   private static final PipelineSettings SETTINGS = PipelineSettings.DEFAULT.withAckHoldNs(0);
 
   private final List<Node> nodes = new ArrayList<>();
@@ -42,6 +41,7 @@ public final class PipelinePair implements AutoCloseable {
 
   /**
    * Creates the nodes, installs a view that contains all of them, and opens a session.
+   *
    * @param journals one journal per node, which the caller must close
    */
   public PipelinePair(List<Journal> journals, Supplier<ReplicatedService> services) {
@@ -77,9 +77,7 @@ public final class PipelinePair implements AutoCloseable {
     answers = 0;
   }
 
-  /**
-   * Offers an operation to all nodes. Returns false under back pressure.
-   */
+  /** Offers an operation to all nodes. Returns false under back pressure. */
   public boolean offer(DirectBuffer buffer, int offset, int length) {
     for (int i = 0; i < nodes.size(); i++) {
       if (!nodes.get(i).ingress().onOffer(SESSION, clientSequence + 1, buffer, offset, length)) {
@@ -90,9 +88,7 @@ public final class PipelinePair implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Runs one duty cycle for every thread of every node.
-   */
+  /** Runs one duty cycle for every thread of every node. */
   public void duty() {
     network.deliver();
     long nowNs = System.nanoTime();
@@ -104,9 +100,7 @@ public final class PipelinePair implements AutoCloseable {
     }
   }
 
-  /**
-   * Drives the nodes until {@link #answers} reaches the expected count.
-   */
+  /** Drives the nodes until {@link #answers} reaches the expected count. */
   public void awaitAnswers(long expected) {
     long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     while (answers < expected) {
@@ -117,15 +111,14 @@ public final class PipelinePair implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the total number of answers that all nodes have sent.
-   */
+  /** Returns the total number of answers that all nodes have sent. */
   public long answers() {
     return answers;
   }
 
   /**
-   * Returns how often the primary has tried to send a live record, including attempts that were back-pressured.
+   * Returns how often the primary has tried to send a live record, including attempts that were
+   * back-pressured.
    */
   public long liveRecords() {
     return network.liveRecords();

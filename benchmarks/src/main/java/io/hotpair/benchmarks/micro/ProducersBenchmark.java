@@ -21,15 +21,15 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 
 /**
- * Measures the time from claim to answer for one or several in-process producers. The node runs on a separate thread. The ring has no wait strategy, so the node's idle strategy determines how it waits.
+ * Measures the time from claim to answer for one or several in-process producers. The node runs on
+ * a separate thread. The ring has no wait strategy, so the node's idle strategy determines how it
+ * waits.
  */
 @State(Scope.Benchmark)
 public class ProducersBenchmark extends NanosBenchmark {
   private static final int SIZE = 100;
 
-  /**
-   * The idle strategy of the node's thread.
-   */
+  /** The idle strategy of the node's thread. */
   @Param({"spin", "yield", "backoff"})
   public String idle;
 
@@ -38,9 +38,7 @@ public class ProducersBenchmark extends NanosBenchmark {
   private Thread thread;
   private volatile boolean isEnding;
 
-  /**
-   * Starts a single node.
-   */
+  /** Starts a single node. */
   @Setup
   public void setUp() {
     isEnding = false;
@@ -65,9 +63,7 @@ public class ProducersBenchmark extends NanosBenchmark {
     node.close();
   }
 
-  /**
-   * A producer thread with its own in-process ingress.
-   */
+  /** A producer thread with its own in-process ingress. */
   @State(Scope.Thread)
   public static class Producer implements InProcessAnswers {
     private final UnsafeBuffer operation = new UnsafeBuffer(new byte[512]);
@@ -76,9 +72,7 @@ public class ProducersBenchmark extends NanosBenchmark {
     private volatile long done;
     private long sent;
 
-    /**
-     * Opens the ingress.
-     */
+    /** Opens the ingress. */
     @Setup
     public void setUp(ProducersBenchmark benchmark) {
       long sessionId = -1 - benchmark.sessions.getAndIncrement();

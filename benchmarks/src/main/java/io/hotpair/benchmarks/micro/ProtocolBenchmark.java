@@ -13,14 +13,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * Measures two steps on the primary: advancing the commit position on acks, and deduplication.
- */
+/** Measures two steps on the primary: advancing the commit position on acks, and deduplication. */
 @State(Scope.Thread)
 public class ProtocolBenchmark extends NanosBenchmark {
-  /**
-   * The number of members in the view.
-   */
+  /** The number of members in the view. */
   @Param({"2", "3"})
   public int members;
 
@@ -29,9 +25,7 @@ public class ProtocolBenchmark extends NanosBenchmark {
   private ReplicaProtocol protocol;
   private long held;
 
-  /**
-   * Creates a primary with an installed view.
-   */
+  /** Creates a primary with an installed view. */
   @Setup
   public void setUp() {
     protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT);
@@ -49,9 +43,7 @@ public class ProtocolBenchmark extends NanosBenchmark {
     protocol.onJournaled();
   }
 
-  /**
-   * Journals a record and processes an ack from every other member, which commits the record.
-   */
+  /** Journals a record and processes an ack from every other member, which commits the record. */
   @Benchmark
   public long commitGating() {
     held++;
@@ -63,9 +55,7 @@ public class ProtocolBenchmark extends NanosBenchmark {
     return protocol.committed();
   }
 
-  /**
-   * Looks up a session's last client sequence number, as the primary does for each operation.
-   */
+  /** Looks up a session's last client sequence number, as the primary does for each operation. */
   @Benchmark
   public long dedupe() {
     return clientSequences.last(held++ & 255);

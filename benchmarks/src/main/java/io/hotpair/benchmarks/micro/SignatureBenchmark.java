@@ -13,15 +13,14 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Compares two ways to compute a datagram's HMAC-SHA-256 with the JDK. Run it with {@code -prof gc} to see why the media driver's sockets avoid {@link Mac}.
+ * Compares two ways to compute a datagram's HMAC-SHA-256 with the JDK. Run it with {@code -prof gc}
+ * to see why the media driver's sockets avoid {@link Mac}.
  */
 @State(Scope.Thread)
 public class SignatureBenchmark extends NanosBenchmark {
   private static final int BLOCK = 64;
 
-  /**
-   * The datagram length in bytes: a single operation, or a full datagram.
-   */
+  /** The datagram length in bytes: a single operation, or a full datagram. */
   @Param({"128", "1376"})
   private int length;
 
@@ -31,18 +30,14 @@ public class SignatureBenchmark extends NanosBenchmark {
   private byte[] inner;
   private MessageDigest sha256;
 
-  /**
-   * Allocates the datagram, preceded by one block for the key.
-   */
+  /** Allocates the datagram, preceded by one block for the key. */
   @Setup
   public void makeDatagram() throws NoSuchAlgorithmException {
     inner = new byte[BLOCK + length];
     sha256 = MessageDigest.getInstance("SHA-256");
   }
 
-  /**
-   * Computes the HMAC with the standard {@link Mac} class.
-   */
+  /** Computes the HMAC with the standard {@link Mac} class. */
   @Benchmark
   public byte mac() throws ShortBufferException {
     mac.update(inner, BLOCK, length);
@@ -50,9 +45,7 @@ public class SignatureBenchmark extends NanosBenchmark {
     return tag[0];
   }
 
-  /**
-   * Computes the HMAC with two digests, as defined in RFC 2104.
-   */
+  /** Computes the HMAC with two digests, as defined in RFC 2104. */
   @Benchmark
   public byte digests() throws DigestException {
     sha256.update(inner, 0, inner.length);

@@ -23,7 +23,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures snapshot writing, snapshot reading and journal replay for an order book after 100,000 generated orders.
+ * Measures snapshot writing, snapshot reading and journal replay for an order book after 100,000
+ * generated orders.
  */
 @State(Scope.Thread)
 @Warmup(iterations = 2, time = 1)
@@ -35,9 +36,7 @@ public class StateBenchmark extends NanosBenchmark {
   private TemporaryJournal journal;
   private OrderBookService service;
 
-  /**
-   * Creates the state, its snapshot and its journal.
-   */
+  /** Creates the state, its snapshot and its journal. */
   @Setup
   public void setUp() {
     journal = new TemporaryJournal(0);
@@ -79,9 +78,7 @@ public class StateBenchmark extends NanosBenchmark {
     return fresh;
   }
 
-  /**
-   * Replays the journal. The result is the time per operation.
-   */
+  /** Replays the journal. The result is the time per operation. */
   @Benchmark
   @OperationsPerInvocation(OPERATIONS)
   public long replay() {

@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.agrona.IoUtil;
 
-/**
- * A real journal in a temporary directory, which is deleted on close. Not thread-safe.
- */
+/** A real journal in a temporary directory, which is deleted on close. Not thread-safe. */
 public final class TemporaryJournal implements AutoCloseable {
   private final Path directory;
   private final ChronicleJournal journal;
@@ -28,9 +26,7 @@ public final class TemporaryJournal implements AutoCloseable {
                 .nodeId(nodeId));
   }
 
-  /**
-   * Returns the journal, which stays open until {@link #close}.
-   */
+  /** Returns the journal, which stays open until {@link #close}. */
   public ChronicleJournal journal() {
     return journal;
   }

@@ -8,18 +8,14 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * Measures timers for an engine that schedules one timer per order and cancels most of them.
- */
+/** Measures timers for an engine that schedules one timer per order and cancels most of them. */
 @State(Scope.Thread)
 public class TimerBenchmark extends NanosBenchmark {
   private static final int SPAN_NS = 1_000_000_000;
   private static final int STEP_NS = 1_000;
   private static final long BEGIN_NS = 1_767_225_600_000_000_000L;
 
-  /**
-   * The number of pending timers.
-   */
+  /** The number of pending timers. */
   @Param({"100", "300000"})
   public int pending;
 
@@ -39,9 +35,7 @@ public class TimerBenchmark extends NanosBenchmark {
     timers.schedule(next++, nowNs + random.nextInt(SPAN_NS));
   }
 
-  /**
-   * Schedules a timer, cancels the oldest timer, and polls for expired timers.
-   */
+  /** Schedules a timer, cancels the oldest timer, and polls for expired timers. */
   @Benchmark
   public int scheduleAndCancel() {
     schedule();

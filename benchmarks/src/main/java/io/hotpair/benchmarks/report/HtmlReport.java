@@ -4,9 +4,7 @@ import io.hotpair.benchmarks.result.BenchResult;
 import io.hotpair.engine.report.ReportPage;
 import java.util.List;
 
-/**
- * Renders results as a single HTML page with plots and tables.
- */
+/** Renders results as a single HTML page with plots and tables. */
 public final class HtmlReport {
   private static final String INTRODUCTION =
       "Lines are medians over the runs. Latency counts from the intended send time. Each section"
@@ -14,9 +12,7 @@ public final class HtmlReport {
 
   private HtmlReport() {}
 
-  /**
-   * Returns the page, with the results in the given order.
-   */
+  /** Returns the page, with the results in the given order. */
   public static String of(List<BenchResult> results) {
     ReportPage page = new ReportPage("Hotpair benchmarks", INTRODUCTION);
     for (BenchResult result : results) {

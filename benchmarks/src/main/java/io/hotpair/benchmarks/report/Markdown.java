@@ -8,15 +8,11 @@ import io.hotpair.engine.harness.runqueue.RunQueueLatency;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Renders a result as Markdown.
- */
+/** Renders a result as Markdown. */
 public final class Markdown {
   private Markdown() {}
 
-  /**
-   * Returns tables of the medians with their ranges, and of the ratios between systems.
-   */
+  /** Returns tables of the medians with their ranges, and of the ratios between systems. */
   public static String of(BenchResult result) {
     StringBuilder text = new StringBuilder();
     text.append("`./hotpair ").append(result.command()).append("`  \n");

@@ -17,18 +17,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Creates the plots for a result. Plots that do not apply to the result remain empty.
- */
+/** Creates the plots for a result. Plots that do not apply to the result remain empty. */
 final class Plots {
   private static final double WHOLE = 100.0;
   private static final int MOST_POINTS = 6_000;
   private static final List<String> BARS =
       List.of("all CPU ms/100k", "gap µs", "highest sustained/s", "p50 µs", "p99 µs");
 
-  /**
-   * The step that is sorted last. The earlier steps differ between systems.
-   */
+  /** The step that is sorted last. The earlier steps differ between systems. */
   private static final String LAST_STEP = "first answer µs";
 
   private static final Set<String> NO_STEPS =
@@ -42,7 +38,7 @@ final class Plots {
       List<RunResult> runs = result.runs().stream().filter(r -> r.label().equals(label)).toList();
       plots.add(curves(label, runs));
       plots.add(gaps(label, runs));
-      plots.add(aroundFirstBlow(label, runs));
+      plots.add(aroundFirstFault(label, runs));
       plots.add(overTime(label, runs));
     }
     plots.add(steps(result));
@@ -53,9 +49,7 @@ final class Plots {
     return plots;
   }
 
-  /**
-   * Adds one line per system, computed from that system's runs.
-   */
+  /** Adds one line per system, computed from that system's runs. */
   private static Plot withLines(
       Plot plot, List<RunResult> runs, Function<List<RunResult>, List<double[]>> points) {
     Map<String, List<RunResult>> systems = new LinkedHashMap<>();
@@ -64,9 +58,7 @@ final class Plots {
     return plot;
   }
 
-  /**
-   * Plots latency by percentile, with p90, p99, p99.9 and so on equally spaced.
-   */
+  /** Plots latency by percentile, with p90, p99, p99.9 and so on equally spaced. */
   private static Plot curves(String label, List<RunResult> runs) {
     Plot plot =
         new Plot("Latency by percentile: " + label)
@@ -110,7 +102,7 @@ final class Plots {
     return points;
   }
 
-  private static Plot aroundFirstBlow(String label, List<RunResult> runs) {
+  private static Plot aroundFirstFault(String label, List<RunResult> runs) {
     Plot plot =
         new Plot("Latency by send time, first run: " + label)
             .valueAxis("xAxis", "s since the first fault")
@@ -178,7 +170,8 @@ final class Plots {
   }
 
   /**
-   * Returns the median of the selected spread for each category, or {@code none} for a category without such a spread.
+   * Returns the median of the selected spread for each category, or {@code none} for a category
+   * without such a spread.
    */
   private static List<Object> medians(
       List<Spread> spreads,

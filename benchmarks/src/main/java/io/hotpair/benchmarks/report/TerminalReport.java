@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Renders a result for a terminal. Each load gets a table with one row per measurement and one column per system.
+ * Renders a result for a terminal. Each load gets a table with one row per measurement and one
+ * column per system.
  */
 public final class TerminalReport {
   private TerminalReport() {}

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Computes a run's maximum latency over time. An operation that was sent during an outage is counted as waiting until answers resumed. This applies even if the client abandoned the operation and measured no latency. Otherwise the plot would hide failover gaps.
+ * Computes a run's maximum latency over time. An operation that was sent during an outage is
+ * counted as waiting until answers resumed. This applies even if the client abandoned the operation
+ * and measured no latency. Otherwise the plot would hide failover gaps.
  */
 final class TimeLine {
   private static final int SECONDS = 0;
@@ -18,7 +20,8 @@ final class TimeLine {
   private TimeLine() {}
 
   /**
-   * Converts the rows of a {@link io.hotpair.benchmarks.rig.LatencySeries} to points of seconds and microseconds. If there are too many rows, each point is the maximum of several rows.
+   * Converts the rows of a {@link io.hotpair.benchmarks.rig.LatencySeries} to points of seconds and
+   * microseconds. If there are too many rows, each point is the maximum of several rows.
    */
   static List<double[]> of(List<double[]> rows, int most) {
     double[] greatest = greatest(rows);
@@ -36,9 +39,7 @@ final class TimeLine {
     return points;
   }
 
-  /**
-   * Returns the points around a given time, as relative seconds and latency in milliseconds.
-   */
+  /** Returns the points around a given time, as relative seconds and latency in milliseconds. */
   static List<double[]> around(double moment, List<double[]> rows) {
     return of(rows, rows.size() + 1).stream()
         .map(point -> new double[] {point[0] - moment, point[1] / US_PER_MS})
@@ -48,12 +49,12 @@ final class TimeLine {
 
   private static double[] greatest(List<double[]> rows) {
     double[] greatest = new double[rows.size()];
-    double answersGoOn = Double.NaN;
+    double answersResume = Double.NaN;
     for (int i = rows.size() - 1; i >= 0; i--) {
       double[] row = rows.get(i);
       boolean isAnswered = row[ANSWERS] > 0;
-      answersGoOn = isAnswered ? row[SECONDS] : answersGoOn;
-      double silence = (answersGoOn - row[SECONDS]) * US_PER_S;
+      answersResume = isAnswered ? row[SECONDS] : answersResume;
+      double silence = (answersResume - row[SECONDS]) * US_PER_S;
       greatest[i] = isAnswered ? row[GREATEST_US] : silence;
     }
     return greatest;

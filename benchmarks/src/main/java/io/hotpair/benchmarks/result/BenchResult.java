@@ -15,6 +15,7 @@ import java.util.TreeMap;
 
 /**
  * The complete result of a benchmark command, as written to JSON.
+ *
  * @param settings the settings of each system
  * @param runs the individual runs, in execution order
  * @param spreads the median and range of each metric
@@ -30,9 +31,7 @@ public record BenchResult(
   private static final ObjectMapper MAPPER =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
-  /**
-   * Reads a file that was created by {@link #write}.
-   */
+  /** Reads a file that was created by {@link #write}. */
   public static BenchResult read(Path file) {
     try {
       return MAPPER.readValue(file.toFile(), BenchResult.class);
@@ -42,9 +41,7 @@ public record BenchResult(
     }
   }
 
-  /**
-   * Writes this result as JSON, replacing the file's content.
-   */
+  /** Writes this result as JSON, replacing the file's content. */
   public void write(Path file) {
     try {
       Files.writeString(
@@ -54,9 +51,7 @@ public record BenchResult(
     }
   }
 
-  /**
-   * Creates a result from runs, and compares the first system with each of the others.
-   */
+  /** Creates a result from runs, and compares the first system with each of the others. */
   public static BenchResult of(
       String command,
       Machine machine,

@@ -11,8 +11,10 @@ import java.util.Locale;
 
 /**
  * The machine on which a benchmark ran.
+ *
  * @param time the start time of the command, in UTC
- * @param load1 the one-minute load average at the start. A value above 0.5 means that other processes were using the machine.
+ * @param load1 the one-minute load average at the start. A value above 0.5 means that other
+ *     processes were using the machine.
  */
 public record Machine(
     String processor,

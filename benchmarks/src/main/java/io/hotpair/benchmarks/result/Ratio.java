@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A comparison of two systems on one metric. Runs with the same number form a pair. The two runs of a pair are consecutive, so a period of machine noise affects both.
+ * A comparison of two systems on one metric. Runs with the same number form a pair. The two runs of
+ * a pair are consecutive, so a period of machine noise affects both.
+ *
  * @param ratio the first system's median divided by the other system's median
  * @param pairs the number of pairs
  * @param lower the number of pairs in which the first system's value was lower

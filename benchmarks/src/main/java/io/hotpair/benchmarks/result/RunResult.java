@@ -6,10 +6,12 @@ import java.util.Map;
 
 /**
  * The result of one run of one system.
+ *
  * @param label a description of the load, such as "10,000/s"
  * @param figures the metrics in display order, each with a name that ends in its unit
  * @param curve rows of percentile and latency in µs; may be empty
- * @param series rows of seconds, mean latency in µs, maximum latency in µs and answer count; may be empty
+ * @param series rows of seconds, mean latency in µs, maximum latency in µs and answer count; may be
+ *     empty
  */
 public record RunResult(
     String system,
@@ -18,9 +20,7 @@ public record RunResult(
     Map<String, Double> figures,
     List<double[]> curve,
     List<double[]> series) {
-  /**
-   * Copies the collections, preserving their order.
-   */
+  /** Copies the collections, preserving their order. */
   public RunResult {
     figures = new LinkedHashMap<>(figures);
     curve = List.copyOf(curve);

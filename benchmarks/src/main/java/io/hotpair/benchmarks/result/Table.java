@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/**
- * A Markdown table whose columns are aligned, so that it is also readable as plain text.
- */
+/** A Markdown table whose columns are aligned, so that it is also readable as plain text. */
 public final class Table {
   private static final int DIGITS = 3;
   private static final int CELL_MARGIN = "|  ".length();
@@ -21,16 +19,12 @@ public final class Table {
   private final Set<String> columns = new LinkedHashSet<>();
   private final Map<List<String>, Map<String, String>> cells = new LinkedHashMap<>();
 
-  /**
-   * Creates a table with initial columns. The leading columns hold the row keys.
-   */
+  /** Creates a table with initial columns. The leading columns hold the row keys. */
   public Table(String... heads) {
     columns.addAll(List.of(heads));
   }
 
-  /**
-   * Sets a cell unless it already has a value. New rows and columns are appended.
-   */
+  /** Sets a cell unless it already has a value. New rows and columns are appended. */
   public void put(List<String> key, String column, String text) {
     columns.add(column);
     cells.computeIfAbsent(key, any -> new HashMap<>()).putIfAbsent(column, text);
@@ -47,9 +41,7 @@ public final class Table {
     return rows;
   }
 
-  /**
-   * Formats a number with at least three significant digits.
-   */
+  /** Formats a number with at least three significant digits. */
   public static String number(double value) {
     if (Double.isNaN(value)) {
       return "unknown";

@@ -21,7 +21,7 @@ public record BackupRig(LoadOptions options, long rate, BenchSystem backedUp) im
   private static final long TIMEOUT_S = 300;
 
   @Override
-  public void run(BenchSystem system, int run, Findings findings) {
+  public void run(BenchSystem system, int run, ResultCollector findings) {
     try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
       BackupProcesses pair = (BackupProcesses) trial.system();
       Path primary = pair.directoryOf(pair.leader());

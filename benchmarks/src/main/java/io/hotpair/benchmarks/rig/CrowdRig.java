@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Measures a pair with {@code count} sessions and {@code count} subscribers. It reports the time to connect and to trade. It also reports the time to trade again after a failover, and on a restarted node.
+ * Measures a pair with {@code count} sessions and {@code count} subscribers. It reports the time to
+ * connect and to trade. It also reports the time to trade again after a failover, and on a
+ * restarted node.
  */
 public record CrowdRig(LoadOptions options, int count) implements Rig {
   private static final long TIMEOUT_S = 600;
@@ -24,7 +26,7 @@ public record CrowdRig(LoadOptions options, int count) implements Rig {
   }
 
   @Override
-  public void run(BenchSystem system, int run, Findings findings) {
+  public void run(BenchSystem system, int run, ResultCollector findings) {
     try (Scratch scratch = Scratch.create(options.parent(), system.name());
         RunningSystem pair = system.start(scratch);
         Crowd crowd = crowdOf(pair)) {
@@ -35,7 +37,8 @@ public record CrowdRig(LoadOptions options, int count) implements Rig {
       int first = killPrimary(pair, crowd);
       figures.put("trade after failover s", seconds(crowd::trade));
       pair.start(first);
-      figures.put("rejoin s", seconds(() -> crowd.await("the node's rejoin", pair::isWhole)));
+      figures.put(
+          "rejoin s", seconds(() -> crowd.await("the node's rejoin", pair::isFullyRedundant)));
       killPrimary(pair, crowd);
       figures.put("trade on restarted node s", seconds(crowd::trade));
       String label = String.format(Locale.ROOT, "%,d of each", count);
@@ -59,7 +62,7 @@ public record CrowdRig(LoadOptions options, int count) implements Rig {
   }
 
   private static int killPrimary(RunningSystem pair, Crowd crowd) {
-    crowd.await("the pair is fully redundant", pair::isWhole);
+    crowd.await("the pair is fully redundant", pair::isFullyRedundant);
     int primary = pair.leader();
     pair.node(primary).kill();
     return primary;

@@ -28,21 +28,24 @@ import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * Injects faults into a node at random times under load, and measures the gap between answers at the client. One thread injects the faults, and another generates the load.
+ * Injects faults into a node at random times under load, and measures the gap between answers at
+ * the client. One thread injects the faults, and another generates the load.
  */
 public final class FailoverRig implements Rig {
   private static final long TIMEOUT_S = 90;
   private static final long LEAST_AFTER_MS = 300;
 
   /**
-   * How long to keep measuring after a node rejoins. Commits wait for the node once it is added to the view, and that delay must be included.
+   * How long to keep measuring after a node rejoins. Commits wait for the node once it is added to
+   * the view, and that delay must be included.
    */
   private static final long SETTLED_MS = 1_000;
 
   private static final long FLOWING_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /**
-   * The minimum time between faults. Before then, the watchdog still uses the longer timeouts that apply after a start (see WatchdogTimings).
+   * The minimum time between faults. Before then, the watchdog still uses the longer timeouts that
+   * apply after a start (see WatchdogTimings).
    */
   private static final long LEAST_PAUSE_MS = 7_000;
 
@@ -52,7 +55,8 @@ public final class FailoverRig implements Rig {
   private static final double NS_PER_MS = 1_000_000.0;
 
   /**
-   * The client's idle sleep, which is negligible for gaps of milliseconds. A spinning client would take a core from the surviving processes, which would not happen on separate hosts.
+   * The client's idle sleep, which is negligible for gaps of milliseconds. A spinning client would
+   * take a core from the surviving processes, which would not happen on separate hosts.
    */
   private static final long CLIENT_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(50);
 
@@ -61,7 +65,8 @@ public final class FailoverRig implements Rig {
   private static final String ORDER = "order";
 
   /**
-   * The possible first steps: detecting the failure, or delivering a switchover order to the primary.
+   * The possible first steps: detecting the failure, or delivering a switchover order to the
+   * primary.
    */
   private static final List<String> FIRST_STEPS = List.of("detection", ORDER);
 
@@ -71,79 +76,66 @@ public final class FailoverRig implements Rig {
   private final LoadOptions options;
   private final long rate;
   private final int repeat;
-  private final Victim whom;
-  private final Blow blow;
+  private final Victim target;
+  private final Fault fault;
   private final Random random;
 
-  /**
-   * The node that the fault targets.
-   */
+  /** The node that the fault targets. */
   public enum Victim {
-    /**
-     * The primary, or the leader of a Raft cluster.
-     */
+    /** The primary, or the leader of a Raft cluster. */
     PRIMARY,
-    /**
-     * A hot standby, or a follower of a Raft cluster.
-     */
+    /** A hot standby, or a follower of a Raft cluster. */
     HOT
   }
 
-  /**
-   * The type of fault.
-   */
-  public enum Blow {
-    /**
-     * Sends SIGKILL, and later restarts the process.
-     */
+  /** The type of fault. */
+  public enum Fault {
+    /** Sends SIGKILL, and later restarts the process. */
     KILL("SIGKILL"),
-    /**
-     * Sends SIGSTOP, and then SIGCONT once the remaining nodes are serving.
-     */
+    /** Sends SIGSTOP, and then SIGCONT once the remaining nodes are serving. */
     STOP("SIGSTOP"),
     /**
-     * Isolates the node from all other processes, and reconnects it once the remaining nodes are serving.
+     * Isolates the node from all other processes, and reconnects it once the remaining nodes are
+     * serving.
      */
     CUT("cable pulled of"),
     /**
      * Partitions the two nodes from each other. The watchdog and the client can still reach both.
      */
     LINK("link between nodes cut, of"),
-    /**
-     * Performs a planned switchover, while all nodes keep running.
-     */
+    /** Performs a planned switchover, while all nodes keep running. */
     MOVE("move away from");
 
     private final String label;
 
-    Blow(String label) {
+    Fault(String label) {
       this.label = label;
     }
   }
 
-  /**
-   * Creates a rig that injects {@code repeat} faults per run.
-   */
-  public FailoverRig(LoadOptions options, long rate, int repeat, Victim whom, Blow blow) {
+  /** Creates a rig that injects {@code repeat} faults per run. */
+  public FailoverRig(LoadOptions options, long rate, int repeat, Victim target, Fault fault) {
     if (rate < 1 || repeat < 1 || repeat > 10_000) {
       throw new IllegalArgumentException("rate must be 1 or more, repeat 1 to 10,000");
     }
     this.options = options;
     this.rate = rate;
     this.repeat = repeat;
-    this.whom = whom;
-    this.blow = blow;
+    this.target = target;
+    this.fault = fault;
     random = new Random(options.seed());
   }
 
   /**
-   * Reports one result per fault, and a summary that includes lost operations. If the cluster does not resume answering or become fully redundant in time, only this run is aborted.
+   * Reports one result per fault, and a summary that includes lost operations. If the cluster does
+   * not resume answering or become fully redundant in time, only this run is aborted.
    *
-   * <p>The run uses a new thread, because with network faults that thread moves permanently into the client's network namespace.
+   * <p>The run uses a new thread, because with network faults that thread moves permanently into
+   * the client's network namespace.
    */
   @Override
-  public void run(BenchSystem system, int run, Findings findings) {
-    Callable<Object> work = Executors.callable(() -> hitUnderLoad(system, run, findings));
+  public void run(BenchSystem system, int run, ResultCollector findings) {
+    Callable<Object> work = Executors.callable(() -> injectUnderLoad(system, run, findings));
     findings.attempt(system.name() + " run " + run, () -> result(start("bench-failover", work)));
   }
 
@@ -153,9 +145,7 @@ public final class FailoverRig implements Rig {
     return task;
   }
 
-  /**
-   * Waits for a task, and returns its result or rethrows its failure.
-   */
+  /** Waits for a task, and returns its result or rethrows its failure. */
   private static <T> T result(Future<T> task) {
     try {
       return task.get();
@@ -167,17 +157,17 @@ public final class FailoverRig implements Rig {
     }
   }
 
-  private void hitUnderLoad(BenchSystem system, int run, Findings findings) {
+  private void injectUnderLoad(BenchSystem system, int run, ResultCollector findings) {
     Histogram gaps = new Histogram(LONGEST_GAP_NS, DIGITS);
     try (Trial trial = new Trial(system, options, new SleepingIdleStrategy(CLIENT_SLEEP_NS))) {
       LoadPlan load = LoadPlan.ofSeconds(rate, 0, LONGEST_S);
       Future<LoadResult> figures = start("bench-load", () -> trial.load(load));
-      List<Long> blowsNs = new ArrayList<>();
+      List<Long> faultsNs = new ArrayList<>();
       RuntimeException trouble = null;
       try {
         pause((long) (options.warmUpSeconds() * 1000));
         for (int kill = 1; kill <= repeat; kill++) {
-          blowsNs.add(hit(system, trial, (run - 1) * repeat + kill, figures, gaps, findings));
+          faultsNs.add(hit(system, trial, (run - 1) * repeat + kill, figures, gaps, findings));
         }
       } catch (RuntimeException e) {
         trouble = e;
@@ -185,7 +175,7 @@ public final class FailoverRig implements Rig {
         trial.loop().finish();
       }
       LoadResult all = result(figures);
-      findings.add(whole(system, run, all, gaps, trial, blowsNs));
+      findings.add(summary(system, run, all, gaps, trial, faultsNs));
       if (trouble != null) {
         throw trouble;
       }
@@ -198,22 +188,22 @@ public final class FailoverRig implements Rig {
       int number,
       Future<LoadResult> load,
       Histogram histogram,
-      Findings findings) {
+      ResultCollector findings) {
     RunningSystem running = trial.system();
     GapLog gaps = trial.gaps();
     int leader = awaitLeader(running, load);
     int follower = leader == 0 ? 1 : 0;
-    int victim = whom == Victim.PRIMARY ? leader : follower;
+    int victim = target == Victim.PRIMARY ? leader : follower;
     List<ChildProcess> others = new ArrayList<>(running.processes());
     others.remove(running.node(victim));
     RunQueueLatency runQueue;
     long killedAtNs;
     try (RunQueueSampler sampler = Trial.watch(others, () -> true)) {
       killedAtNs = System.nanoTime();
-      strike(running, victim);
+      inject(running, victim);
       pause(LEAST_AFTER_MS);
       await(
-          "answers after the " + blow,
+          "answers after the " + fault,
           load,
           () -> System.nanoTime() - gaps.lastAnswerNs() < FLOWING_NS);
       runQueue = sampler.stop();
@@ -250,19 +240,22 @@ public final class FailoverRig implements Rig {
   }
 
   /**
-   * Waits for a random time, and returns the leader once the cluster is fully redundant. Redundancy is checked again after the wait, because a node may have been removed from the view meanwhile. A fault in the only member would stop the cluster, and the rig would then wait for answers that never come.
+   * Waits for a random time, and returns the leader once the cluster is fully redundant. Redundancy
+   * is checked again after the wait, because a node may have been removed from the view meanwhile.
+   * A fault in the only member would stop the cluster, and the rig would then wait for answers that
+   * never come.
    */
   private int awaitLeader(RunningSystem running, Future<LoadResult> load) {
     do {
-      await("all nodes getting their roles", load, running::isWhole);
+      await("all nodes getting their roles", load, running::isFullyRedundant);
       // A switchover needs no failure detection, so the watchdog's timeouts do not matter.
-      pause((blow == Blow.MOVE ? 0 : LEAST_PAUSE_MS) + random.nextInt(PAUSE_MS));
-    } while (!running.isWhole());
+      pause((fault == Fault.MOVE ? 0 : LEAST_PAUSE_MS) + random.nextInt(PAUSE_MS));
+    } while (!running.isFullyRedundant());
     return running.leader();
   }
 
-  private void strike(RunningSystem running, int victim) {
-    switch (blow) {
+  private void inject(RunningSystem running, int victim) {
+    switch (fault) {
       case KILL -> running.node(victim).kill();
       case STOP -> Signals.stop(List.of(running.node(victim)));
       case CUT -> running.cut(victim, false);
@@ -273,7 +266,7 @@ public final class FailoverRig implements Rig {
 
   private long rejoin(RunningSystem running, int victim, Future<LoadResult> load) {
     long fromNs = System.nanoTime();
-    switch (blow) {
+    switch (fault) {
       case KILL -> running.start(victim);
       case STOP -> Signals.goOn(List.of(running.node(victim)));
       case CUT, LINK -> running.heal();
@@ -281,20 +274,20 @@ public final class FailoverRig implements Rig {
         // The node never left the view.
       }
     }
-    await("the return of node " + victim, load, running::isWhole);
+    await("the return of node " + victim, load, running::isFullyRedundant);
     return System.nanoTime() - fromNs;
   }
 
-  private RunResult whole(
+  private RunResult summary(
       BenchSystem system,
       int run,
       LoadResult load,
       Histogram gaps,
       Trial trial,
-      List<Long> blowsNs) {
+      List<Long> faultsNs) {
     Map<String, Double> figures = new LinkedHashMap<>();
-    if (!blowsNs.isEmpty()) {
-      figures.put("first blow at s", (blowsNs.get(0) - trial.loop().startNs()) / 1e9);
+    if (!faultsNs.isEmpty()) {
+      figures.put("first blow at s", (faultsNs.get(0) - trial.loop().startNs()) / 1e9);
     }
     for (double percentile : new double[] {50, 90, 99, 100}) {
       figures.put(
@@ -314,8 +307,8 @@ public final class FailoverRig implements Rig {
   }
 
   private String label() {
-    String role = whom == Victim.PRIMARY ? "leader" : "follower";
-    return String.format(Locale.ROOT, "%s %s at %,d/s", blow.label, role, rate);
+    String role = target == Victim.PRIMARY ? "leader" : "follower";
+    return String.format(Locale.ROOT, "%s %s at %,d/s", fault.label, role, rate);
   }
 
   private static void await(String what, Future<LoadResult> load, BooleanSupplier condition) {

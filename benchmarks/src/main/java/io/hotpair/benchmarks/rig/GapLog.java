@@ -3,26 +3,20 @@ package io.hotpair.benchmarks.rig;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Records the long gaps between answers. Thread-safe.
- */
+/** Records the long gaps between answers. Thread-safe. */
 public final class GapLog {
   private final long thresholdNs;
   private final List<Gap> gaps = new ArrayList<>();
   private long lastNs;
 
-  /**
-   * The interval between two consecutive answers.
-   */
+  /** The interval between two consecutive answers. */
   public record Gap(long fromNs, long toNs) {
     public long lengthNs() {
       return toNs - fromNs;
     }
   }
 
-  /**
-   * Creates a log that ignores gaps shorter than the threshold.
-   */
+  /** Creates a log that ignores gaps shorter than the threshold. */
   public GapLog(long thresholdNs) {
     this.thresholdNs = thresholdNs;
   }
@@ -34,15 +28,14 @@ public final class GapLog {
     lastNs = Math.max(lastNs, atNs);
   }
 
-  /**
-   * Returns the time of the latest answer, or 0 if there has been none.
-   */
+  /** Returns the time of the latest answer, or 0 if there has been none. */
   public synchronized long lastAnswerNs() {
     return lastNs;
   }
 
   /**
-   * Returns the end of the gap that contains the given time, or that time itself if it is not in a gap.
+   * Returns the end of the gap that contains the given time, or that time itself if it is not in a
+   * gap.
    */
   public synchronized long answerAfter(long atNs) {
     return gaps.stream()
@@ -53,7 +46,8 @@ public final class GapLog {
   }
 
   /**
-   * Returns the length of the longest gap that overlaps an interval, or the threshold if no recorded gap overlaps it.
+   * Returns the length of the longest gap that overlaps an interval, or the threshold if no
+   * recorded gap overlaps it.
    */
   public synchronized long longestNs(long startNs, long endNs) {
     return gaps.stream()

@@ -48,7 +48,7 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
   private static final double KIB_PER_MIB = 1024;
 
   @Override
-  public void run(BenchSystem system, int run, Findings findings) {
+  public void run(BenchSystem system, int run, ResultCollector findings) {
     try (Scratch scratch = Scratch.create(options.parent(), system.name());
         BackupProcesses pair = (BackupProcesses) system.start(scratch)) {
       beginSecondSegment(pair);
@@ -79,7 +79,8 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
     int standby = 1 - primary;
     pair.node(standby).close();
     pair.start(standby);
-    RunningSystem.await("the restart", TIMEOUT_S, pair::isWhole, pair.node(standby)::requireAlive);
+    RunningSystem.await(
+        "the restart", TIMEOUT_S, pair::isFullyRedundant, pair.node(standby)::requireAlive);
     pair.move(primary);
     RunningSystem.await("the switchover", TIMEOUT_S, () -> pair.leader() == standby, () -> {});
   }
@@ -88,11 +89,11 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
   private final class Steps {
     private final BackupProcesses pair;
     private final LoadRunner load;
-    private final Findings findings;
+    private final ResultCollector findings;
     private final int primary;
     private final Map<String, Double> figures = new LinkedHashMap<>();
 
-    Steps(BackupProcesses pair, LoadRunner load, Findings findings) {
+    Steps(BackupProcesses pair, LoadRunner load, ResultCollector findings) {
       this.pair = pair;
       this.load = load;
       this.findings = findings;
@@ -140,7 +141,7 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
     private void rejoinEmptied(int nodeId) {
       pair.killAndEmpty(nodeId);
       pair.start(nodeId);
-      step("rejoin", pair.node(nodeId), pair::isWhole);
+      step("rejoin", pair.node(nodeId), pair::isFullyRedundant);
       if (new SnapshotStore(pair.directoryOf(nodeId)).list().isEmpty()) {
         throw new CommandException("The emptied node rejoined without receiving the snapshot.");
       }

@@ -10,27 +10,32 @@ import java.util.OptionalLong;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Measures latency at each of the given rates, using the same processes for all rates. Not thread-safe.
- * @param isCosted whether to also measure CPU, memory, network and disk usage
+ * Measures latency at each of the given rates, using the same processes for all rates. Not
+ * thread-safe.
+ *
+ * @param measuresCost whether to also measure CPU, memory, network and disk usage
  */
-public record LatencyRig(LoadOptions options, List<Long> rates, boolean isCosted) implements Rig {
+public record LatencyRig(LoadOptions options, List<Long> rates, boolean measuresCost)
+    implements Rig {
   /**
-   * The rate that means "as fast as the system accepts operations". No client thread reaches this rate.
+   * The rate that means "as fast as the system accepts operations". No client thread reaches this
+   * rate.
    */
   public static final long HIGHEST = 10_000_000;
 
   /**
-   * The limit for both warm-up and measurement at the highest rate. Each phase can write a gigabyte to disk.
+   * The limit for both warm-up and measurement at the highest rate. Each phase can write a gigabyte
+   * to disk.
    */
   private static final double MOST_SECONDS_AT_HIGHEST = 5;
 
   @Override
-  public void run(BenchSystem system, int run, Findings findings) {
+  public void run(BenchSystem system, int run, ResultCollector findings) {
     try (Trial trial = new Trial(system, options, YieldingIdleStrategy.INSTANCE)) {
       for (long rate : rates) {
         LoadPlan plan = rate == HIGHEST ? highest() : options.plan(rate);
         ResourceUse before = null;
-        if (isCosted) {
+        if (measuresCost) {
           // Warm up separately, so that JIT compilation is not counted in the cost per operation.
           trial.load(LoadPlan.ofSeconds(rate, options.warmUpSeconds(), 1));
           plan = LoadPlan.ofSeconds(rate, 0, options.seconds());

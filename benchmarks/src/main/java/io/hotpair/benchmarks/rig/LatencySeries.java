@@ -3,9 +3,7 @@ package io.hotpair.benchmarks.rig;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Records latency over time, in buckets of 20 ms. Use it only on the load thread.
- */
+/** Records latency over time, in buckets of 20 ms. Use it only on the load thread. */
 public final class LatencySeries {
   private static final double NS_PER_US = 1_000.0;
   private static final long ROW_NS = 20_000_000;
@@ -15,9 +13,7 @@ public final class LatencySeries {
   private final int[] counts;
   private int used;
 
-  /**
-   * Creates a series for a load of the given duration.
-   */
+  /** Creates a series for a load of the given duration. */
   public LatencySeries(long longestNs) {
     int rows = (int) Math.min(1_000_000, longestNs / ROW_NS + 2);
     sums = new long[rows];
@@ -27,6 +23,7 @@ public final class LatencySeries {
 
   /**
    * Records an operation's latency.
+   *
    * @param sinceStartNs the operation's intended send time, relative to the start of the load
    */
   public void record(long sinceStartNs, long latencyNs) {
@@ -38,7 +35,8 @@ public final class LatencySeries {
   }
 
   /**
-   * Returns one row per bucket: seconds since the start, mean latency in µs, maximum latency in µs, and the number of answers.
+   * Returns one row per bucket: seconds since the start, mean latency in µs, maximum latency in µs,
+   * and the number of answers.
    */
   public List<double[]> rows() {
     List<double[]> rows = new ArrayList<>();

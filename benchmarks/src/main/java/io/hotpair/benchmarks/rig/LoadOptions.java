@@ -5,6 +5,7 @@ import java.nio.file.Path;
 
 /**
  * The load options that all rigs share. Each run starts new processes.
+ *
  * @param size the operation length in bytes, or 0 for generated orders
  * @param parent the directory in which each run creates its own directory
  */
@@ -19,9 +20,7 @@ public record LoadOptions(
     }
   }
 
-  /**
-   * Returns a plan for the given rate, with these options' warm-up and measurement times.
-   */
+  /** Returns a plan for the given rate, with these options' warm-up and measurement times. */
   public LoadPlan plan(long rate) {
     return LoadPlan.ofSeconds(rate, warmUpSeconds, seconds);
   }

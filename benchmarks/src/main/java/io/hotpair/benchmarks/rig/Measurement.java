@@ -9,10 +9,11 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of one load, with its {@link LatencySeries#rows} and the delays that the machine caused.
+ * The result of one load, with its {@link LatencySeries#rows} and the delays that the machine
+ * caused.
  */
 record Measurement(
-    LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stoodStillNs) {
+    LoadResult load, List<double[]> series, RunQueueLatency runQueue, long stalledNs) {
   static final String RUN_QUEUE_MAX = RunQueueLatency.NAME + " max µs";
 
   private static final double NS_PER_US = 1_000.0;
@@ -22,9 +23,7 @@ record Measurement(
     100
   };
 
-  /**
-   * Returns the metrics, keyed by name and unit.
-   */
+  /** Returns the metrics, keyed by name and unit. */
   Map<String, Double> figures() {
     Histogram latencies = load.latencies();
     Map<String, Double> figures = new LinkedHashMap<>();
@@ -38,7 +37,7 @@ record Measurement(
     }
     figures.put(RunQueueLatency.NAME + " p99 µs", runQueue.p99Micros());
     figures.put(RUN_QUEUE_MAX, runQueue.maxMicros());
-    figures.put("machine stood still ms", stoodStillNs / NS_PER_MS);
+    figures.put("machine stood still ms", stalledNs / NS_PER_MS);
     figures.put("answers/s", load.answersPerSecond());
     figures.put("late %", load.offered() == 0 ? 0 : 100.0 * load.late() / load.offered());
     figures.put("unanswered", (double) load.lost());

@@ -1,7 +1,8 @@
 package io.hotpair.benchmarks.rig;
 
 /**
- * Searches for the highest sustained rate. It increases the rate until a load fails, and then bisects. This class performs no I/O.
+ * Searches for the highest sustained rate. It increases the rate until a load fails, and then
+ * bisects. This class performs no I/O.
  */
 final class RateSearch {
   private static final double GROWTH = 1.6;
@@ -14,9 +15,11 @@ final class RateSearch {
 
   /**
    * Creates a search.
+   *
    * @param start the first rate to try
    * @param most the highest rate to try
-   * @param precision the ratio of the failed rate to the sustained rate at which the search ends, such as 1.05
+   * @param precision the ratio of the failed rate to the sustained rate at which the search ends,
+   *     such as 1.05
    */
   RateSearch(long start, long most, double precision) {
     if (start < 1 || most < start || precision <= 1) {
@@ -52,9 +55,7 @@ final class RateSearch {
     }
   }
 
-  /**
-   * Returns the highest sustained rate so far, or 0 if no rate was sustained.
-   */
+  /** Returns the highest sustained rate so far, or 0 if no rate was sustained. */
   long best() {
     return best;
   }

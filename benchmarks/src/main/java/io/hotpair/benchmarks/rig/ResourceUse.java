@@ -13,7 +13,9 @@ import java.util.Map;
 /**
  * Resource usage as reported by Linux.
  *
- * <p>CPU time is user plus system time. The nodes' CPU time includes the watchdog, and the client is the current process. Resident memory includes shared memory. Disk usage is the space allocated in one directory. Loopback bytes, interrupts and context switches are totals for the machine.
+ * <p>CPU time is user plus system time. The nodes' CPU time includes the watchdog, and the client
+ * is the current process. Resident memory includes shared memory. Disk usage is the space allocated
+ * in one directory. Loopback bytes, interrupts and context switches are totals for the machine.
  */
 public record ResourceUse(
     long nodesCpuMs,
@@ -29,9 +31,7 @@ public record ResourceUse(
   private static final double OPERATIONS = 100_000.0;
   private static final double KB_PER_MB = 1024.0;
 
-  /**
-   * Reads the cumulative usage of running processes and their directory.
-   */
+  /** Reads the cumulative usage of running processes and their directory. */
   public static ResourceUse read(List<ChildProcess> processes, Path directory) {
     try {
       long cpuMs = 0;
@@ -60,7 +60,8 @@ public record ResourceUse(
   }
 
   /**
-   * Returns the usage since an earlier reading, keyed by name and unit. All values except memory are normalized by the number of operations.
+   * Returns the usage since an earlier reading, keyed by name and unit. All values except memory
+   * are normalized by the number of operations.
    */
   Map<String, Double> costSince(ResourceUse before, long operations) {
     double units = operations / OPERATIONS;
@@ -80,17 +81,13 @@ public record ResourceUse(
     return figures;
   }
 
-  /**
-   * Parses the user plus system time from the content of /proc/PID/stat.
-   */
+  /** Parses the user plus system time from the content of /proc/PID/stat. */
   static long cpuMs(String stat) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
     return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * MS_PER_TICK;
   }
 
-  /**
-   * Returns the first number on the line that starts with the given label.
-   */
+  /** Returns the first number on the line that starts with the given label. */
   static long number(List<String> lines, String label) {
     for (String line : lines) {
       String text = line.strip();

@@ -12,29 +12,29 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Finds the highest rate that a system sustains with its p99 latency under a bound. A failed rate leaves a backlog, so the next attempt uses new processes. Not thread-safe.
+ * Finds the highest rate that a system sustains with its p99 latency under a bound. A failed rate
+ * leaves a backlog, so the next attempt uses new processes. Not thread-safe.
  *
- * <p>New processes are warmed up at a rate that they can handle before JIT compilation. On a machine with few cores, an initial overload would starve the compiler threads and persist. The search would then measure compilation speed.
+ * <p>New processes are warmed up at a rate that they can handle before JIT compilation. On a
+ * machine with few cores, an initial overload would starve the compiler threads and persist. The
+ * search would then measure compilation speed.
+ *
  * @param precision the ratio at which the search ends; 1.05 means within 5%
  */
 public record ThroughputRig(
     LoadOptions options, long startRate, double p99BoundUs, double precision) implements Rig {
   private static final long MOST = 4_000_000;
 
-  /**
-   * The minimum ratio of answer rate to target rate at which a system counts as keeping up.
-   */
+  /** The minimum ratio of answer rate to target rate at which a system counts as keeping up. */
   private static final double LEAST_SHARE = 0.99;
 
   private static final long WARM_UP_RATE = 20_000;
 
-  /**
-   * The fraction of the warm-up time that warm processes get to adapt to a new rate.
-   */
+  /** The fraction of the warm-up time that warm processes get to adapt to a new rate. */
   private static final double SHARE_WHEN_WARM = 0.25;
 
   @Override
-  public void run(BenchSystem system, int run, Findings findings) {
+  public void run(BenchSystem system, int run, ResultCollector findings) {
     RateSearch search = new RateSearch(startRate, MOST, precision);
     Measurement best = null;
     Trial trial = null;

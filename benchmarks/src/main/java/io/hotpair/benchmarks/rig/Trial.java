@@ -19,13 +19,9 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
-/**
- * A started system with connected clients. Not thread-safe.
- */
+/** A started system with connected clients. Not thread-safe. */
 final class Trial implements LoadObserver, AutoCloseable {
-  /**
-   * The minimum interval between answers that counts as a gap.
-   */
+  /** The minimum interval between answers that counts as a gap. */
   private static final long GAP_NS = 200_000;
 
   private final Scratch scratch;
@@ -35,9 +31,7 @@ final class Trial implements LoadObserver, AutoCloseable {
   private final GapLog gaps = new GapLog(GAP_NS);
   private LatencySeries series;
 
-  /**
-   * Starts a system and connects the clients, which use the given idle strategy.
-   */
+  /** Starts a system and connects the clients, which use the given idle strategy. */
   Trial(BenchSystem kind, LoadOptions options, IdleStrategy idle) {
     this.idle = idle;
     scratch = Scratch.create(options.parent(), kind.name());
@@ -68,23 +62,19 @@ final class Trial implements LoadObserver, AutoCloseable {
     return loop.run(plan, idle);
   }
 
-  /**
-   * Runs a load, and measures run queue latency and machine stalls while it runs.
-   */
+  /** Runs a load, and measures run queue latency and machine stalls while it runs. */
   Measurement measure(LoadPlan plan) {
-    Sleeper sleeper = new Sleeper(loop::isCounting, SystemNanoClock.INSTANCE);
-    IdleStrategy sleep = new SleepingIdleStrategy(Sleeper.SLEEP_NS);
+    StallDetector sleeper = new StallDetector(loop::isCounting, SystemNanoClock.INSTANCE);
+    IdleStrategy sleep = new SleepingIdleStrategy(StallDetector.SLEEP_NS);
     try (RunQueueSampler runQueue = watch(system.processes(), loop::isCounting);
         AgentRunner sleeping = new AgentRunner(sleep, Throwable::printStackTrace, null, sleeper)) {
       AgentRunner.startOnThread(sleeping);
       LoadResult load = load(plan);
-      return new Measurement(load, series.rows(), runQueue.stop(), sleeper.stoodStillNs());
+      return new Measurement(load, series.rows(), runQueue.stop(), sleeper.stalledNs());
     }
   }
 
-  /**
-   * Starts sampling the run queue latency of the client and the given processes.
-   */
+  /** Starts sampling the run queue latency of the client and the given processes. */
   static RunQueueSampler watch(List<ChildProcess> processes, BooleanSupplier isMeasured) {
     List<Long> pids = processes.stream().map(ChildProcess::pid).toList();
     return RunQueueSampler.start(() -> pids, isMeasured);

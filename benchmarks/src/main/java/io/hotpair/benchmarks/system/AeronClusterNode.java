@@ -26,9 +26,7 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
-/**
- * An Aeron Cluster node, configured as in Aeron's own samples.
- */
+/** An Aeron Cluster node, configured as in Aeron's own samples. */
 public final class AeronClusterNode {
   private static final String UDP = "aeron:udp?endpoint=";
   private static final int TERM_LENGTH = 16 << 20;
@@ -40,7 +38,10 @@ public final class AeronClusterNode {
 
   /**
    * Runs until standard input closes or a signal arrives.
-   * @param arguments the node id, base port, data directory, shared-memory directory, service, heartbeat timeout in ms (0 for the default), idle strategy, MTU and core (negative for any core)
+   *
+   * @param arguments the node id, base port, data directory, shared-memory directory, service,
+   *     heartbeat timeout in ms (0 for the default), idle strategy, MTU and core (negative for any
+   *     core)
    */
   public static void main(String[] arguments) {
     Lifetime lifetime = new Lifetime(true);
@@ -55,7 +56,8 @@ public final class AeronClusterNode {
   }
 
   /**
-   * Starts the node, retrying while Aeron refuses to start. Aeron considers the mark files of a killed process active for 10 s.
+   * Starts the node, retrying while Aeron refuses to start. Aeron considers the mark files of a
+   * killed process active for 10 s.
    */
   private static void runOnceInactive(String[] arguments, Lifetime lifetime)
       throws IOException, InterruptedException {
@@ -113,7 +115,8 @@ public final class AeronClusterNode {
   }
 
   /**
-   * Polls the election state counter, which is the consensus module's only signal that an election has ended.
+   * Polls the election state counter, which is the consensus module's only signal that an election
+   * has ended.
    */
   private static void watch(Counter election, PeerEvents events, Lifetime lifetime)
       throws InterruptedException {

@@ -2,9 +2,7 @@ package io.hotpair.benchmarks.system;
 
 import java.util.StringJoiner;
 
-/**
- * The endpoints of an Aeron Cluster's nodes, derived from a base port.
- */
+/** The endpoints of an Aeron Cluster's nodes, derived from a base port. */
 record AeronClusterPorts(int base) {
   private static final String HOST = "127.0.0.1:";
   private static final int PER_NODE = 10;
@@ -27,9 +25,7 @@ record AeronClusterPorts(int base) {
     return endpoint(nodeId, LOG_CONTROL);
   }
 
-  /**
-   * Returns the value for {@code ConsensusModule.Context.clusterMembers}.
-   */
+  /** Returns the value for {@code ConsensusModule.Context.clusterMembers}. */
   String members() {
     StringJoiner all = new StringJoiner("|");
     for (int id = 0; id < RaftProcesses.NODES; id++) {
@@ -46,9 +42,7 @@ record AeronClusterPorts(int base) {
     return all.toString();
   }
 
-  /**
-   * Returns the value for {@code AeronCluster.Context.ingressEndpoints}.
-   */
+  /** Returns the value for {@code AeronCluster.Context.ingressEndpoints}. */
   String ingress() {
     StringJoiner all = new StringJoiner(",");
     for (int id = 0; id < RaftProcesses.NODES; id++) {

@@ -14,12 +14,12 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs Hotpair's reference service in Aeron Cluster. The first 8 bytes of a message hold its number. The response is that number, followed by the service's answer. Runs on the cluster's service thread.
+ * Runs Hotpair's reference service in Aeron Cluster. The first 8 bytes of a message hold its
+ * number. The response is that number, followed by the service's answer. Runs on the cluster's
+ * service thread.
  */
 final class AeronClusterService implements ClusteredService {
-  /**
-   * The length of the message number that precedes each message and response.
-   */
+  /** The length of the message number that precedes each message and response. */
   static final int PREFIX_LENGTH = Long.BYTES;
 
   private static final int MOST_TRIES = 1_000_000;

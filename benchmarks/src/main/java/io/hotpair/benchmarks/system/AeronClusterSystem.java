@@ -9,17 +9,18 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * A three-node Aeron Cluster, configured as in Aeron's samples. Each node is one process with a media driver, archive, consensus module and service container.
+ * A three-node Aeron Cluster, configured as in Aeron's samples. Each node is one process with a
+ * media driver, archive, consensus module and service container.
+ *
  * @param size the operation length, which determines the service
- * @param heartbeatTimeoutMs the leader heartbeat timeout, from which the other timeouts are derived, or {@link #DEFAULT_TIMEOUT}
+ * @param heartbeatTimeoutMs the leader heartbeat timeout, from which the other timeouts are
+ *     derived, or {@link #DEFAULT_TIMEOUT}
  * @param idle the idle strategy: yield or backoff
  */
 public record AeronClusterSystem(
     int size, long heartbeatTimeoutMs, String idle, int mtuLength, CorePlacement cores)
     implements BenchSystem {
-  /**
-   * The timeout value that selects Aeron Cluster's default timeouts.
-   */
+  /** The timeout value that selects Aeron Cluster's default timeouts. */
   public static final long DEFAULT_TIMEOUT = 0;
 
   @Override

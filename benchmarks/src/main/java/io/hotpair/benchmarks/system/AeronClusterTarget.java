@@ -15,7 +15,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Aeron Cluster's client with an embedded media driver. The polling thread drives both, as in Hotpair's client. The client reconnects when its session closes. As Aeron documents, messages in flight are then lost, so they are counted as abandoned.
+ * Aeron Cluster's client with an embedded media driver. The polling thread drives both, as in
+ * Hotpair's client. The client reconnects when its session closes. As Aeron documents, messages in
+ * flight are then lost, so they are counted as abandoned.
  */
 final class AeronClusterTarget implements LoadTarget, EgressListener {
   private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
@@ -132,7 +134,8 @@ final class AeronClusterTarget implements LoadTarget, EgressListener {
   }
 
   /**
-   * Abandons all unanswered messages. Answers arrive in order, so these are the messages after the last answer.
+   * Abandons all unanswered messages. Answers arrive in order, so these are the messages after the
+   * last answer.
    */
   private void giveUpUnanswered() {
     givenUp += offered - lastAnswered;

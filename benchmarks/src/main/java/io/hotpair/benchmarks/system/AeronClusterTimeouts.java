@@ -4,15 +4,11 @@ import io.aeron.cluster.ConsensusModule;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Short leader and election timeouts for Aeron Cluster, in the proportions of its defaults.
- */
+/** Short leader and election timeouts for Aeron Cluster, in the proportions of its defaults. */
 record AeronClusterTimeouts(long timeoutMs) {
   private static final int INTERVALS_PER_TIMEOUT = 5;
 
-  /**
-   * The time allowed at startup for all nodes to appear.
-   */
+  /** The time allowed at startup for all nodes to appear. */
   private static final long CANVASS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
   void apply(ConsensusModule.Context context) {

@@ -16,19 +16,13 @@ import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/**
- * A baseline that measures one of the node's libraries in isolation, on the client's thread.
- */
+/** A baseline that measures one of the node's libraries in isolation, on the client's thread. */
 public record BarePart(String name, BiFunction<Scratch, AnswerSink, LoadTarget> opener)
     implements BenchSystem {
-  /**
-   * Appends each operation to a Chronicle Queue.
-   */
+  /** Appends each operation to a Chronicle Queue. */
   public static final BarePart QUEUE = new BarePart("queue alone", QueueTarget::new);
 
-  /**
-   * Copies each operation into a Disruptor ring, and consumes it.
-   */
+  /** Copies each operation into a Disruptor ring, and consumes it. */
   public static final BarePart RING =
       new BarePart("ring alone", (scratch, sink) -> new RingTarget(sink));
 

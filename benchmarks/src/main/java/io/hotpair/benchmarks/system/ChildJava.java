@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Builds the command lines of child processes. All systems use this JVM and class path, so that none has an advantage. A child must exit when its standard input closes, so that it never outlives this process.
+ * Builds the command lines of child processes. All systems use this JVM and class path, so that
+ * none has an advantage. A child must exit when its standard input closes, so that it never
+ * outlives this process.
  */
 public final class ChildJava {
   /**
-   * Options for every child. They disable JDK 17's safepoint once per second, at which all threads wait for any descheduled thread. They also enable the optimizing compiler, even if the client runs without it to measure failovers.
+   * Options for every child. They disable JDK 17's safepoint once per second, at which all threads
+   * wait for any descheduled thread. They also enable the optimizing compiler, even if the client
+   * runs without it to measure failovers.
    */
   private static final List<String> OPTIONS =
       List.of(
@@ -20,16 +24,15 @@ public final class ChildJava {
 
   private ChildJava() {}
 
-  /**
-   * Returns the command line for a process in the host's network namespace.
-   */
+  /** Returns the command line for a process in the host's network namespace. */
   static List<String> command(Class<?> mainClass, Object... arguments) {
     return command(
         List.of(), mainClass.getName(), Stream.of(arguments).map(String::valueOf).toList());
   }
 
   /**
-   * Returns the command line for a process, preceded by a wrapper command if {@code prefix} is not empty.
+   * Returns the command line for a process, preceded by a wrapper command if {@code prefix} is not
+   * empty.
    */
   public static List<String> command(
       List<String> prefix, String mainClass, List<String> arguments) {
@@ -46,9 +49,7 @@ public final class ChildJava {
     return command;
   }
 
-  /**
-   * Describes the options that affect performance, for the report.
-   */
+  /** Describes the options that affect performance, for the report. */
   public static String options() {
     return String.join(" ", JavaCommand.OF_NODES)
         + " "

@@ -14,15 +14,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.agrona.CloseHelper;
 
-/**
- * A pair whose primary is embedded in the client's process.
- */
+/** A pair whose primary is embedded in the client's process. */
 record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSystem {
 
   /**
-   * A long failure-detection timeout. The load generator runs a garbage collection before it starts, which also pauses the embedded primary.
+   * A long failure-detection timeout. The load generator runs a garbage collection before it
+   * starts, which also pauses the embedded primary.
    */
-  static final long PATIENCE_US = 2_000_000;
+  static final long FAILURE_TIMEOUT_US = 2_000_000;
 
   @Override
   public String name() {
@@ -82,7 +81,7 @@ record EmbeddedSystem(HotpairSystem pair, boolean isAlone) implements BenchSyste
     }
 
     @Override
-    public boolean isWhole() {
+    public boolean isFullyRedundant() {
       return replica.role() == ReplicaRole.PRIMARY && members() == 2;
     }
 

@@ -8,13 +8,9 @@ import io.hotpair.engine.replica.Replica;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 
-/**
- * A client in the primary's process. Its answers arrive in order on the apply thread.
- */
+/** A client in the primary's process. Its answers arrive in order on the apply thread. */
 final class EmbeddedTarget implements LoadTarget, InProcessAnswers {
-  /**
-   * The size of the timestamp ring, which exceeds the maximum number of unanswered operations.
-   */
+  /** The size of the timestamp ring, which exceeds the maximum number of unanswered operations. */
   private static final int CAPACITY = 1 << 20;
 
   private final AnswerSink sink;

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Converts the timestamps of a failover into step durations. A step is omitted if its timestamp is missing. It is also omitted if its timestamp precedes the previous step, because that event is unrelated.
+ * Converts the timestamps of a failover into step durations. A step is omitted if its timestamp is
+ * missing. It is also omitted if its timestamp precedes the previous step, because that event is
+ * unrelated.
  */
 final class FailoverSteps {
   private static final double NS_PER_US = 1_000.0;

@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.IdleStrategy;
 
-/**
- * One process of the {@link FloorSystem} baseline.
- */
+/** One process of the {@link FloorSystem} baseline. */
 public final class FloorNode {
   private static final int LIMIT = 16;
   private static final String CLUSTER = "floor";
@@ -25,6 +23,7 @@ public final class FloorNode {
 
   /**
    * Runs until standard input closes or a signal arrives.
+   *
    * @param arguments the number of hops, and the settings file
    */
   public static void main(String[] arguments) throws InterruptedException {

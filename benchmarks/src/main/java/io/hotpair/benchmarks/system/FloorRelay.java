@@ -20,7 +20,8 @@ import org.agrona.concurrent.SystemEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Journals and forwards operations, without sessions, deduplication, views, commits or a service. It allocates nothing per operation. Not thread-safe.
+ * Journals and forwards operations, without sessions, deduplication, views, commits or a service.
+ * It allocates nothing per operation. Not thread-safe.
  */
 final class FloorRelay implements ControlHandler, RecordHandler, CatchUpHandler, IngressHandler {
   private static final int WINDOW = 4096;

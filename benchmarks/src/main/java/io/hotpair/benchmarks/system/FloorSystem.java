@@ -13,17 +13,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A baseline of two processes that only journal and forward each operation. It uses the same channels, media driver, threads and client as Hotpair. With three hops, the second process answers. With four hops, the first process answers after the second has acknowledged.
+ * A baseline of two processes that only journal and forward each operation. It uses the same
+ * channels, media driver, threads and client as Hotpair. With three hops, the second process
+ * answers. With four hops, the first process answers after the second has acknowledged.
  */
 record FloorSystem(Settings pair, CorePlacement cores, int hops) implements BenchSystem {
-  /**
-   * The id of the process that receives clients' operations.
-   */
+  /** The id of the process that receives clients' operations. */
   static final int FIRST = 0;
 
-  /**
-   * The id of the process that the first process forwards to.
-   */
+  /** The id of the process that the first process forwards to. */
   static final int SECOND = 1;
 
   @Override

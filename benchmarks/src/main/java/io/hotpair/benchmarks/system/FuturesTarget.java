@@ -23,9 +23,7 @@ final class FuturesTarget implements LoadTarget {
   private final AnswerSink sink;
   private final AsyncClient client;
 
-  /**
-   * The maximum number of operations in flight, which is the same as for the polling client.
-   */
+  /** The maximum number of operations in flight, which is the same as for the polling client. */
   private final int window;
 
   private final ManyToOneConcurrentArrayQueue<Completion> completions;

@@ -19,9 +19,7 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 
-/**
- * The running processes of a Hotpair cluster.
- */
+/** The running processes of a Hotpair cluster. */
 class HotpairProcesses extends RunningSystem {
   private static final int MOVE_TIMEOUT_S = 10;
 
@@ -48,9 +46,7 @@ class HotpairProcesses extends RunningSystem {
     super.start(nodeId);
   }
 
-  /**
-   * Returns a node's settings.
-   */
+  /** Returns a node's settings. */
   Settings settings(int nodeId) {
     return Settings.load(site.directory().resolve(Site.nameOf(nodeId) + ".properties"));
   }
@@ -66,13 +62,11 @@ class HotpairProcesses extends RunningSystem {
     return connect(site.clientSettings(), sink);
   }
 
-  /**
-   * Connects a client. If the service publishes outputs, the client also subscribes to them.
-   */
+  /** Connects a client. If the service publishes outputs, the client also subscribes to them. */
   static LoadTarget connect(Settings settings, LoadTarget.AnswerSink sink) {
     ClientContext context = new ClientContext().settings(settings.with(Setting.THREADS, "shared"));
-    if (settings.get(Setting.SERVICE).equals(SpeakingService.class.getName())) {
-      context.owner(SpeakingService.OWNER, output -> {});
+    if (settings.get(Setting.SERVICE).equals(PublishingService.class.getName())) {
+      context.owner(PublishingService.OWNER, output -> {});
     }
     return new HotpairTarget(context, sink);
   }
@@ -88,16 +82,14 @@ class HotpairProcesses extends RunningSystem {
     return observer.primary();
   }
 
-  /**
-   * Returns the number of members in the latest view, or 0 before the first view.
-   */
+  /** Returns the number of members in the latest view, or 0 before the first view. */
   int members() {
     observer.poll();
     return observer.members();
   }
 
   @Override
-  public boolean isWhole() {
+  public boolean isFullyRedundant() {
     observer.poll();
     return observer.isWhole();
   }

@@ -19,6 +19,7 @@ import java.util.Optional;
 
 /**
  * A Hotpair cluster with a watchdog and two nodes, each in its own process.
+ *
  * @param nodeClass a custom main class for the nodes, or null for the standard node
  */
 public record HotpairSystem(
@@ -38,7 +39,9 @@ public record HotpairSystem(
           "backoff");
 
   /**
-   * Creates a system with Hotpair's default settings and the given overrides. A core in the overrides takes precedence over {@code cores}.
+   * Creates a system with Hotpair's default settings and the given overrides. A core in the
+   * overrides takes precedence over {@code cores}.
+   *
    * @param size the operation length, which determines the service
    */
   public static HotpairSystem of(int size, CorePlacement cores, Map<String, String> overrides) {
@@ -54,14 +57,16 @@ public record HotpairSystem(
   }
 
   /**
-   * Returns a copy whose nodes run the given main class, which receives the arguments of {@code hotpair}.
+   * Returns a copy whose nodes run the given main class, which receives the arguments of {@code
+   * hotpair}.
    */
   public HotpairSystem withNodes(Class<?> mainClass) {
     return new HotpairSystem(name, pair, mainClass, cores, isInLab);
   }
 
   /**
-   * Returns a copy in which the client and each process have their own network namespace. A thread of this process acts as the switch. This allows partitions, but makes each hop slower.
+   * Returns a copy in which the client and each process have their own network namespace. A thread
+   * of this process acts as the switch. This allows partitions, but makes each hop slower.
    */
   public HotpairSystem inLab() {
     NetworkLab.whyUnavailable()
@@ -73,7 +78,8 @@ public record HotpairSystem(
   }
 
   /**
-   * Returns a copy with additional settings. Its name in the results is "hotpair" followed by the variant.
+   * Returns a copy with additional settings. Its name in the results is "hotpair" followed by the
+   * variant.
    */
   public HotpairSystem variant(String variant, Map<String, String> overrides) {
     return new HotpairSystem(
@@ -81,19 +87,23 @@ public record HotpairSystem(
   }
 
   /**
-   * Returns a copy with the primary embedded in the client's process, like an engine with an in-process gateway.
+   * Returns a copy with the primary embedded in the client's process, like an engine with an
+   * in-process gateway.
+   *
    * @param isAlone whether to kill the other node before the load starts
    */
   public BenchSystem embedded(boolean isAlone) {
     Settings patient =
         pair.isGiven(Setting.PATIENCE_FLOOR_US)
             ? pair
-            : pair.with(Setting.PATIENCE_FLOOR_US, EmbeddedSystem.PATIENCE_US);
+            : pair.with(Setting.PATIENCE_FLOOR_US, EmbeddedSystem.FAILURE_TIMEOUT_US);
     return new EmbeddedSystem(new HotpairSystem(name, patient, null, cores, false), isAlone);
   }
 
   /**
-   * Returns a copy for the given number of sessions and subscribers. Unless overridden, it uses the timeouts recommended in docs/tuning.md, and an idle strategy that leaves the cores to the clients.
+   * Returns a copy for the given number of sessions and subscribers. Unless overridden, it uses the
+   * timeouts recommended in docs/tuning.md, and an idle strategy that leaves the cores to the
+   * clients.
    */
   public HotpairSystem forCrowd(int count) {
     return new HotpairSystem(name, pair.with(Setting.CLIENTS_MAX, count), nodeClass, cores, isInLab)
@@ -111,25 +121,19 @@ public record HotpairSystem(
     return new HotpairSystem(name, settings, nodeClass, cores, isInLab);
   }
 
-  /**
-   * Returns the {@link FloorSystem} baseline for these settings, with 3 or 4 hops.
-   */
+  /** Returns the {@link FloorSystem} baseline for these settings, with 3 or 4 hops. */
   public BenchSystem floor(int hops) {
     return new FloorSystem(pair, cores, hops);
   }
 
-  /**
-   * Returns the settings with free ports, and with the media drivers in the scratch directory.
-   */
+  /** Returns the settings with free ports, and with the media drivers in the scratch directory. */
   static Settings in(Scratch scratch, Settings settings) {
     return settings
         .with(Setting.PORT_BASE, FreePorts.findBase())
         .with(Setting.AERON_DIR, scratch.memory());
   }
 
-  /**
-   * Returns a node's {@code hotpair.dir}.
-   */
+  /** Returns a node's {@code hotpair.dir}. */
   public static Path directoryOf(Scratch scratch, int nodeId) {
     return scratch.directory().resolve(HOME).resolve(Site.nameOf(nodeId));
   }
@@ -169,9 +173,7 @@ public record HotpairSystem(
     return new HotpairProcesses(scratch, site(scratch)).launch();
   }
 
-  /**
-   * Sets up the cluster in the same way as a drill.
-   */
+  /** Sets up the cluster in the same way as a drill. */
   Site site(Scratch scratch) {
     Settings own = in(scratch, pair);
     NetworkLab lab = isInLab ? NetworkLab.create(Testbed.hostsOf(own), SEED) : null;

@@ -7,12 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Reports which memory of this process and its children uses huge pages. The hotpair script enables huge pages where possible. Latencies with and without huge pages are not comparable.
+ * Reports which memory of this process and its children uses huge pages. The hotpair script enables
+ * huge pages where possible. Latencies with and without huge pages are not comparable.
  */
 final class HugePages {
-  /**
-   * The JVM option that enables huge pages for the heap.
-   */
+  /** The JVM option that enables huge pages for the heap. */
   static final String OF_HEAP = "-XX:+UseTransparentHugePages";
 
   private HugePages() {}
@@ -21,9 +20,7 @@ final class HugePages {
     return ManagementFactory.getRuntimeMXBean().getInputArguments().contains(OF_HEAP);
   }
 
-  /**
-   * Returns a description that ranges from "nothing" to "heap and Aeron's buffers".
-   */
+  /** Returns a description that ranges from "nothing" to "heap and Aeron's buffers". */
   static String here() {
     try {
       return describe(isHeap(), Files.readAllLines(Path.of("/proc/self/mounts")));
@@ -33,7 +30,8 @@ final class HugePages {
   }
 
   /**
-   * Describes the use of huge pages. If /dev/shm is mounted several times, only the last mount is visible.
+   * Describes the use of huge pages. If /dev/shm is mounted several times, only the last mount is
+   * visible.
    */
   static String describe(boolean isHeap, List<String> mounts) {
     boolean isShared =

@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The event log of an Aeron Cluster or Ratis node. The events are {@code processStarted}, {@code role}, {@code settled} and {@code electing}.
+ * The event log of an Aeron Cluster or Ratis node. The events are {@code processStarted}, {@code
+ * role}, {@code settled} and {@code electing}.
  */
 final class PeerEvents implements AutoCloseable {
   private final EventLog log;

@@ -13,9 +13,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 
-/**
- * The running processes of a Raft cluster. Each node writes {@link PeerEvents}.
- */
+/** The running processes of a Raft cluster. Each node writes {@link PeerEvents}. */
 final class RaftProcesses extends RunningSystem {
   static final int NODES = 3;
   private static final List<String> NAMES =
@@ -23,9 +21,7 @@ final class RaftProcesses extends RunningSystem {
 
   private final EventLogs events;
 
-  /**
-   * Creates the cluster. {@code commands} maps a node id to its command line.
-   */
+  /** Creates the cluster. {@code commands} maps a node id to its command line. */
   RaftProcesses(
       Scratch scratch,
       IntFunction<List<String>> commands,
@@ -46,13 +42,11 @@ final class RaftProcesses extends RunningSystem {
   }
 
   @Override
-  public boolean isWhole() {
+  public boolean isFullyRedundant() {
     return leader() >= 0 && IntStream.range(0, NODES).allMatch(this::isSettled);
   }
 
-  /**
-   * Returns whether a node's latest process has completed its latest election.
-   */
+  /** Returns whether a node's latest process has completed its latest election. */
   private boolean isSettled(int nodeId) {
     long pid = node(nodeId).pid();
     LoggedEvent started =

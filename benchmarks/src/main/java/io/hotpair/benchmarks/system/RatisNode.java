@@ -26,9 +26,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/**
- * An Apache Ratis server with Hotpair's reference service as its state machine.
- */
+/** An Apache Ratis server with Hotpair's reference service as its state machine. */
 public final class RatisNode extends BaseStateMachine {
   private static final UUID GROUP_ID = new UUID(0x686f747061697200L, 1);
   private static final long NS_PER_MS = 1_000_000;
@@ -46,6 +44,7 @@ public final class RatisNode extends BaseStateMachine {
 
   /**
    * Runs until standard input closes or a signal arrives.
+   *
    * @param arguments the node id, base port, directory and service
    */
   public static void main(String[] arguments) {

@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/**
- * A three-node Apache Ratis cluster over gRPC, with one process per node.
- */
+/** A three-node Apache Ratis cluster over gRPC, with one process per node. */
 public record RatisSystem(int size) implements BenchSystem {
 
   @Override

@@ -14,7 +14,8 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * Ratis's asynchronous client. Its threads timestamp each answer, and the polling thread passes the answer to the sink. After a leader failure, the client automatically retries unanswered requests.
+ * Ratis's asynchronous client. Its threads timestamp each answer, and the polling thread passes the
+ * answer to the sink. After a leader failure, the client automatically retries unanswered requests.
  */
 final class RatisTarget implements LoadTarget {
   private static final int WINDOW = 4096;
@@ -44,9 +45,7 @@ final class RatisTarget implements LoadTarget {
     findLeader();
   }
 
-  /**
-   * Sends a request that does not involve the service, so that the client discovers the leader.
-   */
+  /** Sends a request that does not involve the service, so that the client discovers the leader. */
   private void findLeader() {
     try {
       client

@@ -15,7 +15,8 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The running processes of a system under test. Not thread-safe, but the connected targets may be used on another thread.
+ * The running processes of a system under test. Not thread-safe, but the connected targets may be
+ * used on another thread.
  */
 public class RunningSystem implements AutoCloseable {
   static final long START_TIMEOUT_S = 60;
@@ -26,7 +27,8 @@ public class RunningSystem implements AutoCloseable {
   private final Function<LoadTarget.AnswerSink, LoadTarget> connector;
 
   /**
-   * Creates the system without starting any process. Closing the scratch also ends the processes. Node processes must be named by {@link Site#nameOf}.
+   * Creates the system without starting any process. Closing the scratch also ends the processes.
+   * Node processes must be named by {@link Site#nameOf}.
    */
   RunningSystem(
       Scratch scratch,
@@ -43,9 +45,7 @@ public class RunningSystem implements AutoCloseable {
     return connector.apply(sink);
   }
 
-  /**
-   * Returns the settings for connecting a Hotpair client to this system.
-   */
+  /** Returns the settings for connecting a Hotpair client to this system. */
   public Settings clientSettings() {
     throw new UnsupportedOperationException("it is not a Hotpair cluster");
   }
@@ -57,73 +57,63 @@ public class RunningSystem implements AutoCloseable {
     return 0;
   }
 
-  /**
-   * Returns whether all nodes are serving.
-   */
-  public boolean isWhole() {
+  /** Returns whether all nodes are serving. */
+  public boolean isFullyRedundant() {
     return processes().stream().allMatch(ChildProcess::isAlive);
   }
 
-  /**
-   * Returns the latest process of each node and watchdog. Clients are not included.
-   */
+  /** Returns the latest process of each node and watchdog. Clients are not included. */
   public List<ChildProcess> processes() {
     return fleet.all();
   }
 
-  /**
-   * Returns a node's latest process.
-   */
+  /** Returns a node's latest process. */
   public ChildProcess node(int nodeId) {
     return fleet.process(Site.nameOf(nodeId));
   }
 
-  /**
-   * Starts or restarts a node.
-   */
+  /** Starts or restarts a node. */
   public void start(int nodeId) {
     fleet.start(Site.nameOf(nodeId));
   }
 
   /**
    * Isolates a node from the network.
+   *
    * @param isFromNodesOnly whether to keep the node's links to the watchdog and the clients
    */
   public void cut(int nodeId, boolean isFromNodesOnly) {
     throw new UnsupportedOperationException("no links to cut");
   }
 
-  /**
-   * Ends all network partitions.
-   */
+  /** Ends all network partitions. */
   public void heal() {
     throw new UnsupportedOperationException("no links to heal");
   }
 
-  /**
-   * Performs a planned switchover from the given node to another node.
-   */
+  /** Performs a planned switchover from the given node to another node. */
   public void move(int nodeId) {
     throw new UnsupportedOperationException("it does not support a switchover");
   }
 
   /**
-   * Returns the duration of each failover step in microseconds, in order. Only steps that appear in the system's logs are included.
+   * Returns the duration of each failover step in microseconds, in order. Only steps that appear in
+   * the system's logs are included.
+   *
    * @param answerAfter maps a time to the time of the next answer
    */
   public Map<String, Double> steps(long killedAtNs, int nodeId, LongUnaryOperator answerAfter) {
     return Map.of();
   }
 
-  /**
-   * Returns the number of operations in the leader's journal, or -1 if it is unknown.
-   */
+  /** Returns the number of operations in the leader's journal, or -1 if it is unknown. */
   public long operationsKept() {
     return -1;
   }
 
   /**
-   * Returns the bytes allocated by an embedded node's duty threads, or empty if there is no embedded node.
+   * Returns the bytes allocated by an embedded node's duty threads, or empty if there is no
+   * embedded node.
    */
   public OptionalLong allocatedBytes() {
     return OptionalLong.empty();
@@ -133,16 +123,14 @@ public class RunningSystem implements AutoCloseable {
     names.forEach(fleet::start);
   }
 
-  /**
-   * Starts the processes, and waits until all nodes are serving. Closes the system on failure.
-   */
+  /** Starts the processes, and waits until all nodes are serving. Closes the system on failure. */
   final RunningSystem launch() {
     try {
       startAll();
       await(
           "the assignment of all nodes' roles",
           START_TIMEOUT_S,
-          this::isWhole,
+          this::isFullyRedundant,
           fleet::requireAlive);
       return this;
     } catch (RuntimeException e) {
@@ -153,6 +141,7 @@ public class RunningSystem implements AutoCloseable {
 
   /**
    * Waits for a condition, and throws after the timeout.
+   *
    * @param check throws if the condition can no longer become true
    */
   public static void await(String what, long timeoutS, BooleanSupplier condition, Runnable check) {
@@ -166,9 +155,7 @@ public class RunningSystem implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops the processes in the order in which they were started.
-   */
+  /** Stops the processes in the order in which they were started. */
   @Override
   public void close() {
     processes().forEach(ChildProcess::close);

@@ -11,7 +11,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.IoUtil;
 
 /**
- * The temporary directories and the processes of one system instance. They are cleaned up on close, or when this process exits. Not thread-safe.
+ * The temporary directories and the processes of one system instance. They are cleaned up on close,
+ * or when this process exits. Not thread-safe.
  */
 public final class Scratch implements AutoCloseable {
   private static final Path SHARED_MEMORY = Path.of("/dev/shm");
@@ -26,9 +27,7 @@ public final class Scratch implements AutoCloseable {
     this.memory = memory;
   }
 
-  /**
-   * Creates the directories for a system. The data directory is created in {@code parent}.
-   */
+  /** Creates the directories for a system. The data directory is created in {@code parent}. */
   public static Scratch create(Path parent, String systemName) {
     // The system's name may include a setting whose value is a path.
     String name = systemName.replaceAll("[^A-Za-z0-9.=-]+", "-");
@@ -54,32 +53,24 @@ public final class Scratch implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates a fleet whose processes log to the data directory and are killed on close.
-   */
+  /** Creates a fleet whose processes log to the data directory and are killed on close. */
   ProcessFleet newFleet(ProcessFleet.Commands commands) {
     ProcessFleet fleet = new ProcessFleet(directory, commands);
     fleets.add(fleet);
     return fleet;
   }
 
-  /**
-   * Returns the data directory, which is on disk.
-   */
+  /** Returns the data directory, which is on disk. */
   public Path directory() {
     return directory;
   }
 
-  /**
-   * Returns the shared-memory directory for media drivers.
-   */
+  /** Returns the shared-memory directory for media drivers. */
   public Path memory() {
     return memory;
   }
 
-  /**
-   * Kills the remaining processes and deletes the directories.
-   */
+  /** Kills the remaining processes and deletes the directories. */
   @Override
   public void close() {
     clean();

@@ -9,9 +9,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Calls a service directly, without a node. Allocation-free and not thread-safe.
- */
+/** Calls a service directly, without a node. Allocation-free and not thread-safe. */
 public final class ServiceCall implements ServiceContext {
   private final ReplicatedService service;
   private final MutableDirectBuffer answer = new ExpandableArrayBuffer();
@@ -45,15 +43,13 @@ public final class ServiceCall implements ServiceContext {
     return false;
   }
 
-  /**
-   * Returns outputs that discard everything that the service publishes.
-   */
+  /** Returns outputs that discard everything that the service publishes. */
   @Override
   public Outputs outputs(String... streams) {
-    return new Unheard();
+    return new DiscardingOutputs();
   }
 
-  private static final class Unheard implements Outputs {
+  private static final class DiscardingOutputs implements Outputs {
     private final MutableDirectBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
 
     @Override

@@ -8,12 +8,12 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Generates the operations for a load: either orders for the order book, or fixed-size puts for the key-value service. The same seed produces the same operations. It allocates nothing per operation.
+ * Generates the operations for a load: either orders for the order book, or fixed-size puts for the
+ * key-value service. The same seed produces the same operations. It allocates nothing per
+ * operation.
  */
 public final class Workload implements OperationSource {
-  /**
-   * The size value that selects generated orders, whose lengths vary.
-   */
+  /** The size value that selects generated orders, whose lengths vary. */
   public static final int ORDERS = 0;
 
   private static final int LEAST_SIZE = 48;
@@ -34,6 +34,7 @@ public final class Workload implements OperationSource {
 
   /**
    * Creates a source of operations.
+   *
    * @param size the operation length in bytes, or {@link #ORDERS}
    */
   public static OperationSource of(int size, long seed) {
@@ -48,9 +49,7 @@ public final class Workload implements OperationSource {
     return new Workload(size, size - overhead);
   }
 
-  /**
-   * Returns the service that handles the operations of the given size.
-   */
+  /** Returns the service that handles the operations of the given size. */
   public static ServiceKind service(int size) {
     return size == ORDERS ? ServiceKind.ORDERBOOK : ServiceKind.KV;
   }

@@ -1,8 +1,8 @@
 package io.hotpair.benchmarks.trace;
 
 import io.hotpair.benchmarks.result.RunResult;
-import io.hotpair.benchmarks.rig.Findings;
 import io.hotpair.benchmarks.rig.LoadOptions;
+import io.hotpair.benchmarks.rig.ResultCollector;
 import io.hotpair.benchmarks.rig.Rig;
 import io.hotpair.benchmarks.system.BenchSystem;
 import io.hotpair.benchmarks.system.HotpairSystem;
@@ -27,11 +27,9 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  */
 public record StageRig(LoadOptions options, long rate) implements Rig {
 
-  /**
-   * Performs one run. The system must be a Hotpair cluster that runs {@link TracedNode}s.
-   */
+  /** Performs one run. The system must be a Hotpair cluster that runs {@link TracedNode}s. */
   @Override
-  public void run(BenchSystem traced, int run, Findings findings) {
+  public void run(BenchSystem traced, int run, ResultCollector findings) {
     try (Scratch scratch = Scratch.create(options.parent(), "stages")) {
       findings.keep(run(traced, run, scratch));
     } catch (IOException e) {

@@ -6,7 +6,9 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * Computes stage latencies from the timestamps of the client, the primary and the hot standby. The metrics whose names start with "stage" are consecutive steps on the path to the first answer. That answer usually comes from the hot standby. This class performs no I/O.
+ * Computes stage latencies from the timestamps of the client, the primary and the hot standby. The
+ * metrics whose names start with "stage" are consecutive steps on the path to the first answer.
+ * That answer usually comes from the hot standby. This class performs no I/O.
  */
 final class Stages {
 
@@ -24,9 +26,7 @@ final class Stages {
     this.hot = hot;
   }
 
-  /**
-   * Analyzes the sampled operations from {@code firstNumber} onward that have all timestamps.
-   */
+  /** Analyzes the sampled operations from {@code firstNumber} onward that have all timestamps. */
   static Stages of(Stamps client, Stamps primary, Stamps hot, long firstNumber) {
     Stages stages = new Stages(client, primary, hot);
     for (long row = Math.max(1, firstNumber / Stamps.EVERY); row < Stamps.ROWS; row++) {
@@ -65,9 +65,7 @@ final class Stages {
     record(stage, to.at(end, row) - from.at(begin, row));
   }
 
-  /**
-   * Returns the number of operations analyzed.
-   */
+  /** Returns the number of operations analyzed. */
   long count() {
     return stages.values().stream().mapToLong(Histogram::getTotalCount).max().orElse(0);
   }

@@ -10,7 +10,8 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Wraps a service, and records timestamps as operations pass the node's stages and are applied. The wrapped service's state and answers are unchanged.
+ * Wraps a service, and records timestamps as operations pass the node's stages and are applied. The
+ * wrapped service's state and answers are unchanged.
  */
 final class StampingService implements ReplicatedService, StageObserver {
   private static final int UNACKED = 1 << 12;

@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * One process's timestamps for every {@link #EVERY}th operation, from the host's monotonic clock. Only the first timestamp for each point is kept, and operations beyond the capacity are ignored. Recording does not allocate. Each point must be written by only one thread.
+ * One process's timestamps for every {@link #EVERY}th operation, from the host's monotonic clock.
+ * Only the first timestamp for each point is kept, and operations beyond the capacity are ignored.
+ * Recording does not allocate. Each point must be written by only one thread.
  */
 final class Stamps {
   static final int EVERY = 16;
 
-  /**
-   * The capacity in rows. Row r holds the timestamps of operation r * {@link #EVERY}.
-   */
+  /** The capacity in rows. Row r holds the timestamps of operation r * {@link #EVERY}. */
   static final int ROWS = 1 << 17;
 
   private final long[] times = new long[Point.COUNT * ROWS];
@@ -26,9 +26,7 @@ final class Stamps {
     stamp(point, number, System.nanoTime());
   }
 
-  /**
-   * Records a timestamp if the operation is sampled.
-   */
+  /** Records a timestamp if the operation is sampled. */
   void stamp(Point point, long number, long atNs) {
     long row = number / EVERY;
     if (isSampled(number) && row < ROWS) {
@@ -39,9 +37,7 @@ final class Stamps {
     }
   }
 
-  /**
-   * Returns the time at which a row's operation passed a point, or 0 if none was recorded.
-   */
+  /** Returns the time at which a row's operation passed a point, or 0 if none was recorded. */
   long at(Point point, long row) {
     return times[(int) row * Point.COUNT + point.ordinal()];
   }

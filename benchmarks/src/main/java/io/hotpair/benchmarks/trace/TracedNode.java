@@ -10,15 +10,11 @@ import io.hotpair.engine.replica.ReplicaContext;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/**
- * Runs a node like {@code hotpair node}, but records timestamps for each pipeline stage.
- */
+/** Runs a node like {@code hotpair node}, but records timestamps for each pipeline stage. */
 public final class TracedNode {
   private TracedNode() {}
 
-  /**
-   * Returns the file to which a node writes its timestamps on exit.
-   */
+  /** Returns the file to which a node writes its timestamps on exit. */
   static Path file(Path directory) {
     return directory.resolve("stamps");
   }

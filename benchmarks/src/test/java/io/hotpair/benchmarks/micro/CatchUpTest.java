@@ -48,30 +48,28 @@ final class CatchUpTest {
   }
 
   @Test
-  void shouldBringADroppedNodeAllRecordsThoughNoneIsSentLive() {
-    dropTheHotNodeAndGoOn();
+  void shouldCatchUpARemovedNodeWithoutLiveRecords() {
+    removeTheStandbyAndContinue();
     assertEquals(pair.node(0).applied(), pair.node(1).applied());
   }
 
   @Test
-  void shouldAnswerNobodyFromANodeThatCatchesUp() {
-    dropTheHotNodeAndGoOn();
+  void shouldNotAnswerFromANodeThatIsCatchingUp() {
+    removeTheStandbyAndContinue();
     assertEquals(200 + OPERATIONS, pair.answers(), "answers of the primary alone");
   }
 
   @Test
-  void shouldSendLiveAndAnswerFromBothWhenTheNodeIsHotAgain() {
-    long live = dropTheHotNodeAndGoOn();
+  void shouldSendLiveAndAnswerFromBothNodesAfterTheRejoin() {
+    long live = removeTheStandbyAndContinue();
     adopt(new View(3, 1, 0, List.of(new Member(0, 1), new Member(1, 1))));
     offer(100);
     pair.awaitAnswers(200 + OPERATIONS + 200);
     assertTrue(pair.liveRecords() >= live + 100, "live: " + (pair.liveRecords() - live));
   }
 
-  /**
-   * Returns the number of live records sent before the removal. None may be sent afterwards.
-   */
-  private long dropTheHotNodeAndGoOn() {
+  /** Returns the number of live records sent before the removal. None may be sent afterwards. */
+  private long removeTheStandbyAndContinue() {
     adopt(new View(2, 1, 0, List.of(new Member(0, 1))));
     long live = pair.liveRecords();
     for (int i = 0; i < OPERATIONS; i++) {
@@ -79,7 +77,7 @@ final class CatchUpTest {
       assertEquals(live, pair.liveRecords(), "records sent to nobody");
     }
     while (pair.node(1).applied() < first.journal().lastSequence()) {
-      tellHowFarThePrimaryIs();
+      sendPrimaryPosition();
       duty();
     }
     pair.awaitAnswers(200 + OPERATIONS);
@@ -89,7 +87,7 @@ final class CatchUpTest {
   /**
    * Sends the primary's position to the standby, because {@link PipelinePair} has no heartbeats.
    */
-  private void tellHowFarThePrimaryIs() {
+  private void sendPrimaryPosition() {
     long committed = pair.node(0).protocol().committed();
     long nowNs = System.nanoTime();
     pair.node(1).onAck(0, 1, 1, first.journal().lastSequence(), committed, nowNs);

@@ -16,9 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Measures a node's allocations with the JVM's per-thread counter.
- */
+/** Measures a node's allocations with the JVM's per-thread counter. */
 @Tag("slow")
 final class SteadyStateAllocationTest {
   private static final int WINDOW = 200_000;
@@ -30,17 +28,19 @@ final class SteadyStateAllocationTest {
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[1024]);
 
   @Test
-  void shouldAllocateNothingPerPutOnPrimaryAndHotNode() {
+  void shouldAllocateNothingPerPutOnPrimaryAndStandby() {
     requireNone(100, KeyValueService::new);
   }
 
   @Test
-  void shouldAllocateNothingPerOrderOnPrimaryAndHotNode() {
+  void shouldAllocateNothingPerOrderOnPrimaryAndStandby() {
     requireNone(Workload.ORDERS, OrderBookService::new);
   }
 
   /**
-   * Repeats measurement windows until one is allocation-free. Code may allocate until it is compiled, which can take long on a busy machine. A real per-operation allocation would show in every window.
+   * Repeats measurement windows until one is allocation-free. Code may allocate until it is
+   * compiled, which can take long on a busy machine. A real per-operation allocation would show in
+   * every window.
    */
   private void requireNone(int size, Supplier<ReplicatedService> services) {
     OperationSource workload = Workload.of(size, 1);

@@ -34,7 +34,7 @@ final class HtmlReportTest {
   }
 
   @Test
-  void shouldMakeAPageThatLoadsNothing() {
+  void shouldCreateASelfContainedPage() {
     BenchResult result =
         BenchResult.of(
             "bench latency",

@@ -12,7 +12,7 @@ class TimeLineTest {
   }
 
   @Test
-  void shouldShowTheGapOfAFailoverThoughTheClientGaveItsOperationsUp() {
+  void shouldShowAFailoverGapEvenIfTheClientAbandonedItsOperations() {
     List<double[]> rows =
         List.of(
             row(0, 100, 9), row(0.02, 0, 0), row(0.04, 0, 0), row(0.06, 300, 2), row(0.08, 0, 0));
@@ -25,7 +25,7 @@ class TimeLineTest {
   }
 
   @Test
-  void shouldLetTheGreatestStandForRowsThatHaveNoRoom() {
+  void shouldDownsampleRowsToTheirMaximum() {
     List<double[]> rows = List.of(row(0, 1, 1), row(1, 7, 1), row(2, 3, 1), row(3, 2, 1));
     List<double[]> points = TimeLine.of(rows, 3);
     assertEquals(2, points.size());
@@ -34,7 +34,7 @@ class TimeLineTest {
   }
 
   @Test
-  void shouldShowWhatIsAroundAMomentByItsDistance() {
+  void shouldShowPointsRelativeToAGivenTime() {
     List<double[]> rows = List.of(row(1, 1, 1), row(4.9, 2_000, 1), row(5.1, 7_000, 1));
     List<double[]> points = TimeLine.around(5, rows);
     assertEquals(2, points.size());

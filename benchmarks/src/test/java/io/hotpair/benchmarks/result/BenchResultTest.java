@@ -56,7 +56,7 @@ final class BenchResultTest {
   }
 
   @Test
-  void shouldSayInHowManyPairsOfRunsTheFirstWasLowerAndByHowMuch() {
+  void shouldComparePairsOfRuns() {
     BenchResult result =
         result(
             List.of(
@@ -102,7 +102,7 @@ final class BenchResultTest {
   }
 
   @Test
-  void shouldNameTheFileThatIsNoResult(@TempDir Path directory) throws IOException {
+  void shouldNameAnInvalidResultFile(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("other.json");
     Files.writeString(file, "[1, 2");
     CommandException error = assertThrows(CommandException.class, () -> BenchResult.read(file));

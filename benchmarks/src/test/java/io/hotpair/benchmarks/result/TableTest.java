@@ -20,7 +20,7 @@ final class TableTest {
         "0; 0",
         "NaN; unknown"
       })
-  void shouldShowThreeDigitsThatMatterHoweverSmallANumberIs(double value, String text) {
+  void shouldShowThreeSignificantDigitsForSmallNumbers(double value, String text) {
     assertEquals(text, Table.number(value));
   }
 }

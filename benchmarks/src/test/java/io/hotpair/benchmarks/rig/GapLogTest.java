@@ -19,19 +19,19 @@ class GapLogTest {
   }
 
   @Test
-  void shouldTellTheAnswerThatEndedTheSilenceAndNotTheLongestOne() {
+  void shouldReturnTheEndOfTheCurrentGapAndNotOfTheLongestGap() {
     assertEquals(1_550, gaps.answerAfter(1_300));
     assertEquals(1_300, gaps.longestNs(1_300, 3_000));
   }
 
   @Test
-  void shouldTellTheMomentItselfWhereAnswersWereComing() {
+  void shouldReturnTheGivenTimeOutsideAGap() {
     assertEquals(1_020, gaps.answerAfter(1_020));
     assertEquals(1_550, gaps.answerAfter(1_550));
   }
 
   @Test
-  void shouldTellTheThresholdWhereNoSilenceWasLonger() {
+  void shouldReturnTheThresholdIfNoGapWasLonger() {
     assertEquals(100, gaps.longestNs(1_010, 1_040));
   }
 }

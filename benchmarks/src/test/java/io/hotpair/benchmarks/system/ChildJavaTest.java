@@ -13,9 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChildJavaTest {
   @TempDir private Path directory;
 
-  /**
-   * A child process that prints its media driver's polling threshold.
-   */
+  /** A child process that prints its media driver's polling threshold. */
   static final class Child {
     public static void main(String[] arguments) {
       System.out.println(TransportPoller.ITERATION_THRESHOLD);

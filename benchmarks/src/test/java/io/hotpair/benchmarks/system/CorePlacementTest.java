@@ -18,7 +18,7 @@ class CorePlacementTest {
   }
 
   @Test
-  void shouldCountFromTheLastCoreForWhoIsNotANode() {
+  void shouldCountFromTheLastCoreForNegativeIds() {
     BitSet allowed = new BitSet();
     allowed.set(2);
     allowed.set(5);
@@ -29,7 +29,7 @@ class CorePlacementTest {
   }
 
   @Test
-  void shouldLeaveItToTheSystemWhereTheCoresAreUnknown() {
+  void shouldNotPinIfTheCoresAreUnknown() {
     assertEquals(PinnedAgent.ANY_CORE, CorePlacement.coreOf(1, new BitSet()));
     assertEquals(PinnedAgent.ANY_CORE, CorePlacement.ANY.coreOf(1));
   }

@@ -23,14 +23,14 @@ class FailoverStepsTest {
   }
 
   @Test
-  void shouldLeaveOutAnAnswerThatCameBeforeWhatItShouldFollow() {
+  void shouldOmitAnAnswerThatPrecedesThePreviousStep() {
     assertEquals(
         Map.of("detection", 20.0),
         new FailoverSteps(1_000).to("detection", 21_000).to("first answer", 7_000).micros());
   }
 
   @Test
-  void shouldLeaveOutWhatIsMissing() {
+  void shouldOmitMissingSteps() {
     assertEquals(
         Map.of("first answer", 6.0),
         new FailoverSteps(1_000).to("detection", null).to("first answer", 7_000).micros());

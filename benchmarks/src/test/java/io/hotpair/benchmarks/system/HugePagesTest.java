@@ -11,7 +11,7 @@ class HugePagesTest {
   private static final String ELSEWHERE = "tmpfs /mnt tmpfs rw,relatime,huge=always 0 0";
 
   @Test
-  void shouldSayWhatLiesOnHugePages() {
+  void shouldDescribeWhichMemoryUsesHugePages() {
     assertEquals("heap and Aeron's buffers", HugePages.describe(true, List.of(ORDINARY, HUGE)));
     assertEquals("heap", HugePages.describe(true, List.of(ORDINARY, ELSEWHERE)));
     assertEquals("Aeron's buffers", HugePages.describe(false, List.of(HUGE)));

@@ -18,9 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks the CPU affinity of the threads in real node processes, as reported by Linux.
- */
+/** Checks the CPU affinity of the threads in real node processes, as reported by Linux. */
 @EnabledOnOs(OS.LINUX)
 class NodeCoresIT {
   private static final int SIZE = 100;
@@ -39,7 +37,7 @@ class NodeCoresIT {
   }
 
   @Test
-  void shouldLeaveThemToTheSystemIfToldSo() {
+  void shouldNotPinThreadsWithPlacementAny() {
     String all = allowed(Path.of("/proc/self"));
     assertEquals(
         List.of(Set.of(all), Set.of(all)),
@@ -62,9 +60,7 @@ class NodeCoresIT {
     return HotpairSystem.of(SIZE, cores, Map.of("hotpair.idle", "backoff"));
   }
 
-  /**
-   * Returns, for each node, the allowed cores of its threads with the given name.
-   */
+  /** Returns, for each node, the allowed cores of its threads with the given name. */
   private List<Set<String>> coresOf(BenchSystem system, int nodes, String threadName) {
     try (Scratch scratch = Scratch.create(directory, system.name());
         RunningSystem running = system.start(scratch)) {

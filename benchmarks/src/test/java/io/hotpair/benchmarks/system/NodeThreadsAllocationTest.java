@@ -23,7 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Measures the allocations of the node threads in a real in-process pair, with the JVM's per-thread counters. The media drivers' own threads are not counted.
+ * Measures the allocations of the node threads in a real in-process pair, with the JVM's per-thread
+ * counters. The media drivers' own threads are not counted.
  */
 @Tag("slow")
 final class NodeThreadsAllocationTest {
@@ -42,9 +43,7 @@ final class NodeThreadsAllocationTest {
 
   @TempDir private Path directory;
 
-  /**
-   * With the second node list, the client cannot reach the primary, so the hot standby relays.
-   */
+  /** With the second node list, the client cannot reach the primary, so the hot standby relays. */
   @ParameterizedTest
   @ValueSource(strings = {"0=127.0.0.1,1=127.0.0.1", "0=127.0.0.9,1=127.0.0.1"})
   void shouldAllocateNothingPerOperationOnTheThreadsOfTheNodes(String nodesOfClient) {
@@ -53,7 +52,7 @@ final class NodeThreadsAllocationTest {
                     directory,
                     "unicast",
                     NODES,
-                    SpeakingService::new,
+                    PublishingService::new,
                     TimeUnit.SECONDS.toNanos(1),
                     settings -> settings.with(Setting.THREADS, "dedicated"))
                 .startAll();
@@ -73,15 +72,13 @@ final class NodeThreadsAllocationTest {
     }
   }
 
-  /**
-   * Connects a client that also subscribes to its owner's outputs.
-   */
+  /** Connects a client that also subscribes to its owner's outputs. */
   private HotpairClient connect(PairHarness pair, String nodes) {
     return HotpairClient.connect(
         new ClientContext()
             .settings(pair.settings(0).with(Setting.NODES, nodes))
             .listener(new Counting())
-            .owner(SpeakingService.OWNER, output -> outputs++));
+            .owner(PublishingService.OWNER, output -> outputs++));
   }
 
   private void drive(HotpairClient client, int count) {

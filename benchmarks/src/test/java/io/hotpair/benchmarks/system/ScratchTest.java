@@ -14,9 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ScratchTest {
   @TempDir private Path directory;
 
-  /**
-   * A child process that creates a scratch during shutdown, as a run after Ctrl-C does.
-   */
+  /** A child process that creates a scratch during shutdown, as a run after Ctrl-C does. */
   static final class Ending {
     public static void main(String[] arguments) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> create(Path.of(arguments[0]))));

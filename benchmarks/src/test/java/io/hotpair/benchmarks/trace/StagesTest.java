@@ -33,7 +33,7 @@ final class StagesTest {
   }
 
   @Test
-  void shouldAddUpToTheWayOfTheFirstAnswer() {
+  void shouldSumToTheLatencyOfTheFirstAnswer() {
     stampAll();
     Map<String, Double> micros = Stages.of(client, primary, hot, 0).micros();
     double sum =
@@ -47,14 +47,14 @@ final class StagesTest {
   }
 
   @Test
-  void shouldLeaveOutTheWarmUpAndWhatHasNotAllStamps() {
+  void shouldOmitTheWarmUpAndOperationsWithMissingStamps() {
     stampAll();
     primary.stamp(Point.SENT, 2 * NUMBER, 1);
     assertTrue(Stages.of(client, primary, hot, NUMBER + Stamps.EVERY).micros().isEmpty());
   }
 
   @Test
-  void shouldStampAsAckedWhatAnAckIncludesAndSurviveItsFile(@TempDir Path directory)
+  void shouldStampAllOperationsThatAnAckCoversAndRoundTripTheFile(@TempDir Path directory)
       throws IOException {
     StampingService observer = new StampingService(new CountingService(), hot);
     observer.on(Stage.RECEIVED, 7, NUMBER, 100);

@@ -20,23 +20,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the unpacked archive from another directory, without Maven or a JDK.
- */
+/** Runs the unpacked archive from another directory, without Maven or a JDK. */
 class ArchiveIT {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final Path JAVA =
       Path.of(System.getProperty("hotpair.java", System.getProperty("java.home") + "/bin/java"));
 
-  /**
-   * The only programs besides Java that the script may require.
-   */
+  /** The only programs besides Java that the script may require. */
   private static final List<String> TOOLS =
       List.of("bash", "cat", "dirname", "getconf", "head", "locale", "readlink", "sed");
 
-  /**
-   * Limits the JVM to the modules of a typical JRE, which has no compiler.
-   */
+  /** Limits the JVM to the modules of a typical JRE, which has no compiler. */
   private static final String RUNTIME_ONLY =
       "--limit-modules=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.zipfs";
 
@@ -92,9 +86,7 @@ class ArchiveIT {
         .orElseThrow(() -> new AssertionError(tool + " is not on the PATH"));
   }
 
-  /**
-   * Runs a command that must succeed, and returns its standard output and error.
-   */
+  /** Runs a command that must succeed, and returns its standard output and error. */
   private static String run(ProcessBuilder command) throws IOException, InterruptedException {
     Process process = command.directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);

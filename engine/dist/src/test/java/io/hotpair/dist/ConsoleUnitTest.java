@@ -11,7 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that one systemd unit works on all three hosts, each with only the settings files from docs/deploy.md.
+ * Checks that one systemd unit works on all three hosts, each with only the settings files from
+ * docs/deploy.md.
  */
 class ConsoleUnitTest {
   private static final Path UNIT =

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests the hotpair script in a checkout with stubs for Maven and Java that record their calls.
- */
+/** Tests the hotpair script in a checkout with stubs for Maven and Java that record their calls. */
 class HotpairScriptTest {
   private static final Path SCRIPT =
       Path.of(System.getProperty("hotpair.home", "../..")).resolve("hotpair");
@@ -29,9 +27,7 @@ class HotpairScriptTest {
       List.of("transport", "journal", "engine/core", "engine/samples", "engine/tools");
   private static final Instant LONG_AGO = Instant.parse("2026-01-01T00:00:00Z");
 
-  /**
-   * A Maven stub that creates the files that the script expects from a build.
-   */
+  /** A Maven stub that creates the files that the script expects from a build. */
   private static final String MAVEN =
       """
       #!/bin/sh
@@ -44,9 +40,7 @@ class HotpairScriptTest {
       cp -p begun engine/dist/target/hotpair-built
       """;
 
-  /**
-   * A Java stub that prints which build is on its class path, and runs until its input closes.
-   */
+  /** A Java stub that prints which build is on its class path, and runs until its input closes. */
   private static final String JAVA =
       """
       #!/bin/sh
@@ -186,7 +180,8 @@ class HotpairScriptTest {
   }
 
   /**
-   * Covers cgroup v1 and v2, a limit on a parent group, and a cgroup path that is not visible in the container.
+   * Covers cgroup v1 and v2, a limit on a parent group, and a cgroup path that is not visible in
+   * the container.
    */
   @ParameterizedTest
   @CsvSource({

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the code in the README and the manual is compiled by the build, and that the names in them exist.
+ * Checks that the code in the README and the manual is compiled by the build, and that the names in
+ * them exist.
  */
 class ReadmeTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
@@ -31,9 +32,7 @@ class ReadmeTest {
   private static final Pattern MESSAGE =
       Pattern.compile("<sbe:message name=\"([A-Za-z]+)\" id=\"([0-9]+)\"");
 
-  /**
-   * Returns the README, the manual and each module's README.
-   */
+  /** Returns the README, the manual and each module's README. */
   static List<Path> documents() throws IOException {
     List<Path> documents = new ArrayList<>(List.of(README, HOME.resolve("CONTRIBUTING.md")));
     for (String module : List.of("transport", "journal", "engine", "benchmarks")) {
@@ -49,9 +48,7 @@ class ReadmeTest {
     }
   }
 
-  /**
-   * Returns the names in the documents that match the pattern but do not exist.
-   */
+  /** Returns the names in the documents that match the pattern but do not exist. */
   private static List<String> missing(Pattern pattern, Predicate<String> isThere)
       throws IOException {
     List<String> missing = new ArrayList<>();

@@ -11,9 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that the manual's table of watchdog states matches the code.
- */
+/** Checks that the manual's table of watchdog states matches the code. */
 class WatchdogStatesTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", ".."));
 

@@ -17,9 +17,7 @@ class ArchitectureTest {
   private static final DescribedPredicate<JavaClass> GENERATED =
       JavaClass.Predicates.resideInAPackage("..sbe..");
 
-  /**
-   * Internal types may change at any time, so the public API must not expose them.
-   */
+  /** Internal types may change at any time, so the public API must not expose them. */
   @ArchTest
   static final ArchRule usersShouldMeetNoInternals =
       classes()
@@ -122,9 +120,7 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("io.aeron..", "net.openhft..", "io.hotpair.transport..");
 
-  /**
-   * This rule lets the simulator run the production node code.
-   */
+  /** This rule lets the simulator run the production node code. */
   @ArchTest
   static final ArchRule nodeShouldUseNoClockThreadFileOrChance =
       noClasses()
@@ -181,7 +177,8 @@ class ArchitectureTest {
           .beFinal();
 
   /**
-   * The code that creates a directory must fsync its parent. Later callers find the directory and assume that it is durable.
+   * The code that creates a directory must fsync its parent. Later callers find the directory and
+   * assume that it is durable.
    */
   @ArchTest
   static final ArchRule directoriesShouldSurviveALossOfPower =

@@ -13,9 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Checks that no public or protected signature exposes an internal type.
- */
+/** Checks that no public or protected signature exposes an internal type. */
 final class ShowOnlyUserTypes extends ArchCondition<JavaClass> {
   ShowOnlyUserTypes() {
     super("show only types that are for users");

@@ -59,7 +59,8 @@ public final class Fuzzer {
   private Fuzzer() {}
 
   /**
-   * Returns all targets. The targets for package-private decoders are declared in those decoders' packages.
+   * Returns all targets. The targets for package-private decoders are declared in those decoders'
+   * packages.
    */
   private static List<Target> targets() throws IOException {
     return Stream.of(

@@ -84,7 +84,8 @@ final class JournalTargets {
   }
 
   /**
-   * Returns a target whose input is a list of patches, because a Chronicle Queue file is large and mostly zeros. Each patch is the index of a non-zero word, followed by the bytes to write there.
+   * Returns a target whose input is a list of patches, because a Chronicle Queue file is large and
+   * mostly zeros. Each patch is the index of a non-zero word, followed by the bytes to write there.
    */
   private Target patching(String name, String suffix, int fromOffset) {
     Path file = last(suffix);

@@ -71,9 +71,7 @@ public record Target(String name, Decoder decoder, List<byte[]> seeds) {
     return bytes;
   }
 
-  /**
-   * Packs several messages into one input, each with a length prefix.
-   */
+  /** Packs several messages into one input, each with a length prefix. */
   public static byte[] join(List<byte[]> messages) {
     ByteBuffer input =
         ByteBuffer.allocate(messages.stream().mapToInt(each -> Short.BYTES + each.length).sum());

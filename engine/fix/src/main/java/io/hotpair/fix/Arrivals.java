@@ -13,21 +13,20 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Offers a counterparty's messages to the cluster in MsgSeqNum order. While a gap is being filled, messages after the gap are buffered here, because a counterparty may send new messages between the resent ones. If the gateway dies and the buffer is lost, the cluster requests those messages again.
+ * Offers a counterparty's messages to the cluster in MsgSeqNum order. While a gap is being filled,
+ * messages after the gap are buffered here, because a counterparty may send new messages between
+ * the resent ones. If the gateway dies and the buffer is lost, the cluster requests those messages
+ * again.
  */
 final class Arrivals {
-  private static final int MOST_EARLY = 1 << 14;
+  private static final int MAX_EARLY_MESSAGES = 1 << 14;
   private static final int MAX_EARLY_BYTES = 1 << 23;
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final long RESEND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /**
-   * Offers a message to the cluster.
-   */
+  /** Offers a message to the cluster. */
   @FunctionalInterface
   interface Offer {
-    /**
-     * Returns false if the message cannot be offered now.
-     */
+    /** Returns false if the message cannot be offered now. */
     boolean offer(DirectBuffer buffer, int offset, int length);
   }
 
@@ -44,6 +43,7 @@ final class Arrivals {
 
   /**
    * Starts ordering messages after the session has opened.
+   *
    * @param expected the MsgSeqNum that the cluster expects next
    * @param hasAsked whether the cluster has just sent a ResendRequest
    */
@@ -55,10 +55,11 @@ final class Arrivals {
 
   /**
    * Handles a received message.
+   *
    * @return false if the caller must pass the same message again later
    */
   boolean take(FIXMessage message, DirectBuffer buffer, int offset, int length, long nowNs) {
-    long sequence = Fields.wholeOrNone(message, MsgSeqNum);
+    long sequence = Fields.integerOrNone(message, MsgSeqNum);
     boolean isReset = Fields.type(message) == SequenceReset && !Fields.isYes(message, GapFillFlag);
     if (sequence < next && !isReset && Fields.isYes(message, PossDupFlag)) {
       return true;
@@ -72,7 +73,7 @@ final class Arrivals {
       }
       return true;
     }
-    if (!isAsked || nowNs - progressNs > PATIENCE_NS) {
+    if (!isAsked || nowNs - progressNs > RESEND_TIMEOUT_NS) {
       // Offering the message makes the cluster detect the gap and send a ResendRequest.
       if (!offer.offer(buffer, offset, length)) {
         return false;
@@ -80,7 +81,7 @@ final class Arrivals {
       isAsked = true;
       progressNs = nowNs;
     }
-    if (early.size() < MOST_EARLY && earlyBytes + length <= MAX_EARLY_BYTES) {
+    if (early.size() < MAX_EARLY_MESSAGES && earlyBytes + length <= MAX_EARLY_BYTES) {
       removeEarly(sequence);
       earlyBytes += length;
       byte[] copy = new byte[length];
@@ -95,15 +96,14 @@ final class Arrivals {
     earlyBytes -= removed == null ? 0 : removed.capacity();
   }
 
-  /**
-   * Returns the buffered message that is next in sequence, or null if there is none.
-   */
+  /** Returns the buffered message that is next in sequence, or null if there is none. */
   UnsafeBuffer early() {
     return early.get(next);
   }
 
   /**
-   * Advances the expected MsgSeqNum in the same way as the cluster. A SequenceReset in reset mode applies regardless of its own MsgSeqNum, but never lowers the expected number.
+   * Advances the expected MsgSeqNum in the same way as the cluster. A SequenceReset in reset mode
+   * applies regardless of its own MsgSeqNum, but never lowers the expected number.
    */
   private void advance(FIXMessage message, boolean isReset, long nowNs) {
     long before = next;
@@ -112,7 +112,7 @@ final class Arrivals {
       next++;
     }
     if (Fields.type(message) == SequenceReset) {
-      next = Math.max(next, Fields.wholeOrNone(message, NewSeqNo));
+      next = Math.max(next, Fields.integerOrNone(message, NewSeqNo));
       early.keySet().removeIf(number -> number < next);
       earlyBytes = early.values().stream().mapToInt(UnsafeBuffer::capacity).sum();
     }

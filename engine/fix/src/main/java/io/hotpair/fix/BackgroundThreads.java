@@ -10,9 +10,7 @@ final class BackgroundThreads {
 
   private BackgroundThreads() {}
 
-  /**
-   * Creates an executor with one daemon thread, which starts with the first task.
-   */
+  /** Creates an executor with one daemon thread, which starts with the first task. */
   static ExecutorService create(String name) {
     return Executors.newSingleThreadExecutor(
         task -> {

@@ -6,9 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * An order book operation that was translated from a FIX message.
- */
+/** An order book operation that was translated from a FIX message. */
 final class BookOperation implements Operation {
   final MutableDirectBuffer command = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
   private Operation source;

@@ -12,14 +12,13 @@ import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends a session's outputs to its counterparty, and serves ResendRequests one at a time. A resend replaces session-level messages with gap fills.
+ * Sends a session's outputs to its counterparty, and serves ResendRequests one at a time. A resend
+ * replaces session-level messages with gap fills.
  */
 final class Deliveries implements OutputListener {
-  private static final int MOST_REQUESTS = 64;
+  private static final int MAX_REQUESTS = 64;
 
-  /**
-   * The first and last MsgSeqNum of a ResendRequest.
-   */
+  /** The first and last MsgSeqNum of a ResendRequest. */
   private record Range(long from, long to) {}
 
   private final FixSender sender;
@@ -28,9 +27,7 @@ final class Deliveries implements OutputListener {
   private long sent;
   private long sentEpoch;
 
-  /**
-   * The range that is being resent, or null.
-   */
+  /** The range that is being resent, or null. */
   private Range again;
 
   private long gapFrom;
@@ -40,6 +37,7 @@ final class Deliveries implements OutputListener {
 
   /**
    * Creates the delivery state for one connection.
+   *
    * @param connection the MsgSeqNum of the Logon response, which is the first message to send
    */
   Deliveries(FixSender sender, long connection) {
@@ -48,15 +46,14 @@ final class Deliveries implements OutputListener {
     sent = connection - 1;
   }
 
-  /**
-   * Returns whether the queue of ResendRequests is full.
-   */
+  /** Returns whether the queue of ResendRequests is full. */
   boolean isFull() {
-    return asked.size() >= MOST_REQUESTS;
+    return asked.size() >= MAX_REQUESTS;
   }
 
   /**
    * Queues a ResendRequest. An invalid range is ignored here, because the cluster rejects it.
+   *
    * @param from the first MsgSeqNum
    * @param to the last MsgSeqNum, or 0 for all messages sent so far
    */
@@ -68,6 +65,7 @@ final class Deliveries implements OutputListener {
 
   /**
    * Returns the output number after which the subscriber should continue reading.
+   *
    * @param number the number of the last output received
    */
   long next(long number) {
@@ -79,9 +77,7 @@ final class Deliveries implements OutputListener {
     return again == null ? Math.max(number, sent) : number;
   }
 
-  /**
-   * Returns the epoch of the output with the given number, or 0 if the epoch is unknown.
-   */
+  /** Returns the epoch of the output with the given number, or 0 if the epoch is unknown. */
   long epochOf(long number) {
     return number == sent ? sentEpoch : 0;
   }
@@ -102,16 +98,16 @@ final class Deliveries implements OutputListener {
       sentEpoch = output.epoch();
       isLoggedOut |= type == Logout;
     } else if (again != null && number >= again.from) {
-      sendAgain(output, number, type);
+      resend(output, number, type);
     }
   }
 
-  private void sendAgain(Output output, long number, char type) {
+  private void resend(Output output, long number, char type) {
     if (isSessionLayer(type)) {
       gapFrom = gapFrom == 0 ? number : gapFrom;
     } else {
       fillGap(number);
-      sender.sendAgain(
+      sender.resend(
           number,
           TimeUnit.NANOSECONDS.toMillis(output.timestampNs()),
           output.buffer(),
@@ -150,30 +146,22 @@ final class Deliveries implements OutputListener {
     stopped = reason;
   }
 
-  /**
-   * Returns whether the Logon response has been passed to the sender.
-   */
+  /** Returns whether the Logon response has been passed to the sender. */
   boolean hasAnsweredLogon() {
     return sent >= connection;
   }
 
-  /**
-   * Returns whether a Logout has been passed to the sender.
-   */
+  /** Returns whether a Logout has been passed to the sender. */
   boolean isLoggedOut() {
     return isLoggedOut;
   }
 
-  /**
-   * Returns a description of requested messages that are no longer retained, or null.
-   */
+  /** Returns a description of requested messages that are no longer retained, or null. */
   String gone() {
     return gone;
   }
 
-  /**
-   * Returns the reason why delivery has stopped, or null if delivery continues.
-   */
+  /** Returns the reason why delivery has stopped, or null if delivery continues. */
   String stopped() {
     return stopped;
   }

@@ -19,10 +19,10 @@ final class EncryptedChannel implements ByteChannel {
    * tls-channel reads until it has plaintext. A peer that streams records without any would keep
    * the calling thread forever, so the socket appears empty after a few reads.
    */
-  private final class RationedSocket implements ByteChannel {
+  private final class ReadLimitedSocket implements ByteChannel {
     private final ByteChannel socket;
 
-    RationedSocket(ByteChannel socket) {
+    ReadLimitedSocket(ByteChannel socket) {
       this.socket = socket;
     }
 
@@ -54,7 +54,7 @@ final class EncryptedChannel implements ByteChannel {
   private int heldBack;
 
   EncryptedChannel(ByteChannel socket, SSLContext context) {
-    tls = ServerTlsChannel.newBuilder(new RationedSocket(socket), context).build();
+    tls = ServerTlsChannel.newBuilder(new ReadLimitedSocket(socket), context).build();
   }
 
   @Override

@@ -37,12 +37,11 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXTimestamp;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Sends execution reports to the order's session and to all drop-copy sessions.
- */
+/** Sends execution reports to the order's session and to all drop-copy sessions. */
 final class ExecutionReports {
   /**
    * The fields of a report that do not come from the order's state.
+   *
    * @param type the ExecType
    * @param clOrdId the ClOrdID of the request, or null to use the order's latest ClOrdID
    * @param originalId the OrigClOrdID, or null
@@ -65,9 +64,7 @@ final class ExecutionReports {
   private final FIXTimestamp time = new FIXTimestamp();
   private boolean isFix44;
 
-  /**
-   * The number of reports so far, which is also the latest ExecID.
-   */
+  /** The number of reports so far, which is also the latest ExecID. */
   private long count;
 
   ExecutionReports(FixOutput output, FixSessions sessions) {
@@ -79,9 +76,7 @@ final class ExecutionReports {
     time.setEpochMilli(TimeUnit.NANOSECONDS.toMillis(timestampNs));
   }
 
-  /**
-   * Sets whether reports include the reason codes that FIX 4.4 requires.
-   */
+  /** Sets whether reports include the reason codes that FIX 4.4 requires. */
   void fix44(boolean isInForce) {
     isFix44 = isInForce;
   }
@@ -94,53 +89,46 @@ final class ExecutionReports {
     count = value;
   }
 
-  /**
-   * Reports that an order was accepted, replaced, cancelled or rejected.
-   */
+  /** Reports that an order was accepted, replaced, cancelled or rejected. */
   void status(FixOrder order, char status, String originalId, String text) {
     if (status == Canceled || status == Rejected) {
       order.end = status;
     }
-    tell(order, new Event(status, null, originalId, 0, 0, 0, 0, text));
+    publish(order, new Event(status, null, originalId, 0, 0, 0, 0, text));
   }
 
   void fill(FixOrder order, long quantity, long price) {
-    tell(order, new Event(Trade, null, null, quantity, price, 0, 0, null));
+    publish(order, new Event(Trade, null, null, quantity, price, 0, 0, null));
   }
 
-  /**
-   * Reports that an order's quantity was reduced.
-   */
+  /** Reports that an order's quantity was reduced. */
   void restated(FixOrder order, String text) {
     int tag = isFix44 ? ExecRestatementReason : 0;
-    tell(order, new Event(Restated, null, null, 0, 0, tag, Market, text));
+    publish(order, new Event(Restated, null, null, 0, 0, tag, Market, text));
   }
 
   /**
    * Reports that an order was rejected.
+   *
    * @param reason the OrdRejReason
    */
   void refused(FixOrder order, int reason, String text) {
     order.end = Rejected;
-    tell(order, new Event(Rejected, null, null, 0, 0, OrdRejReason, reason, text));
+    publish(order, new Event(Rejected, null, null, 0, 0, OrdRejReason, reason, text));
   }
 
-  /**
-   * Rejects a new order because the given existing order already uses its ClOrdID.
-   */
+  /** Rejects a new order because the given existing order already uses its ClOrdID. */
   void duplicate(FixOrder order, String clOrdId, String text) {
-    tell(order, new Event(Rejected, clOrdId, null, 0, 0, OrdRejReason, DuplicateOrder, text));
+    publish(order, new Event(Rejected, clOrdId, null, 0, 0, OrdRejReason, DuplicateOrder, text));
   }
 
-  /**
-   * Sends an order's current status to a session that has resent a request with PossResend.
-   */
+  /** Sends an order's current status to a session that has resent a request with PossResend. */
   void state(FixOrder order, String clOrdId) {
     write(order, false, new Event(OrderStatus, clOrdId, null, 0, 0, 0, 0, null));
     output.send(order.session);
   }
 
-  private void tell(FixOrder order, Event event) {
+  private void publish(FixOrder order, Event event) {
     count++;
     write(order, false, event);
     output.send(order.session);
@@ -195,6 +183,7 @@ final class ExecutionReports {
 
   /**
    * Rejects a cancel or replace request.
+   *
    * @param order the order that the request refers to, or null if the order is unknown
    * @param to the CxlRejResponseTo, which identifies the type of the request
    * @param reason the CxlRejReason

@@ -108,7 +108,8 @@ final class FieldReader {
   }
 
   /**
-   * Returns a distinct bit for each tag that identifies or controls the session and must therefore be unique. Returns 0 for other tags, which may repeat in groups.
+   * Returns a distinct bit for each tag that identifies or controls the session and must therefore
+   * be unique. Returns 0 for other tags, which may repeat in groups.
    */
   private static int bitOfUniqueTag(int tag) {
     return switch (tag) {
@@ -127,9 +128,7 @@ final class FieldReader {
     };
   }
 
-  /**
-   * Returns the tag of the data field that belongs to a length tag, or 0 for any other tag.
-   */
+  /** Returns the tag of the data field that belongs to a length tag, or 0 for any other tag. */
   private static int dataTagOf(int lengthTag) {
     return switch (lengthTag) {
       case 93 -> 89; // Signature
@@ -140,9 +139,7 @@ final class FieldReader {
     };
   }
 
-  /**
-   * Returns whether the current field is a data field or the length field that belongs to one.
-   */
+  /** Returns whether the current field is a data field or the length field that belongs to one. */
   boolean isData() {
     return dataTagOf(tag) != 0 || tag == dataTagOf(tag - 1) || tag == dataTagOf(93);
   }
@@ -155,9 +152,7 @@ final class FieldReader {
     return fieldOffset;
   }
 
-  /**
-   * Returns the length of the current field, including its tag and delimiter.
-   */
+  /** Returns the length of the current field, including its tag and delimiter. */
   int fieldLength() {
     return nextOffset - fieldOffset;
   }
@@ -171,7 +166,8 @@ final class FieldReader {
   }
 
   /**
-   * Returns the reason why reading stopped early, or null. The text never quotes a value, because the value could be a password.
+   * Returns the reason why reading stopped early, or null. The text never quotes a value, because
+   * the value could be a password.
    */
   String defect() {
     return defect;

@@ -8,12 +8,11 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 
 /**
- * Reads and validates FIX fields. The codec does no validation: it reads an empty number as 0 and does not report missing fields.
+ * Reads and validates FIX fields. The codec does no validation: it reads an empty number as 0 and
+ * does not report missing fields.
  */
 final class Fields {
-  /**
-   * The number of decimal places in the order book's prices.
-   */
+  /** The number of decimal places in the order book's prices. */
   static final int DECIMALS = 4;
 
   static final long ONE = 10_000;
@@ -39,9 +38,7 @@ final class Fields {
     return value.charAt(0);
   }
 
-  /**
-   * Returns a required, non-negative decimal field, in units of 1/10,000.
-   */
+  /** Returns a required, non-negative decimal field, in units of 1/10,000. */
   static long decimal(FIXMessage message, int tag) throws Refusal {
     FIXValue value = required(message, tag);
     try {
@@ -70,7 +67,7 @@ final class Fields {
   /**
    * Returns a required, non-negative integer field. Decimal places are allowed if they are zero.
    */
-  static long whole(FIXMessage message, int tag) throws Refusal {
+  static long integer(FIXMessage message, int tag) throws Refusal {
     long number = decimal(message, tag);
     if (number % ONE != 0) {
       throw malformed(tag, message.valueOf(tag), "a whole number");
@@ -78,12 +75,10 @@ final class Fields {
     return number / ONE;
   }
 
-  /**
-   * Returns a non-negative integer field, or -1 if the field is missing or malformed.
-   */
-  static long wholeOrNone(FIXMessage message, int tag) {
+  /** Returns a non-negative integer field, or -1 if the field is missing or malformed. */
+  static long integerOrNone(FIXMessage message, int tag) {
     try {
-      return whole(message, tag);
+      return integer(message, tag);
     } catch (Refusal e) {
       return -1;
     }
@@ -95,7 +90,8 @@ final class Fields {
   }
 
   /**
-   * Returns the MsgType, or 0 unless it is a single character. All supported message types are single characters.
+   * Returns the MsgType, or 0 unless it is a single character. All supported message types are
+   * single characters.
    */
   static char type(FIXMessage message) {
     FIXValue type = message.getMsgType();

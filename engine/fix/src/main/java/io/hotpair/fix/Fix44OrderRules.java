@@ -34,9 +34,7 @@ import io.hotpair.engine.orderbook.sbe.RejectReason;
 import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
 
-/**
- * Handles orders as specified in FIX 4.4, volumes 4 and 6, including the order state changes.
- */
+/** Handles orders as specified in FIX 4.4, volumes 4 and 6, including the order state changes. */
 final class Fix44OrderRules implements OrderRules {
   private static final String ID_IS_USED = "this ClOrdID was used on this trading day";
 
@@ -52,10 +50,10 @@ final class Fix44OrderRules implements OrderRules {
   public void onNewOrder(FixSession session, FIXMessage message, Operation source) throws Refusal {
     Fields.required(message, TransactTime);
     String id = Fields.required(message, ClOrdID).toString();
-    boolean isAgain = Fields.isYes(message, PossResend);
+    boolean isResend = Fields.isYes(message, PossResend);
     FixOrder used = session.known(id);
     if (used != null) {
-      if (isAgain) {
+      if (isResend) {
         reports.state(used, id);
       } else {
         reports.duplicate(used, id, ID_IS_USED);
@@ -65,7 +63,7 @@ final class Fix44OrderRules implements OrderRules {
     String symbol = Fields.required(message, Symbol).toString();
     char side = Fields.character(message, FIX44Tags.Side);
     boolean isLimit = Fields.character(message, OrdType) == Limit;
-    long quantity = Fields.whole(message, OrderQty);
+    long quantity = Fields.integer(message, OrderQty);
     long price = isLimit ? Fields.decimal(message, Price) : 0;
     FixOrder order = new FixOrder(orders.newId(), session, id, symbol, side);
     order.quantity = quantity;
@@ -77,7 +75,7 @@ final class Fix44OrderRules implements OrderRules {
       reports.refused(order, UnsupportedOrderCharacteristic, problem);
     } else if (!OrderTerms.isSymbol(symbol)) {
       reports.refused(order, UnknownSymbol, "no symbol " + symbol + ": they are numbers here");
-    } else if (isAgain && !session.ids.isWhole()) {
+    } else if (isResend && !session.ids.isComplete()) {
       reports.refused(order, StaleOrder, "too old to tell whether it was taken: see its reports");
     } else {
       long worst = side == Buy ? Long.MAX_VALUE : 1;
@@ -126,7 +124,7 @@ final class Fix44OrderRules implements OrderRules {
 
   @Override
   public void onReplace(FixSession session, FIXMessage message, Operation source) throws Refusal {
-    long quantity = Fields.whole(message, OrderQty);
+    long quantity = Fields.integer(message, OrderQty);
     long price = Fields.decimal(message, Price);
     FixOrder order = orderToChange(session, message, OrderCancelReplaceRequest);
     if (order == null) {
@@ -134,11 +132,11 @@ final class Fix44OrderRules implements OrderRules {
     }
     String id = message.valueOf(ClOrdID).toString();
     String originalId = order.clOrdId;
-    boolean keepsPlace = price == order.price && quantity <= order.quantity;
+    boolean keepsPriority = price == order.price && quantity <= order.quantity;
     String problem = null;
     if (quantity <= order.filled) {
       problem = "OrderQty must be above CumQty, which is " + order.filled;
-    } else if (!keepsPlace) {
+    } else if (!keepsPriority) {
       RejectReason reason = orders.replace(source, order, price, quantity - order.filled);
       problem = reason == RejectReason.NONE ? null : reason.name();
     } else if (quantity < order.quantity) {
@@ -152,15 +150,17 @@ final class Fix44OrderRules implements OrderRules {
     orders.change(order, id, price, quantity);
     session.ids.put(id, order);
     reports.status(order, Replaced, originalId, null);
-    if (!keepsPlace) {
+    if (!keepsPriority) {
       orders.follow(order);
     }
   }
 
   /**
    * Returns the live order that a cancel or replace request refers to.
+   *
    * @param to the CxlRejResponseTo, which identifies the type of the request
-   * @return null if this method has already responded, because the request is invalid or was processed before
+   * @return null if this method has already responded, because the request is invalid or was
+   *     processed before
    */
   private FixOrder orderToChange(FixSession session, FIXMessage message, char to) throws Refusal {
     Fields.required(message, TransactTime);
@@ -174,18 +174,18 @@ final class Fix44OrderRules implements OrderRules {
     FixOrder order = session.known(originalId);
     int reason = Other;
     String problem;
-    if (order == null || !(order.isOver() || order.clOrdId.equals(originalId))) {
+    if (order == null || !(order.isDone() || order.clOrdId.equals(originalId))) {
       order = null;
       reason = UnknownOrder;
       problem = "no live order has this OrigClOrdID";
     } else if (used != null) {
       reason = DuplicateClOrdID;
       problem = ID_IS_USED;
-    } else if (order.isOver()) {
+    } else if (order.isDone()) {
       reason = TooLateToCancel;
       problem = "the order is done";
     } else {
-      problem = OrderTerms.whyOther(message, order, to == OrderCancelReplaceRequest);
+      problem = OrderTerms.whyInvalidChange(message, order, to == OrderCancelReplaceRequest);
     }
     if (problem == null) {
       return order;

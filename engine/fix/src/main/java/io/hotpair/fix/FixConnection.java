@@ -22,11 +22,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An authenticated connection. It offers the counterparty's messages to the cluster, and sends the session's outputs to the counterparty. However a connection ends, the next connection resumes from the session state in the cluster.
+ * An authenticated connection. It offers the counterparty's messages to the cluster, and sends the
+ * session's outputs to the counterparty. However a connection ends, the next connection resumes
+ * from the session state in the cluster.
  */
 final class FixConnection implements AutoCloseable {
   private static final long ANSWER_TIMEOUT_S = 60;
-  private static final long MOST_HEARTBEAT_S = TimeUnit.DAYS.toSeconds(1);
+  private static final long MAX_HEARTBEAT_S = TimeUnit.DAYS.toSeconds(1);
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(0, 0);
 
   private final FixGateway gateway;
@@ -45,13 +47,12 @@ final class FixConnection implements AutoCloseable {
   private Deliveries deliveries;
 
   /**
-   * The subscriber to the session's outputs. A background thread opens it, because opening is slow and must not delay other counterparties.
+   * The subscriber to the session's outputs. A background thread opens it, because opening is slow
+   * and must not delay other counterparties.
    */
   private CompletableFuture<StreamFollower> follower = CompletableFuture.completedFuture(null);
 
-  /**
-   * The heartbeat interval, or 0 if the counterparty wants no heartbeats.
-   */
+  /** The heartbeat interval, or 0 if the counterparty wants no heartbeats. */
   private final long heartbeatNs;
 
   private long receivedNs;
@@ -69,7 +70,7 @@ final class FixConnection implements AutoCloseable {
     name = logon.compId();
     logonText = logon.text();
     logonSequence = logon.sequence();
-    long heartbeatSeconds = Math.min(logon.heartbeatSeconds(), MOST_HEARTBEAT_S);
+    long heartbeatSeconds = Math.min(logon.heartbeatSeconds(), MAX_HEARTBEAT_S);
     heartbeatNs = TimeUnit.SECONDS.toNanos(Math.max(0, heartbeatSeconds));
     answerDeadlineNs = nowNs + TimeUnit.SECONDS.toNanos(ANSWER_TIMEOUT_S);
     receivedNs = nowNs;
@@ -77,6 +78,7 @@ final class FixConnection implements AutoCloseable {
 
   /**
    * Runs one duty cycle.
+   *
    * @return the amount of work done
    * @throws IOException if the connection has ended; the message gives the reason
    */
@@ -114,15 +116,14 @@ final class FixConnection implements AutoCloseable {
     return name;
   }
 
-  /**
-   * Returns whether the Logon response is still to be sent.
-   */
+  /** Returns whether the Logon response is still to be sent. */
   boolean isLoggingOn() {
     return deliveries == null || !deliveries.hasAnsweredLogon();
   }
 
   /**
    * Handles the cluster's answer to the Logon.
+   *
    * @throws IOException if the cluster refused the Logon
    */
   void onLogon(LogonAnswer answer, long nowNs) throws IOException {
@@ -187,8 +188,8 @@ final class FixConnection implements AutoCloseable {
         if (Fields.type(message) == ResendRequest) {
           // Serve the request at once, even if a gap precedes it. Otherwise two sides that both
           // have a gap would wait for each other.
-          long from = Fields.wholeOrNone(message, BeginSeqNo);
-          deliveries.again(from, Fields.wholeOrNone(message, EndSeqNo));
+          long from = Fields.integerOrNone(message, BeginSeqNo);
+          deliveries.again(from, Fields.integerOrNone(message, EndSeqNo));
         }
       }
       count++;
@@ -196,9 +197,7 @@ final class FixConnection implements AutoCloseable {
     return count;
   }
 
-  /**
-   * Asks the cluster to log the counterparty out, which ends the connection.
-   */
+  /** Asks the cluster to log the counterparty out, which ends the connection. */
   private void endSession(String reason) {
     UnsafeBuffer text = ascii(reason);
     isEnding |= offer(Kind.GONE, text, 0, text.capacity());
@@ -257,7 +256,8 @@ final class FixConnection implements AutoCloseable {
   }
 
   /**
-   * Parses as much of a message as possible. The cluster rejects an unreadable message when that message is next in sequence.
+   * Parses as much of a message as possible. The cluster rejects an unreadable message when that
+   * message is next in sequence.
    */
   private void parse(UnsafeBuffer buffer, int offset, int length) {
     try {
@@ -272,9 +272,7 @@ final class FixConnection implements AutoCloseable {
     return name;
   }
 
-  /**
-   * Notifies the cluster that the counterparty has disconnected, and closes the connection.
-   */
+  /** Notifies the cluster that the counterparty has disconnected, and closes the connection. */
   void end() {
     if (session != null) {
       offer(Kind.CLOSED, NOTHING, 0, 0);

@@ -8,18 +8,17 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Splits a connection's byte stream into complete FIX messages. As FIX requires, garbled bytes are skipped up to the start of the next message. The loss then shows as a gap in MsgSeqNum.
+ * Splits a connection's byte stream into complete FIX messages. As FIX requires, garbled bytes are
+ * skipped up to the start of the next message. The loss then shows as a gap in MsgSeqNum.
  */
 final class FixFrames {
-  /**
-   * The maximum BodyLength. A message that declares a longer body is treated as garbled.
-   */
+  /** The maximum BodyLength. A message that declares a longer body is treated as garbled. */
   static final int MAX_BODY_LENGTH = 1 << 14;
 
   private static final byte[] BEGIN = "8=FIX.4.4\0019=".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] TYPE = "35=".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] CHECKSUM = "10=".getBytes(StandardCharsets.US_ASCII);
-  private static final int MOST_DIGITS = 8;
+  private static final int MAX_DIGITS = 8;
   private static final int TRAILER_LENGTH = "10=000\001".length();
   private static final byte SOH = 1;
 
@@ -32,7 +31,8 @@ final class FixFrames {
   private boolean hasSkippedBytes;
 
   /**
-   * Reads the available bytes if there is room. Returns their count, or -1 at the end of the stream.
+   * Reads the available bytes if there is room. Returns their count, or -1 at the end of the
+   * stream.
    */
   int read(ReadableByteChannel channel) throws IOException {
     if (bodyLength == 0 && start > 0) {
@@ -43,9 +43,7 @@ final class FixFrames {
     return unread.hasRemaining() ? channel.read(unread) : 0;
   }
 
-  /**
-   * Returns whether a complete message is available. It remains current until {@link #take}.
-   */
+  /** Returns whether a complete message is available. It remains current until {@link #take}. */
   boolean hasNext() {
     int end = unread.position();
     while (bodyLength == 0 && end - start >= BEGIN.length) {
@@ -61,9 +59,7 @@ final class FixFrames {
     return bodyLength > 0;
   }
 
-  /**
-   * Returns whether any garbled bytes have been skipped so far.
-   */
+  /** Returns whether any garbled bytes have been skipped so far. */
   boolean hasSkippedBytes() {
     return hasSkippedBytes;
   }
@@ -73,13 +69,14 @@ final class FixFrames {
   }
 
   /**
-   * Looks for a message at the current position. Returns 0 if the bytes are garbled, 1 if more bytes are needed, and -1 if a message was found.
+   * Looks for a message at the current position. Returns 0 if the bytes are garbled, 1 if more
+   * bytes are needed, and -1 if a message was found.
    */
   private int find(int end) {
     int at = start + BEGIN.length;
     int length = 0;
     for (int digits = 0; at < end && bytes[at] != SOH; at++, digits++) {
-      if (bytes[at] < '0' || bytes[at] > '9' || digits == MOST_DIGITS) {
+      if (bytes[at] < '0' || bytes[at] > '9' || digits == MAX_DIGITS) {
         return 0;
       }
       length = 10 * length + bytes[at] - '0';
@@ -122,9 +119,7 @@ final class FixFrames {
         && bytes[trailer + 6] == SOH;
   }
 
-  /**
-   * Advances past the current message.
-   */
+  /** Advances past the current message. */
   void take() {
     start = bodyOffset + bodyLength + TRAILER_LENGTH;
     bodyLength = 0;
@@ -134,16 +129,12 @@ final class FixFrames {
     return buffer;
   }
 
-  /**
-   * Returns the offset of the current message's body, which starts with MsgType.
-   */
+  /** Returns the offset of the current message's body, which starts with MsgType. */
   int offset() {
     return bodyOffset;
   }
 
-  /**
-   * Returns the length of the current message's body, excluding the checksum.
-   */
+  /** Returns the length of the current message's body, excluding the checksum. */
   int length() {
     return bodyLength;
   }

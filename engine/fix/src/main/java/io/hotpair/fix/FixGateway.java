@@ -24,18 +24,18 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Accepts FIX connections for a cluster that runs a {@link FixService}. The gateway stores no session state. If it is killed, restart it on any host, and counterparties resume their sessions.
+ * Accepts FIX connections for a cluster that runs a {@link FixService}. The gateway stores no
+ * session state. If it is killed, restart it on any host, and counterparties resume their sessions.
  *
- * <p>The thread that calls {@link #poll} serves all sessions. Background threads authenticate new connections.
+ * <p>The thread that calls {@link #poll} serves all sessions. Background threads authenticate new
+ * connections.
  */
 public final class FixGateway implements AnswerListener, AutoCloseable {
-  /**
-   * An operation length that every cluster configuration allows.
-   */
-  private static final int SHORT = 500;
+  /** An operation length that every cluster configuration allows. */
+  private static final int ALWAYS_ALLOWED_LENGTH = 500;
 
   private static final long COMPLAINT_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
-  private static final String UNHEARD =
+  private static final String NO_CLUSTER =
       "no cluster opens a session. Check that the watchdog and the nodes are running, and that they"
           + " use the same cluster, channel, group, ports and interface as the gateway";
 
@@ -70,6 +70,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   /**
    * Starts a gateway. Call {@link #poll} repeatedly to run it.
+   *
    * @param settings the settings for a client of the cluster
    * @param options the address to listen on and the permitted counterparties
    * @throws IOException if the gateway cannot listen on that address
@@ -88,6 +89,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   /**
    * Runs one duty cycle.
+   *
    * @return the amount of work done; 0 means that the caller may idle
    * @throws IOException if the gateway can no longer accept connections
    */
@@ -120,7 +122,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Adds a connection. Only one Logon per CompID may be in progress, which bounds the number of connections.
+   * Adds a connection. Only one Logon per CompID may be in progress, which bounds the number of
+   * connections.
    */
   private void add(Authenticated authenticated, long nowNs) {
     String compId = authenticated.logon().compId();
@@ -133,22 +136,24 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Returns whether the gateway has a session with the cluster. Counterparties cannot log on until it has, and their connections wait.
+   * Returns whether the gateway has a session with the cluster. Counterparties cannot log on until
+   * it has, and their connections wait.
    */
   public boolean isOpen() {
     return client.isOpen();
   }
 
   /**
-   * Logs why counterparties have to wait, and repeats the message every minute. A reason that a node reports is logged at once. If no node responds, the first message is logged after a delay.
+   * Logs why counterparties have to wait, and repeats the message every minute. A reason that a
+   * node reports is logged at once. If no node responds, the first message is logged after a delay.
    */
   private void complain(long nowNs) {
     String why = client.standstill();
-    boolean isNews = why != null && !why.equals(complaint);
-    if (isNews || nowNs - nextComplaintNs >= 0) {
+    boolean isNewReason = why != null && !why.equals(complaint);
+    if (isNewReason || nowNs - nextComplaintNs >= 0) {
       complaint = why;
       nextComplaintNs = nowNs + COMPLAINT_INTERVAL_NS;
-      log("counterparties wait: " + (why == null ? UNHEARD : why));
+      log("counterparties wait: " + (why == null ? NO_CLUSTER : why));
     }
   }
 
@@ -177,7 +182,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Returns the executor that opens and closes the connections' subscribers. It handles one subscriber at a time, because each has its own media driver.
+   * Returns the executor that opens and closes the connections' subscribers. It handles one
+   * subscriber at a time, because each has its own media driver.
    */
   Executor followerThread() {
     return followerThread;
@@ -188,7 +194,8 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
   }
 
   /**
-   * Offers a Logon, and routes its answer to the given connection. Returns false if the Logon cannot be offered now.
+   * Offers a Logon, and routes its answer to the given connection. Returns false if the Logon
+   * cannot be offered now.
    */
   boolean logOn(FixConnection connection, Kind kind, DirectBuffer text) {
     long sequence = offer(kind, 0, options.dayEnd().toSecondOfDay(), text, 0, text.capacity());
@@ -198,9 +205,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
     return sequence > 0;
   }
 
-  /**
-   * Offers an operation to the cluster, and returns the result of {@link HotpairClient#offer}.
-   */
+  /** Offers an operation to the cluster, and returns the result of {@link HotpairClient#offer}. */
   long offer(Kind kind, long owner, long connection, DirectBuffer text, int offset, int length) {
     FixOperation.begin(operation, kind, owner, connection);
     operation.putBytes(FixOperation.TEXT, text, offset, length);
@@ -208,7 +213,7 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
       return client.offer(operation, 0, FixOperation.TEXT + length);
     } catch (IllegalArgumentException e) {
       FixOperation.begin(operation, Kind.TOO_LONG, owner, connection);
-      return client.offer(operation, 0, endOfField(SHORT));
+      return client.offer(operation, 0, endOfField(ALWAYS_ALLOWED_LENGTH));
     }
   }
 
@@ -265,19 +270,21 @@ public final class FixGateway implements AnswerListener, AutoCloseable {
 
   /**
    * Runs a gateway until the process is killed.
-   * @param arguments ignored; system properties supply the {@link GatewayOptions} and the cluster's settings
+   *
+   * @param arguments ignored; system properties supply the {@link GatewayOptions} and the cluster's
+   *     settings
    * @throws IOException if the gateway cannot listen on its address
    */
   public static void main(String[] arguments) throws IOException {
     GatewayOptions options = GatewayOptions.ofSystemProperties();
     IdleStrategy idle = new BackoffIdleStrategy(100, 10, 1_000, TimeUnit.MICROSECONDS.toNanos(100));
     try (FixGateway gateway = launch(Settings.defaults(), options)) {
-      boolean isSaid = false;
+      boolean isAnnounced = false;
       while (!Thread.interrupted()) {
         idle.idle(gateway.poll());
-        if (!isSaid && gateway.isOpen()) {
+        if (!isAnnounced && gateway.isOpen()) {
           System.out.println("fix gateway: listens on " + options.host() + ":" + options.port());
-          isSaid = true;
+          isAnnounced = true;
         }
       }
     }

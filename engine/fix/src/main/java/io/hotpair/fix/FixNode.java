@@ -4,14 +4,13 @@ import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaContext;
 
-/**
- * A node that runs the order book with its FIX sessions.
- */
+/** A node that runs the order book with its FIX sessions. */
 public final class FixNode {
   private FixNode() {}
 
   /**
    * Runs a node until the process is killed, and prints each role change.
+   *
    * @param arguments ignored; system properties supply the settings
    * @throws InterruptedException if the main thread is interrupted
    */

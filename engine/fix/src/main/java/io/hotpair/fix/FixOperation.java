@@ -4,52 +4,37 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes the operations that the gateway offers to the cluster. An operation consists of the marker {@code FIX}, the kind, the session's owner id, the connection id and a text. No order book operation starts with that marker.
+ * Encodes the operations that the gateway offers to the cluster. An operation consists of the
+ * marker {@code FIX}, the kind, the session's owner id, the connection id and a text. No order book
+ * operation starts with that marker.
  *
- * <p>For a FIX message, the text is the body from MsgType up to the checksum, as produced by {@link MessageFilter} or {@link LogonRequest}.
+ * <p>For a FIX message, the text is the body from MsgType up to the checksum, as produced by {@link
+ * MessageFilter} or {@link LogonRequest}.
  */
 final class FixOperation {
-  /**
-   * The offset of the text.
-   */
+  /** The offset of the text. */
   static final int TEXT = 4 + 2 * Long.BYTES;
 
   private static final int MARK = 'F' << 16 | 'I' << 8 | 'X';
   private static final int OWNER = 4;
   private static final int CONNECTION = OWNER + Long.BYTES;
 
-  /**
-   * The type of a gateway operation.
-   */
+  /** The type of a gateway operation. */
   enum Kind {
-    /**
-     * A Logon. The answer is a {@link LogonAnswer}.
-     */
+    /** A Logon. The answer is a {@link LogonAnswer}. */
     LOGON,
-    /**
-     * A Logon for a drop-copy session, which receives copies of all execution reports.
-     */
+    /** A Logon for a drop-copy session, which receives copies of all execution reports. */
     DROP_COPY_LOGON,
     MESSAGE,
-    /**
-     * The first fields of a message that exceeds the maximum operation length.
-     */
+    /** The first fields of a message that exceeds the maximum operation length. */
     TOO_LONG,
-    /**
-     * The gateway has sent nothing for the counterparty's heartbeat interval.
-     */
+    /** The gateway has sent nothing for the counterparty's heartbeat interval. */
     HEARTBEAT_DUE,
-    /**
-     * The counterparty has been silent for too long, so a TestRequest is due.
-     */
+    /** The counterparty has been silent for too long, so a TestRequest is due. */
     TEST_DUE,
-    /**
-     * The counterparty requested messages that are no longer retained. The text names them.
-     */
+    /** The counterparty requested messages that are no longer retained. The text names them. */
     GONE,
-    /**
-     * The connection has closed. Supported since service version 3.
-     */
+    /** The connection has closed. Supported since service version 3. */
     CLOSED;
 
     private static final Kind[] ALL = values();
@@ -59,7 +44,9 @@ final class FixOperation {
 
   /**
    * Writes the header of an operation, which is everything except the text.
-   * @param connection the {@link LogonAnswer#connection} id. A Logon has no such id yet, and instead passes the end of the trading day, in seconds after midnight UTC.
+   *
+   * @param connection the {@link LogonAnswer#connection} id. A Logon has no such id yet, and
+   *     instead passes the end of the trading day, in seconds after midnight UTC.
    */
   static void begin(MutableDirectBuffer buffer, Kind kind, long owner, long connection) {
     for (int i = 0; i < 3; i++) {
@@ -72,9 +59,10 @@ final class FixOperation {
 
   /**
    * Returns whether the bytes are a gateway operation.
+   *
    * @param last the last kind that the active service version supports
    */
-  static boolean isOne(DirectBuffer buffer, int offset, int length, Kind last) {
+  static boolean isGatewayOperation(DirectBuffer buffer, int offset, int length, Kind last) {
     return length >= TEXT
         && buffer.getByte(offset) == (byte) (MARK >> 16)
         && buffer.getByte(offset + 1) == (byte) (MARK >> 8)

@@ -16,13 +16,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/**
- * Submits the orders of FIX sessions to the book, and tracks them while they are live.
- */
+/** Submits the orders of FIX sessions to the book, and tracks them while they are live. */
 final class FixOrders {
-  /**
-   * The first order id for FIX sessions. All higher ids also belong to FIX sessions.
-   */
+  /** The first order id for FIX sessions. All higher ids also belong to FIX sessions. */
   static final long FIRST_ID = 1L << 52;
 
   private final ReplicatedService book;
@@ -44,9 +40,7 @@ final class FixOrders {
     return nextId++;
   }
 
-  /**
-   * Submits a new order to the book. Returns the reject reason, or {@code NONE} if accepted.
-   */
+  /** Submits a new order to the book. Returns the reject reason, or {@code NONE} if accepted. */
   RejectReason enter(Operation source, FixOrder order, Side side, OrderType type, long price) {
     int symbolId = Integer.parseInt(order.symbol);
     return offer(
@@ -60,9 +54,7 @@ final class FixOrders {
     remove(order);
   }
 
-  /**
-   * Reduces an order's quantity. The order keeps its time priority.
-   */
+  /** Reduces an order's quantity. The order keeps its time priority. */
   void reduce(Operation source, FixOrder order, long quantity) {
     offer(source, commands.reduceOrder(operation.command, 0, order.id, quantity));
   }
@@ -84,7 +76,7 @@ final class FixOrders {
   /**
    * Handles the book's answer to a non-FIX client, whose operation may have affected FIX orders.
    */
-  void onOthersAnswer(DirectBuffer bytes) {
+  void onNonFixAnswer(DirectBuffer bytes) {
     if (orders.isEmpty() || header.wrap(bytes, 0).templateId() != OrderReportDecoder.TEMPLATE_ID) {
       return;
     }
@@ -92,12 +84,12 @@ final class FixOrders {
     long id = report.originalOrderId() == 0 ? report.orderId() : report.originalOrderId();
     FixOrder order = report.status() == ReportStatus.REJECTED ? null : orders.get(id);
     if (order != null) {
-      onOthersChange(order);
+      onNonFixChange(order);
     }
     follow(null);
   }
 
-  private void onOthersChange(FixOrder order) {
+  private void onNonFixChange(FixOrder order) {
     if (report.status() == ReportStatus.REDUCED) {
       order.quantity -= report.cancelled();
       reports.restated(order, "reduced by the operator");
@@ -109,6 +101,7 @@ final class FixOrders {
 
   /**
    * Sends execution reports for all fills in the book's last answer.
+   *
    * @param taker the incoming order, or null if that order did not come from a FIX session
    */
   void follow(FixOrder taker) {
@@ -138,9 +131,7 @@ final class FixOrders {
     reports.fill(order, quantity, price);
   }
 
-  /**
-   * Starts tracking an order that may rest in the book.
-   */
+  /** Starts tracking an order that may rest in the book. */
   void add(FixOrder order) {
     orders.put(order.id, order);
     order.session.orders.put(order.clOrdId, order);
@@ -151,9 +142,7 @@ final class FixOrders {
     order.session.orders.remove(order.clOrdId);
   }
 
-  /**
-   * Updates an order's ClOrdID, price and quantity after a successful replace.
-   */
+  /** Updates an order's ClOrdID, price and quantity after a successful replace. */
   void change(FixOrder order, String clOrdId, long price, long quantity) {
     remove(order);
     order.clOrdId = clOrdId;
@@ -166,9 +155,7 @@ final class FixOrders {
     return nextId;
   }
 
-  /**
-   * Clears all orders and sets the next id from a snapshot. The caller then adds the orders.
-   */
+  /** Clears all orders and sets the next id from a snapshot. The caller then adds the orders. */
   void restore(long next) {
     nextId = next;
     orders.clear();

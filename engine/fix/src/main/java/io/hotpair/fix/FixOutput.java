@@ -8,18 +8,18 @@ import io.hotpair.engine.service.Outputs;
 import java.nio.ByteBuffer;
 
 /**
- * Publishes messages to FIX sessions. Each message is one output to the session's owner. The output's number is the MsgSeqNum, and its timestamp is the original sending time. The gateway adds the FIX header.
+ * Publishes messages to FIX sessions. Each message is one output to the session's owner. The
+ * output's number is the MsgSeqNum, and its timestamp is the original sending time. The gateway
+ * adds the FIX header.
  */
 final class FixOutput {
-  /**
-   * The capacity of a field value. The longest value is one character shorter.
-   */
+  /** The capacity of a field value. The longest value is one character shorter. */
   static final int VALUE_CAPACITY = 256;
 
-  private static final int MOST_FIELDS = 32;
+  private static final int MAX_FIELDS = 32;
 
-  private final FIXMessage message = new FIXMessage(MOST_FIELDS, VALUE_CAPACITY);
-  private final ByteBuffer bytes = ByteBuffer.allocate(MOST_FIELDS * (VALUE_CAPACITY + 6));
+  private final FIXMessage message = new FIXMessage(MAX_FIELDS, VALUE_CAPACITY);
+  private final ByteBuffer bytes = ByteBuffer.allocate(MAX_FIELDS * (VALUE_CAPACITY + 6));
   private Outputs outputs;
 
   void outputs(Outputs way) {
@@ -32,9 +32,7 @@ final class FixOutput {
     return message;
   }
 
-  /**
-   * Adds a Text field, truncated to the maximum length of a value.
-   */
+  /** Adds a Text field, truncated to the maximum length of a value. */
   void text(String text) {
     message
         .addField(Text)
@@ -43,6 +41,7 @@ final class FixOutput {
 
   /**
    * Publishes the current message.
+   *
    * @return its MsgSeqNum, or 0 if some nodes do not support outputs yet
    */
   long send(FixSession to) {

@@ -3,16 +3,15 @@ package io.hotpair.fix;
 import java.io.IOException;
 import java.nio.CharBuffer;
 
-/**
- * A command that prints an entry for the password file ({@code fix.passwords}).
- */
+/** A command that prints an entry for the password file ({@code fix.passwords}). */
 public final class FixPassword {
-  private static final int LEAST = 12;
+  private static final int MIN_LENGTH = 12;
 
   private FixPassword() {}
 
   /**
    * Prompts for the password, or reads it from standard input, and prints the entry.
+   *
    * @param arguments the counterparty's CompID and Username
    * @throws IOException if the password cannot be read without echoing it
    */
@@ -22,12 +21,12 @@ public final class FixPassword {
       System.exit(2);
     }
     char[] password = PasswordPrompt.read();
-    if (password.length < LEAST
+    if (password.length < MIN_LENGTH
         || password.length >= FixOutput.VALUE_CAPACITY
         || CharBuffer.wrap(password).chars().anyMatch(c -> c < ' ' || c > '~')) {
       System.err.println(
           "the password must have "
-              + LEAST
+              + MIN_LENGTH
               + " to "
               + (FixOutput.VALUE_CAPACITY - 1)
               + " printable ASCII characters");

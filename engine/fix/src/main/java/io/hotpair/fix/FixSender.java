@@ -19,18 +19,12 @@ import java.nio.channels.WritableByteChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/**
- * Adds the header and checksum to messages, and buffers them until the connection accepts them.
- */
+/** Adds the header and checksum to messages, and buffers them until the connection accepts them. */
 final class FixSender {
-  /**
-   * The buffer length in bytes above which the caller should stop adding messages.
-   */
-  private static final int ENOUGH = 1 << 18;
+  /** The buffer length in bytes above which the caller should stop adding messages. */
+  private static final int HIGH_WATERMARK = 1 << 18;
 
-  /**
-   * The offset of the MsgType value in a message text.
-   */
+  /** The offset of the MsgType value in a message text. */
   private static final int TYPE = "35=".length();
 
   private static final int FIELDS = "35=0\001".length();
@@ -40,7 +34,7 @@ final class FixSender {
   private final FIXMessage header = new FIXMessage(16, FixOutput.VALUE_CAPACITY);
   private final ByteBuffer fields = ByteBuffer.allocate(16 * FixOutput.VALUE_CAPACITY);
   private final FIXTimestamp time = new FIXTimestamp();
-  private final ExpandableArrayBuffer out = new ExpandableArrayBuffer(2 * ENOUGH);
+  private final ExpandableArrayBuffer out = new ExpandableArrayBuffer(2 * HIGH_WATERMARK);
   private int written;
   private int end;
 
@@ -51,6 +45,7 @@ final class FixSender {
 
   /**
    * Queues a message.
+   *
    * @param text the MsgType field, followed by the body fields
    */
   void send(long number, DirectBuffer text, int offset, int length) {
@@ -60,18 +55,18 @@ final class FixSender {
 
   /**
    * Queues a resent message, with PossDupFlag set.
-   * @param madeMs the message's original timestamp in cluster time, which may be ahead of this host's clock
+   *
+   * @param originalTimeMs the message's original timestamp in cluster time, which may be ahead of
+   *     this host's clock
    */
-  void sendAgain(long number, long madeMs, DirectBuffer text, int offset, int length) {
+  void resend(long number, long originalTimeMs, DirectBuffer text, int offset, int length) {
     begin((char) text.getByte(offset + TYPE), number, true);
-    time.setEpochMilli(Math.min(madeMs, System.currentTimeMillis()));
+    time.setEpochMilli(Math.min(originalTimeMs, System.currentTimeMillis()));
     header.addField(OrigSendingTime).setTimestampMillis(time);
     frame(text, offset + FIELDS, length - FIELDS);
   }
 
-  /**
-   * Queues a gap fill, which tells the counterparty to skip to the MsgSeqNum {@code next}.
-   */
+  /** Queues a gap fill, which tells the counterparty to skip to the MsgSeqNum {@code next}. */
   void fillGap(long from, long next) {
     begin(SequenceReset, from, true);
     header.addField(OrigSendingTime).setTimestampMillis(time);
@@ -80,13 +75,13 @@ final class FixSender {
     frame(out, 0, 0);
   }
 
-  private void begin(char type, long number, boolean isAgain) {
+  private void begin(char type, long number, boolean isResend) {
     header.reset();
     header.addField(MsgType).setChar(type);
     header.addField(SenderCompID).setString(compId);
     header.addField(TargetCompID).setString(counterparty);
     header.addField(MsgSeqNum).setInt(number);
-    if (isAgain) {
+    if (isResend) {
       header.addField(PossDupFlag).setBoolean(true);
     }
     time.setEpochMilli(System.currentTimeMillis());
@@ -116,9 +111,7 @@ final class FixSender {
     out.putByte(end++, (byte) 1);
   }
 
-  /**
-   * Writes as many bytes as the connection accepts now, and returns their count.
-   */
+  /** Writes as many bytes as the connection accepts now, and returns their count. */
   int flush(WritableByteChannel channel) throws IOException {
     if (isEmpty()) {
       return 0;
@@ -137,6 +130,6 @@ final class FixSender {
   }
 
   boolean isFull() {
-    return end > ENOUGH;
+    return end > HIGH_WATERMARK;
   }
 }

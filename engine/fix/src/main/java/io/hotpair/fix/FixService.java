@@ -33,24 +33,27 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The order book, extended with replicated FIX sessions. Each message from a counterparty is an operation that holds the FIX text without credentials. Each message to a counterparty is an output to the session's owner, and the output's number is its MsgSeqNum. Non-FIX clients can use the order book at the same time, with its usual operations.
+ * The order book, extended with replicated FIX sessions. Each message from a counterparty is an
+ * operation that holds the FIX text without credentials. Each message to a counterparty is an
+ * output to the session's owner, and the output's number is its MsgSeqNum. Non-FIX clients can use
+ * the order book at the same time, with its usual operations.
  */
 public final class FixService implements ReplicatedService {
   /**
-   * The first service version in which sessions and orders conform to FIX 4.4. Earlier versions match the order book's own service versions.
+   * The first service version in which sessions and orders conform to FIX 4.4. Earlier versions
+   * match the order book's own service versions.
    */
   private static final int FIX_44 = 3;
 
   /**
-   * The first service version that rejects a malformed message as malformed, and rejects an empty Account.
+   * The first service version that rejects a malformed message as malformed, and rejects an empty
+   * Account.
    */
   private static final int STRICT = 4;
 
-  private static final int MOST_FIELDS = 64;
+  private static final int MAX_FIELDS = 64;
 
-  /**
-   * Whether all fields of a message could be parsed and, if not, why.
-   */
+  /** Whether all fields of a message could be parsed and, if not, why. */
   private enum Form {
     COMPLETE,
     TOO_LONG,
@@ -58,7 +61,8 @@ public final class FixService implements ReplicatedService {
   }
 
   /**
-   * Captures the {@link Outputs} that the book opens, so that FIX sessions can publish through them too.
+   * Captures the {@link Outputs} that the book opens, so that FIX sessions can publish through them
+   * too.
    */
   private final class SharedContext implements ServiceContext {
     private final ServiceContext context;
@@ -96,16 +100,14 @@ public final class FixService implements ReplicatedService {
   private final SessionRules rules = new SessionRules(output);
   private final ExecutionReports reports = new ExecutionReports(output, sessions);
   private final FixOrders orders = new FixOrders(book, reports);
-  private final FIXMessage message = new FIXMessage(MOST_FIELDS, FixOutput.VALUE_CAPACITY);
+  private final FIXMessage message = new FIXMessage(MAX_FIELDS, FixOutput.VALUE_CAPACITY);
   private ByteBuffer text = ByteBuffer.allocate(1 << 12);
   private boolean isFix44;
   private boolean isStrict;
   private Kind lastKind;
   private OrderRules orderRules;
 
-  /**
-   * Creates a service with no sessions and no orders.
-   */
+  /** Creates a service with no sessions and no orders. */
   public FixService() {
     onRulesVersion(1);
   }
@@ -134,7 +136,7 @@ public final class FixService implements ReplicatedService {
     reports.fix44(isFix44);
     lastKind = isFix44 ? Kind.CLOSED : Kind.GONE;
     orderRules =
-        isFix44 ? new Fix44OrderRules(orders, reports) : new FormerOrderRules(orders, reports);
+        isFix44 ? new Fix44OrderRules(orders, reports) : new LegacyOrderRules(orders, reports);
   }
 
   @Override
@@ -142,9 +144,9 @@ public final class FixService implements ReplicatedService {
     DirectBuffer buffer = operation.buffer();
     int offset = operation.offset();
     reports.at(operation.timestampNs());
-    if (!FixOperation.isOne(buffer, offset, operation.length(), lastKind)) {
+    if (!FixOperation.isGatewayOperation(buffer, offset, operation.length(), lastKind)) {
       int length = book.onOperation(operation, answer);
-      orders.onOthersAnswer(answer);
+      orders.onNonFixAnswer(answer);
       return length;
     }
     Form form = read(buffer, offset + FixOperation.TEXT, operation.length());
@@ -171,16 +173,12 @@ public final class FixService implements ReplicatedService {
     return 0;
   }
 
-  /**
-   * Returns the session with the given owner id, or null.
-   */
+  /** Returns the session with the given owner id, or null. */
   FixSession session(long owner) {
     return sessions.of(owner);
   }
 
-  /**
-   * Parses as many fields of the operation's text as possible.
-   */
+  /** Parses as many fields of the operation's text as possible. */
   private Form read(DirectBuffer buffer, int offset, int operationLength) {
     int length = operationLength - FixOperation.TEXT;
     if (length > text.capacity()) {
@@ -226,7 +224,7 @@ public final class FixService implements ReplicatedService {
       session.ids.at(operation.timestampNs());
     }
     try {
-      if (!rules.takes(session, message)) {
+      if (!rules.onMessageInSequence(session, message)) {
         return;
       }
       if (isStrict && form == Form.MALFORMED) {
@@ -270,16 +268,14 @@ public final class FixService implements ReplicatedService {
   private void refuse(FixSession session, int reason, String why) {
     String type = message.getMsgType().toString();
     FIXMessage reject = output.begin(BusinessMessageReject);
-    reject.addField(RefSeqNum).setInt(Fields.wholeOrNone(message, MsgSeqNum));
+    reject.addField(RefSeqNum).setInt(Fields.integerOrNone(message, MsgSeqNum));
     reject.addField(RefMsgType).setString(type);
     reject.addField(BusinessRejectReason).setInt(reason);
     output.text(why);
     output.send(session);
   }
 
-  /**
-   * Returns the digest of the state. Hotpair's own digest covers the messages sent to sessions.
-   */
+  /** Returns the digest of the state. Hotpair's own digest covers the messages sent to sessions. */
   @Override
   public long digest() {
     return 31 * (31 * book.digest() + orders.nextId()) + reports.count();

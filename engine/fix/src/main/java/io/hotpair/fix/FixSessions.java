@@ -3,21 +3,15 @@ package io.hotpair.fix;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * All FIX sessions that have ever logged on, in the order of their first Logon.
- */
+/** All FIX sessions that have ever logged on, in the order of their first Logon. */
 final class FixSessions {
-  /**
-   * The first owner id for FIX sessions. Other clients use lower owner ids.
-   */
+  /** The first owner id for FIX sessions. Other clients use lower owner ids. */
   static final long FIRST_OWNER = 1L << 32;
 
   private final List<FixSession> all = new ArrayList<>();
   private final List<FixSession> dropCopies = new ArrayList<>();
 
-  /**
-   * Returns a counterparty's session, and creates the session on first use.
-   */
+  /** Returns a counterparty's session, and creates the session on first use. */
   FixSession of(String compId) {
     for (FixSession session : all) {
       if (session.compId.equals(compId)) {
@@ -29,9 +23,7 @@ final class FixSessions {
     return session;
   }
 
-  /**
-   * Returns the session with the given owner id, or null.
-   */
+  /** Returns the session with the given owner id, or null. */
   FixSession of(long owner) {
     long index = owner - FIRST_OWNER;
     return index >= 0 && index < all.size() ? all.get((int) index) : null;
@@ -44,9 +36,7 @@ final class FixSessions {
     }
   }
 
-  /**
-   * Returns the sessions that receive copies of all execution reports.
-   */
+  /** Returns the sessions that receive copies of all execution reports. */
   List<FixSession> dropCopies() {
     return dropCopies;
   }

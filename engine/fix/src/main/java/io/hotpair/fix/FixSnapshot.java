@@ -10,9 +10,11 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Writes and reads the snapshot of the FIX sessions and their orders. A header frame holds the counts. One frame follows for each session, each order and each ClOrdID of the trading day.
+ * Writes and reads the snapshot of the FIX sessions and their orders. A header frame holds the
+ * counts. One frame follows for each session, each order and each ClOrdID of the trading day.
  *
- * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it. That format has no frames for the day's ClOrdIDs.
+ * <p>Before service version 3, the snapshot uses the first format, so that older nodes can read it.
+ * That format has no frames for the day's ClOrdIDs.
  */
 final class FixSnapshot {
   private static final long FIRST_FORMAT = 0x4649_5801;
@@ -68,7 +70,7 @@ final class FixSnapshot {
     int flags = session.isDropCopy ? IS_DROP_COPY : 0;
     if (isFix44) {
       flags |= session.isLoggedOn ? IS_LOGGED_ON : 0;
-      flags |= session.ids.isWhole() ? HAS_ALL_IDS : 0;
+      flags |= session.ids.isComplete() ? HAS_ALL_IDS : 0;
     }
     longs(session.next, session.connection, flags);
     if (isFix44) {
@@ -142,7 +144,7 @@ final class FixSnapshot {
       next(input);
       FixOrder order = readOrder(isFirst);
       read.put(order.id, order);
-      if (!order.isOver()) {
+      if (!order.isDone()) {
         orders.add(order);
       }
     }

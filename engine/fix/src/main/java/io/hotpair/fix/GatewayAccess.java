@@ -10,18 +10,20 @@ import javax.net.ssl.SSLContext;
 
 /**
  * The gateway's authentication and TLS options.
- * @param passwords a file with one {@link FixPassword} entry for each permitted user, or null if no password is required
+ *
+ * @param passwords a file with one {@link FixPassword} entry for each permitted user, or null if no
+ *     password is required
  * @param keystore a PKCS12 file with the gateway's TLS key and certificate, or null for plain TCP
- * @param keystorePassword a file whose first line is the keystore's password, or null if the keystore has no password
+ * @param keystorePassword a file whose first line is the keystore's password, or null if the
+ *     keystore has no password
  */
 public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword) {
-  /**
-   * Requires no password and uses no TLS.
-   */
+  /** Requires no password and uses no TLS. */
   public static final GatewayAccess OPEN = new GatewayAccess(null, null, null);
 
   /**
-   * Reads the system properties {@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}.
+   * Reads the system properties {@code fix.passwords}, {@code fix.keystore} and {@code
+   * fix.keystore.password.file}.
    */
   static GatewayAccess ofSystemProperties() {
     return new GatewayAccess(
@@ -33,9 +35,7 @@ public record GatewayAccess(Path passwords, Path keystore, Path keystorePassword
     return value.isEmpty() ? null : Path.of(value);
   }
 
-  /**
-   * Returns the TLS context, or null for plain TCP.
-   */
+  /** Returns the TLS context, or null for plain TCP. */
   SSLContext tls() throws IOException {
     if (keystore == null) {
       return null;

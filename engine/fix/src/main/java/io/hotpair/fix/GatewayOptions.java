@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * A gateway's address and its permitted counterparties.
+ *
  * @param host the address to listen on
  * @param port the port to listen on
  * @param compId the gateway's own CompID
@@ -24,9 +25,7 @@ public record GatewayOptions(
     Set<String> dropCopies,
     LocalTime dayEnd,
     GatewayAccess access) {
-  /**
-   * Creates options without passwords or TLS.
-   */
+  /** Creates options without passwords or TLS. */
   public GatewayOptions(
       String host,
       int port,
@@ -37,9 +36,7 @@ public record GatewayOptions(
     this(host, port, compId, sessions, dropCopies, dayEnd, GatewayAccess.OPEN);
   }
 
-  /**
-   * Creates options without passwords or TLS, and with a trading day that ends at midnight UTC.
-   */
+  /** Creates options without passwords or TLS, and with a trading day that ends at midnight UTC. */
   public GatewayOptions(
       String host, int port, String compId, Set<String> sessions, Set<String> dropCopies) {
     this(host, port, compId, sessions, dropCopies, LocalTime.MIDNIGHT);
@@ -47,14 +44,17 @@ public record GatewayOptions(
 
   /**
    * Reads the options from these system properties.
+   *
    * <ul>
-   * <li>{@code fix.host}, 127.0.0.1 by default
-   * <li>{@code fix.port}, 9880 by default
-   * <li>{@code fix.comp.id}, HOTPAIR by default
-   * <li>{@code fix.sessions} and {@code fix.drop.copies}, which are comma-separated CompIDs
-   * <li>{@code fix.day.end}, 00:00 by default
-   * <li>{@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}; see {@link GatewayAccess}
+   *   <li>{@code fix.host}, 127.0.0.1 by default
+   *   <li>{@code fix.port}, 9880 by default
+   *   <li>{@code fix.comp.id}, HOTPAIR by default
+   *   <li>{@code fix.sessions} and {@code fix.drop.copies}, which are comma-separated CompIDs
+   *   <li>{@code fix.day.end}, 00:00 by default
+   *   <li>{@code fix.passwords}, {@code fix.keystore} and {@code fix.keystore.password.file}; see
+   *       {@link GatewayAccess}
    * </ul>
+   *
    * @throws IllegalArgumentException if no counterparty is configured, or a value is malformed
    */
   public static GatewayOptions ofSystemProperties() {

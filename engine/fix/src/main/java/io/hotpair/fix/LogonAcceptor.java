@@ -28,7 +28,9 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 
 /**
- * Accepts connections and authenticates their Logons on a dedicated thread, so that unauthenticated peers cannot slow down the thread that serves the sessions. Both the number of unauthenticated peers and the time allowed for a Logon are bounded.
+ * Accepts connections and authenticates their Logons on a dedicated thread, so that unauthenticated
+ * peers cannot slow down the thread that serves the sessions. Both the number of unauthenticated
+ * peers and the time allowed for a Logon are bounded.
  */
 class LogonAcceptor implements AutoCloseable {
   private static final int SPARE_PENDING = 256;
@@ -57,9 +59,7 @@ class LogonAcceptor implements AutoCloseable {
   private final ServerSocketChannel server;
   private final SelectionKey serverKey;
 
-  /**
-   * The unauthenticated connections, oldest first.
-   */
+  /** The unauthenticated connections, oldest first. */
   private final List<PendingConnection> pending = new ArrayList<>();
 
   private final Queue<Authenticated> authenticated =
@@ -83,7 +83,7 @@ class LogonAcceptor implements AutoCloseable {
     tls = options.access().tls();
     Path file = options.access().passwords();
     passwords =
-        file == null ? null : new PasswordChecker(new Passwords(file)::areRight, passwordThread);
+        file == null ? null : new PasswordChecker(new Passwords(file)::verify, passwordThread);
     selector = Selector.open();
     ServerSocketChannel opened = null;
     try {
@@ -100,7 +100,9 @@ class LogonAcceptor implements AutoCloseable {
   }
 
   /**
-   * Returns the limit on unauthenticated connections. The limit lets all counterparties connect at once, but is at most a quarter of the process's file descriptors, because sessions need the rest.
+   * Returns the limit on unauthenticated connections. The limit lets all counterparties connect at
+   * once, but is at most a quarter of the process's file descriptors, because sessions need the
+   * rest.
    */
   static int maxPending(GatewayOptions options) {
     int wanted = SPARE_PENDING + options.sessions().size() + options.dropCopies().size();
@@ -120,7 +122,8 @@ class LogonAcceptor implements AutoCloseable {
   }
 
   /**
-   * Turns accepting on or off. It is off initially. While it is off, new connections wait in the kernel's backlog.
+   * Turns accepting on or off. It is off initially. While it is off, new connections wait in the
+   * kernel's backlog.
    */
   void accepting(boolean isOn) {
     if (isAccepting != isOn) {

@@ -6,17 +6,18 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * The cluster's answer to a Logon.
+ *
  * @param owner the owner id to which the session's outgoing messages are published
- * @param connection the connection id, which is the MsgSeqNum of the Logon response. If the Logon is refused while another connection is logged on, this is the id of that other connection.
+ * @param connection the connection id, which is the MsgSeqNum of the Logon response. If the Logon
+ *     is refused while another connection is logged on, this is the id of that other connection.
  * @param next the MsgSeqNum expected in the counterparty's next message
- * @param refusal the reason if the Logon is refused while another connection stays logged on, otherwise empty
+ * @param refusal the reason if the Logon is refused while another connection stays logged on,
+ *     otherwise empty
  */
 record LogonAnswer(long owner, long connection, long next, String refusal) {
   private static final int LENGTH = 3 * Long.BYTES;
 
-  /**
-   * Creates an answer that makes the requesting connection the session's current connection.
-   */
+  /** Creates an answer that makes the requesting connection the session's current connection. */
   LogonAnswer(long owner, long connection, long next) {
     this(owner, connection, next, "");
   }
@@ -30,6 +31,7 @@ record LogonAnswer(long owner, long connection, long next, String refusal) {
 
   /**
    * Decodes an answer.
+   *
    * @throws IOException if the bytes are not an answer to a Logon; the message gives the reason
    */
   static LogonAnswer read(DirectBuffer buffer, int offset, int length) throws IOException {

@@ -22,7 +22,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The Logon that opens a connection, parsed once. The gateway authenticates the parsed values, and the cluster receives a {@link #text} that is rebuilt from the same values. The counterparty's raw bytes are not forwarded, so the cluster always opens the session that was authenticated.
+ * The Logon that opens a connection, parsed once. The gateway authenticates the parsed values, and
+ * the cluster receives a {@link #text} that is rebuilt from the same values. The counterparty's raw
+ * bytes are not forwarded, so the cluster always opens the session that was authenticated.
  */
 final class LogonRequest {
   /** An allowlist, because counterparties also put credentials into tags of their own. */
@@ -98,16 +100,12 @@ final class LogonRequest {
     return string(TargetCompID);
   }
 
-  /**
-   * Returns the Username, or an empty string if there is none.
-   */
+  /** Returns the Username, or an empty string if there is none. */
   String username() {
     return string(Username);
   }
 
-  /**
-   * Returns the Password, or an empty string if there is none.
-   */
+  /** Returns the Password, or an empty string if there is none. */
   String password() {
     return password;
   }
@@ -116,19 +114,18 @@ final class LogonRequest {
    * Returns the MsgSeqNum, or -1 if it is missing or malformed. The cluster then refuses the Logon.
    */
   long sequence() {
-    return Fields.wholeOrNone(fields, MsgSeqNum);
+    return Fields.integerOrNone(fields, MsgSeqNum);
   }
 
   /**
-   * Returns the HeartBtInt, or -1 if it is missing or malformed. The cluster then refuses the Logon.
+   * Returns the HeartBtInt, or -1 if it is missing or malformed. The cluster then refuses the
+   * Logon.
    */
   long heartbeatSeconds() {
-    return Fields.wholeOrNone(fields, HeartBtInt);
+    return Fields.integerOrNone(fields, HeartBtInt);
   }
 
-  /**
-   * Returns the Logon without credentials, as the cluster receives and journals it.
-   */
+  /** Returns the Logon without credentials, as the cluster receives and journals it. */
   DirectBuffer text() {
     ByteBuffer text =
         ByteBuffer.allocate(FORWARDED_TAGS.size() * ("553=".length() + FixOutput.VALUE_CAPACITY));

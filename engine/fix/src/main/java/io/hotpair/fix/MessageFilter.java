@@ -13,13 +13,18 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reduces a logged-on counterparty's message to the fields that may be journaled. The gateway and the cluster both read only the result, so they cannot interpret a message differently.
+ * Reduces a logged-on counterparty's message to the fields that may be journaled. The gateway and
+ * the cluster both read only the result, so they cannot interpret a message differently.
  *
- * <p>Passwords and data fields are removed from every message. Data fields carry signatures and tokens, may contain delimiters, and are not used by the service. For a Logon or a UserRequest, only the header is kept, because counterparties put credentials into custom tags in those messages.
+ * <p>Passwords and data fields are removed from every message. Data fields carry signatures and
+ * tokens, may contain delimiters, and are not used by the service. For a Logon or a UserRequest,
+ * only the header is kept, because counterparties put credentials into custom tags in those
+ * messages.
  */
 final class MessageFilter {
   /**
-   * The text that replaces a malformed field and all fields after it. The service cannot parse this text, so it rejects the message but still counts the MsgSeqNum.
+   * The text that replaces a malformed field and all fields after it. The service cannot parse this
+   * text, so it rejects the message but still counts the MsgSeqNum.
    */
   private static final String MALFORMED = "0=";
 
@@ -52,9 +57,7 @@ final class MessageFilter {
     return end;
   }
 
-  /**
-   * Returns whether a MsgType is Logon (A) or UserRequest (BE).
-   */
+  /** Returns whether a MsgType is Logon (A) or UserRequest (BE). */
   private static boolean isAuthentication(DirectBuffer type, int offset, int length) {
     return (length == 1 && type.getByte(offset) == 'A')
         || (length == 2 && type.getByte(offset) == 'B' && type.getByte(offset + 1) == 'E');
@@ -67,9 +70,7 @@ final class MessageFilter {
     };
   }
 
-  /**
-   * Returns the filtered message, which is valid until the next call of {@link #filter}.
-   */
+  /** Returns the filtered message, which is valid until the next call of {@link #filter}. */
   UnsafeBuffer result() {
     return result;
   }

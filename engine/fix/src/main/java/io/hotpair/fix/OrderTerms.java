@@ -28,14 +28,13 @@ import com.paritytrading.philadelphia.fix44.FIX44Tags;
 import io.hotpair.engine.orderbook.sbe.OrderType;
 
 /**
- * Checks that the book supports all instructions of an order. An unsupported instruction is never ignored: the order is rejected with a text that names the field.
+ * Checks that the book supports all instructions of an order. An unsupported instruction is never
+ * ignored: the order is rejected with a text that names the field.
  */
 final class OrderTerms {
   private OrderTerms() {}
 
-  /**
-   * Returns the reason why a new order is unsupported, or null if it is supported.
-   */
+  /** Returns the reason why a new order is unsupported, or null if it is supported. */
   static String whyUnsupported(FIXMessage message) throws Refusal {
     char side = Fields.character(message, FIX44Tags.Side);
     if (side != Buy && side != Sell) {
@@ -87,9 +86,11 @@ final class OrderTerms {
   }
 
   /**
-   * Returns the reason why a cancel or replace request is invalid for an order, or null if it is valid. The order's side and symbol cannot change.
+   * Returns the reason why a cancel or replace request is invalid for an order, or null if it is
+   * valid. The order's side and symbol cannot change.
    */
-  static String whyOther(FIXMessage message, FixOrder order, boolean isReplace) throws Refusal {
+  static String whyInvalidChange(FIXMessage message, FixOrder order, boolean isReplace)
+      throws Refusal {
     FIXValue side = message.valueOf(FIX44Tags.Side);
     if (side != null && !side.contentEquals(order.side)) {
       return "Side is " + order.side + ", and cannot change";
@@ -113,9 +114,7 @@ final class OrderTerms {
     }
   }
 
-  /**
-   * Returns the book's order type for a new order. The remainder of a market order never rests.
-   */
+  /** Returns the book's order type for a new order. The remainder of a market order never rests. */
   static OrderType type(FIXMessage message) throws Refusal {
     boolean isMarket = Fields.character(message, OrdType) == Market;
     return switch (optional(message, TimeInForce, Day)) {

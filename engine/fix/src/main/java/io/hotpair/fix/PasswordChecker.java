@@ -9,13 +9,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the deliberately slow password checks one at a time, so that they use at most one core. Combinations of address and CompID take turns, so a flood of guesses delays another counterparty by only one check. Call this class only on the acceptor's thread.
+ * Runs the deliberately slow password checks one at a time, so that they use at most one core.
+ * Combinations of address and CompID take turns, so a flood of guesses delays another counterparty
+ * by only one check. Call this class only on the acceptor's thread.
  */
 final class PasswordChecker {
-  /** Checks one password; see {@link Passwords#areRight}. */
+  /** Checks one password; see {@link Passwords#verify}. */
   @FunctionalInterface
   interface Verifier {
-    boolean areRight(String compId, String user, char[] password) throws IOException;
+    boolean verify(String compId, String user, char[] password) throws IOException;
   }
 
   private record Check(InetAddress from, LogonRequest logon, CompletableFuture<Boolean> result) {
@@ -58,7 +60,7 @@ final class PasswordChecker {
     LogonRequest logon = check.logon;
     try {
       check.result.complete(
-          verifier.areRight(logon.compId(), logon.username(), logon.password().toCharArray()));
+          verifier.verify(logon.compId(), logon.username(), logon.password().toCharArray()));
     } catch (IOException | RuntimeException | Error e) {
       check.result.completeExceptionally(e);
     } finally {

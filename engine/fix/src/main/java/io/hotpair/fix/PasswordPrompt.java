@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a password from standard input without echoing it. {@link Console} is not sufficient, because it is unavailable when standard output is redirected, for example to append to the password file.
+ * Reads a password from standard input without echoing it. {@link Console} is not sufficient,
+ * because it is unavailable when standard output is redirected, for example to append to the
+ * password file.
  */
 final class PasswordPrompt {
   private static final String PROMPT = "Password: ";

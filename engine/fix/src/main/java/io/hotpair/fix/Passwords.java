@@ -13,7 +13,9 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Checks credentials against a file with one salted hash per line. The file is reread for each Logon, so changing a password needs no restart. While the file has both the old and the new line, both passwords are accepted.
+ * Checks credentials against a file with one salted hash per line. The file is reread for each
+ * Logon, so changing a password needs no restart. While the file has both the old and the new line,
+ * both passwords are accepted.
  */
 final class Passwords {
   private static final String KDF = "PBKDF2WithHmacSHA256";
@@ -24,9 +26,7 @@ final class Passwords {
 
   private final Path file;
 
-  /**
-   * Reads the file once, so that an unreadable or malformed file is reported at startup.
-   */
+  /** Reads the file once, so that an unreadable or malformed file is reported at startup. */
   Passwords(Path file) throws IOException {
     this.file = file;
     entries();
@@ -64,9 +64,7 @@ final class Passwords {
     }
   }
 
-  /**
-   * Returns a line for the password file, with a new random salt.
-   */
+  /** Returns a line for the password file, with a new random salt. */
   static String line(String compId, String user, char[] password) {
     byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
@@ -118,9 +116,10 @@ final class Passwords {
   }
 
   /**
-   * Returns whether the credentials match an entry. This deliberately takes about 50 ms of CPU time.
+   * Returns whether the credentials match an entry. This deliberately takes about 50 ms of CPU
+   * time.
    */
-  boolean areRight(String compId, String user, char[] password) throws IOException {
+  boolean verify(String compId, String user, char[] password) throws IOException {
     for (Entry entry : entries()) {
       if (entry.compId.equals(compId) && entry.user.equals(user) && entry.fits(password)) {
         return true;

@@ -12,12 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
-/**
- * An accepted connection whose Logon has not been authenticated yet.
- */
+/** An accepted connection whose Logon has not been authenticated yet. */
 final class PendingConnection implements AutoCloseable {
   /**
-   * The time allowed for the Logon. It runs from the accept, so a peer cannot extend it by trickling bytes.
+   * The time allowed for the Logon. It runs from the accept, so a peer cannot extend it by
+   * trickling bytes.
    */
   static final long LOGON_TIMEOUT_S = 10;
 
@@ -25,6 +24,7 @@ final class PendingConnection implements AutoCloseable {
 
   /**
    * An authenticated connection, to be handed over to the gateway's thread.
+   *
    * @param frames the buffer that holds any bytes received after the Logon
    */
   record Authenticated(ByteChannel channel, FixFrames frames, LogonRequest logon) {}
@@ -35,9 +35,7 @@ final class PendingConnection implements AutoCloseable {
   private final long deadlineNs;
   private final FixFrames frames = new FixFrames();
 
-  /**
-   * Null until a Logon for a configured session has arrived, as is {@link #passwordCheck}.
-   */
+  /** Null until a Logon for a configured session has arrived, as is {@link #passwordCheck}. */
   private LogonRequest logon;
 
   private CompletableFuture<Boolean> passwordCheck;
@@ -120,7 +118,8 @@ final class PendingConnection implements AutoCloseable {
   }
 
   /**
-   * Truncates an unknown CompID for logging. It may hold control characters or, if a delimiter is missing, a password.
+   * Truncates an unknown CompID for logging. It may hold control characters or, if a delimiter is
+   * missing, a password.
    */
   private static String printable(String compId) {
     Matcher start = PRINTABLE.matcher(compId);

@@ -1,8 +1,6 @@
 package io.hotpair.fix;
 
-/**
- * Signals that a message must be answered with a session-level Reject.
- */
+/** Signals that a message must be answered with a session-level Reject. */
 final class Refusal extends Exception {
   private static final long serialVersionUID = 1;
 
@@ -11,6 +9,7 @@ final class Refusal extends Exception {
 
   /**
    * Creates a refusal.
+   *
    * @param tag the tag of the invalid field, or 0 if no single field is at fault
    * @param reason the SessionRejectReason
    * @param text a human-readable explanation

@@ -28,7 +28,8 @@ import com.paritytrading.philadelphia.FIXMessage;
 import com.paritytrading.philadelphia.FIXValue;
 
 /**
- * The replicated part of the FIX session layer. It checks incoming sequence numbers and responds to session-level messages. The gateway serves resends by itself, from the retained outputs.
+ * The replicated part of the FIX session layer. It checks incoming sequence numbers and responds to
+ * session-level messages. The gateway serves resends by itself, from the retained outputs.
  */
 final class SessionRules {
   private final FixOutput output;
@@ -38,23 +39,19 @@ final class SessionRules {
     this.output = output;
   }
 
-  /**
-   * Sets whether FIX 4.4 behavior applies, instead of that of service versions 1 and 2.
-   */
+  /** Sets whether FIX 4.4 behavior applies, instead of that of service versions 1 and 2. */
   void fix44(boolean isInForce) {
     isFix44 = isInForce;
   }
 
-  /**
-   * Returns the reason for refusing a Logon, or null if the Logon is acceptable.
-   */
+  /** Returns the reason for refusing a Logon, or null if the Logon is acceptable. */
   String whyRefused(FixSession session, FIXMessage message) {
-    long sequence = Fields.wholeOrNone(message, MsgSeqNum);
+    long sequence = Fields.integerOrNone(message, MsgSeqNum);
     int leastHeartbeat = isFix44 ? 0 : 1;
-    if (Fields.wholeOrNone(message, HeartBtInt) < leastHeartbeat) {
+    if (Fields.integerOrNone(message, HeartBtInt) < leastHeartbeat) {
       return "HeartBtInt must be " + leastHeartbeat + " or more, in seconds";
     }
-    if (isFix44 && Fields.wholeOrNone(message, EncryptMethod) > 0) {
+    if (isFix44 && Fields.integerOrNone(message, EncryptMethod) > 0) {
       return "EncryptMethod must be 0: there is no encryption here";
     }
     if (Fields.isYes(message, ResetSeqNumFlag)) {
@@ -65,31 +62,33 @@ final class SessionRules {
 
   /**
    * Accepts a Logon and publishes the response.
+   *
    * @return the MsgSeqNum of the response, or 0 if the cluster cannot publish outputs yet
    */
   long logon(FixSession session, FIXMessage message) {
     FIXMessage logon = output.begin(Logon);
     logon.addField(EncryptMethod).setInt(0);
-    logon.addField(HeartBtInt).setInt(Fields.wholeOrNone(message, HeartBtInt));
+    logon.addField(HeartBtInt).setInt(Fields.integerOrNone(message, HeartBtInt));
     long number = output.send(session);
     if (number == 0) {
       return 0;
     }
-    if (Fields.wholeOrNone(message, MsgSeqNum) == session.next) {
+    if (Fields.integerOrNone(message, MsgSeqNum) == session.next) {
       session.next++;
     } else {
-      askAgain(session);
+      requestResend(session);
     }
     return number;
   }
 
   /**
    * Checks a message's MsgSeqNum, and handles the message if it is a session-level message.
+   *
    * @return true if the message is next in sequence and is an application message
    */
-  boolean takes(FixSession session, FIXMessage message) throws Refusal {
+  boolean onMessageInSequence(FixSession session, FIXMessage message) throws Refusal {
     char type = Fields.type(message);
-    long sequence = Fields.wholeOrNone(message, MsgSeqNum);
+    long sequence = Fields.integerOrNone(message, MsgSeqNum);
     FIXValue sender = message.valueOf(SenderCompID);
     if (sequence < 1 || sender == null || !sender.contentEquals(session.compId)) {
       logout(session, "MsgSeqNum or SenderCompID is missing or wrong");
@@ -101,7 +100,7 @@ final class SessionRules {
     }
     if (sequence != session.next) {
       if (sequence > session.next) {
-        askAgain(session);
+        requestResend(session);
       } else if (!Fields.isYes(message, PossDupFlag)) {
         logout(session, tooLow(session, sequence));
       }
@@ -128,7 +127,7 @@ final class SessionRules {
   }
 
   private static void reset(FixSession session, FIXMessage message) throws Refusal {
-    long next = Fields.whole(message, NewSeqNo);
+    long next = Fields.integer(message, NewSeqNo);
     if (next < session.next) {
       throw new Refusal(
           NewSeqNo, ValueIsIncorrect, "NewSeqNo is " + next + ", but " + session.next + " is next");
@@ -137,7 +136,7 @@ final class SessionRules {
   }
 
   private void fillGap(FixSession session, FIXMessage message, long sequence) throws Refusal {
-    long next = Fields.whole(message, NewSeqNo);
+    long next = Fields.integer(message, NewSeqNo);
     if (isFix44 && next <= sequence) {
       throw new Refusal(
           NewSeqNo,
@@ -154,8 +153,8 @@ final class SessionRules {
     if (!isFix44) {
       return;
     }
-    long begin = Fields.whole(message, BeginSeqNo);
-    long end = Fields.whole(message, EndSeqNo);
+    long begin = Fields.integer(message, BeginSeqNo);
+    long end = Fields.integer(message, EndSeqNo);
     if (begin < 1) {
       throw new Refusal(BeginSeqNo, ValueIsIncorrect, "BeginSeqNo must be 1 or more");
     }
@@ -164,10 +163,8 @@ final class SessionRules {
     }
   }
 
-  /**
-   * Sends a ResendRequest for the first missing message and all later messages.
-   */
-  private void askAgain(FixSession session) {
+  /** Sends a ResendRequest for the first missing message and all later messages. */
+  private void requestResend(FixSession session) {
     FIXMessage request = output.begin(ResendRequest);
     request.addField(BeginSeqNo).setInt(session.next);
     request.addField(EndSeqNo).setInt(0);
@@ -178,9 +175,7 @@ final class SessionRules {
     return "MsgSeqNum too low, expecting " + session.next + " but received " + sequence;
   }
 
-  /**
-   * Publishes a Logout. The gateway closes the connection after sending it.
-   */
+  /** Publishes a Logout. The gateway closes the connection after sending it. */
   long logout(FixSession session, String text) {
     output.begin(Logout);
     output.text(text);
@@ -200,7 +195,7 @@ final class SessionRules {
   void reject(FixSession session, FIXMessage message, Refusal refusal) {
     FIXValue type = message.getMsgType();
     FIXMessage reject = output.begin(Reject);
-    reject.addField(RefSeqNum).setInt(Fields.wholeOrNone(message, MsgSeqNum));
+    reject.addField(RefSeqNum).setInt(Fields.integerOrNone(message, MsgSeqNum));
     if (refusal.tag() != 0) {
       reject.addField(RefTagID).setInt(refusal.tag());
     }

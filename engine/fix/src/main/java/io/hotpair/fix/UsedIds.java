@@ -6,39 +6,38 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The ClOrdIDs that a session has used on the current trading day, each with its order. The service uses them to reject duplicates, and to report the status of a resent order. The day ends according to replicated time, so it ends at the same operation on all nodes.
+ * The ClOrdIDs that a session has used on the current trading day, each with its order. The service
+ * uses them to reject duplicates, and to report the status of a resent order. The day ends
+ * according to replicated time, so it ends at the same operation on all nodes.
  */
 final class UsedIds {
   /**
-   * The maximum number of ids per session. It covers minutes of orders at any rate, and needs little memory.
+   * The maximum number of ids per session. It covers minutes of orders at any rate, and needs
+   * little memory.
    */
-  static final int MOST = 1 << 18;
+  static final int MAX_IDS = 1 << 18;
 
   private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
 
-  private final int most;
+  private final int maxIds;
   private Map<String, FixOrder> orders = new LinkedHashMap<>();
   private long dayEndNs;
-  private boolean isWhole = true;
+  private boolean isComplete = true;
 
-  UsedIds(int most) {
-    this.most = most;
+  UsedIds(int maxIds) {
+    this.maxIds = maxIds;
   }
 
-  /**
-   * Discards all ids if the trading day has ended.
-   */
+  /** Discards all ids if the trading day has ended. */
   void at(long nowNs) {
     if (nowNs >= dayEndNs) {
       orders = new LinkedHashMap<>();
-      isWhole = true;
+      isComplete = true;
       dayEndNs += ((nowNs - dayEndNs) / DAY_NS + 1) * DAY_NS;
     }
   }
 
-  /**
-   * Sets the end of this and all later trading days, in seconds after midnight UTC.
-   */
+  /** Sets the end of this and all later trading days, in seconds after midnight UTC. */
   void endDaysAt(long secondOfDay, long nowNs) {
     at(nowNs);
     long sinceEndNs = Math.floorMod(nowNs - TimeUnit.SECONDS.toNanos(secondOfDay), DAY_NS);
@@ -47,31 +46,25 @@ final class UsedIds {
 
   void put(String id, FixOrder order) {
     orders.put(id, order);
-    if (orders.size() > most) {
+    if (orders.size() > maxIds) {
       Iterator<String> oldest = orders.keySet().iterator();
       oldest.next();
       oldest.remove();
-      isWhole = false;
+      isComplete = false;
     }
   }
 
-  /**
-   * Returns the order for a ClOrdID, or null if the id is unused or has been evicted.
-   */
+  /** Returns the order for a ClOrdID, or null if the id is unused or has been evicted. */
   FixOrder get(String id) {
     return orders.get(id);
   }
 
-  /**
-   * Returns true if no id of the current trading day has been evicted.
-   */
-  boolean isWhole() {
-    return isWhole;
+  /** Returns true if no id of the current trading day has been evicted. */
+  boolean isComplete() {
+    return isComplete;
   }
 
-  /**
-   * Returns all ids and their orders, oldest first.
-   */
+  /** Returns all ids and their orders, oldest first. */
   Map<String, FixOrder> all() {
     return orders;
   }
@@ -80,11 +73,9 @@ final class UsedIds {
     return dayEndNs;
   }
 
-  /**
-   * Restores the fields from a snapshot. The caller then adds the ids.
-   */
+  /** Restores the fields from a snapshot. The caller then adds the ids. */
   void restore(long endNs, boolean hasAll) {
     dayEndNs = endNs;
-    isWhole = hasAll;
+    isComplete = hasAll;
   }
 }

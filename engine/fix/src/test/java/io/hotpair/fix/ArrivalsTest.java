@@ -39,7 +39,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void shouldOfferNewMessagesBehindThoseThatAreSentAgainBetweenThem() {
+  void shouldOfferResentMessagesBeforeInterleavedNewMessages() {
     arrivals.begin(2, true, 0);
     take("35=D|34=6|");
     take("35=D|34=2|43=Y|");
@@ -61,7 +61,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void shouldShowThePairAGapOnceAndAgainIfNothingFillsIt() {
+  void shouldReportAGapOnceAndAgainAfterATimeout() {
     arrivals.begin(2, false, 0);
     take("35=D|34=4|");
     take("35=D|34=5|");
@@ -72,7 +72,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void shouldKeepAtMostEightMebibytesBehindAGap() {
+  void shouldBufferAtMostEightMebibytesAfterAGap() {
     UnsafeBuffer large = new UnsafeBuffer(new byte[1 << 20]);
     Arrivals bounded = new Arrivals((buffer, offset, length) -> true);
     bounded.begin(1, true, 0);
@@ -90,7 +90,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void shouldWaitWhileThePairTakesNothing() {
+  void shouldWaitUnderBackPressure() {
     arrivals.begin(2, false, 0);
     isFull = true;
     assertFalse(take("35=D|34=2|"));
@@ -101,7 +101,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void shouldStayWithThePairWhereAResetIsRefused() {
+  void shouldKeepTheExpectedNumberIfAResetIsRejected() {
     arrivals.begin(5, false, 0);
     take("35=4|34=5|36=2|");
     take("35=D|34=6|");
@@ -119,7 +119,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void shouldGoWhereAResetSaysWhateverItsOwnNumber() {
+  void shouldApplyAResetRegardlessOfItsOwnNumber() {
     arrivals.begin(5, false, 0);
     take("35=4|34=80|36=20|");
     take("35=D|34=20|");

@@ -36,30 +36,20 @@ import quickfix.field.Username;
 import quickfix.fix44.NewOrderSingle;
 import quickfix.fix44.UserRequest;
 
-/**
- * A counterparty that uses an independent FIX engine, QuickFIX/J, with a file store.
- */
+/** A counterparty that uses an independent FIX engine, QuickFIX/J, with a file store. */
 final class Counterparty implements Application, AutoCloseable {
   static final String STORE_PASSWORD = "open sesame";
 
-  /**
-   * A heartbeat interval that is long enough for a connection to survive a machine stall.
-   */
-  private static final int PATIENT_HEARTBEAT_S = 120;
+  /** A heartbeat interval that is long enough for a connection to survive a machine stall. */
+  private static final int LONG_HEARTBEAT_S = 120;
 
-  /**
-   * The number of times that each execution was received.
-   */
+  /** The number of times that each execution was received. */
   final Map<Integer, Integer> executions = new ConcurrentHashMap<>();
 
-  /**
-   * The ExecTypes of each order, in order of arrival.
-   */
+  /** The ExecTypes of each order, in order of arrival. */
   final Map<String, String> orders = new ConcurrentHashMap<>();
 
-  /**
-   * The unexpected events: resets, rejects and logouts.
-   */
+  /** The unexpected events: resets, rejects and logouts. */
   final List<String> surprises = new ArrayList<>();
 
   private final String password;
@@ -67,21 +57,19 @@ final class Counterparty implements Application, AutoCloseable {
   private final Initiator initiator;
 
   Counterparty(String compId, int port, Path store) throws ConfigError {
-    this(compId, port, store, PATIENT_HEARTBEAT_S);
+    this(compId, port, store, LONG_HEARTBEAT_S);
   }
 
   Counterparty(String compId, int port, Path store, int heartbeatSeconds) throws ConfigError {
     this(compId, port, store, heartbeatSeconds, null, null);
   }
 
-  /**
-   * Creates a counterparty that trusts the gateway's certificate and sends a password.
-   */
+  /** Creates a counterparty that trusts the gateway's certificate and sends a password. */
   static Counterparty encrypted(
       String compId, int port, Path directory, Path certificate, String password)
       throws ConfigError {
     return new Counterparty(
-        compId, port, directory.resolve(compId), PATIENT_HEARTBEAT_S, certificate, password);
+        compId, port, directory.resolve(compId), LONG_HEARTBEAT_S, certificate, password);
   }
 
   private Counterparty(
@@ -119,9 +107,7 @@ final class Counterparty implements Application, AutoCloseable {
     return Session.lookupSession(session).isLoggedOn();
   }
 
-  /**
-   * Sends an order. While there is no connection, the order waits in the store.
-   */
+  /** Sends an order. While there is no connection, the order waits in the store. */
   void order(int id, boolean isBuy) throws SessionNotFound {
     NewOrderSingle order =
         new NewOrderSingle(
@@ -142,9 +128,7 @@ final class Counterparty implements Application, AutoCloseable {
     Session.sendToTarget(request, session);
   }
 
-  /**
-   * Returns the ids of the orders in the store, which must contain every order.
-   */
+  /** Returns the ids of the orders in the store, which must contain every order. */
   List<Integer> storedOrders() throws IOException {
     List<String> messages = new ArrayList<>();
     Session own = Session.lookupSession(session);

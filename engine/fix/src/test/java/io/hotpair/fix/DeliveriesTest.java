@@ -60,9 +60,7 @@ class DeliveriesTest {
     }
   }
 
-  /**
-   * Returns the sent messages, with the current time masked.
-   */
+  /** Returns the sent messages, with the current time masked. */
   private List<String> sent() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     while (!sender.isEmpty()) {
@@ -78,9 +76,7 @@ class DeliveriesTest {
                 .split("10=\\d{3}\\|"));
   }
 
-  /**
-   * Simulates the subscriber, which reads from each requested position up to the last output.
-   */
+  /** Simulates the subscriber, which reads from each requested position up to the last output. */
   private void follow(Deliveries deliveries) {
     for (long next = deliveries.next(at); next < texts.size(); next = deliveries.next(at)) {
       at = next + 1;
@@ -103,7 +99,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void shouldSendAgainWhatIsAskedForAndFillWhatTheSessionLayerSaid() throws IOException {
+  void shouldResendRequestedMessagesAndGapFillSessionMessages() throws IOException {
     Deliveries deliveries = new Deliveries(sender, 6);
     at = 5;
     texts.addAll(List.of("35=A|", "35=0|", "35=2|", "35=8|37=0|", "35=3|", "35=A|", "35=8|37=1|"));
@@ -146,10 +142,10 @@ class DeliveriesTest {
   }
 
   @Test
-  void shouldNotSayThatAMessageWasFirstSentInTheFuture() throws IOException {
-    long madeMs = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(400);
+  void shouldNotSendAnOrigSendingTimeInTheFuture() throws IOException {
+    long originalTimeMs = System.currentTimeMillis() + TimeUnit.DAYS.toMillis(400);
     UnsafeBuffer text = new UnsafeBuffer("35=8\00137=1\1".getBytes(StandardCharsets.US_ASCII));
-    sender.sendAgain(3, madeMs, text, 0, text.capacity());
+    sender.resend(3, originalTimeMs, text, 0, text.capacity());
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     sender.flush(Channels.newChannel(bytes));
     String[] fields = bytes.toString(StandardCharsets.US_ASCII).split("\1");
@@ -159,7 +155,7 @@ class DeliveriesTest {
   }
 
   @Test
-  void shouldEndWhereTheCounterpartyHasLoggedOnAnew() throws IOException {
+  void shouldStopWhenTheCounterpartyHasLoggedOnAgain() throws IOException {
     Deliveries deliveries = new Deliveries(sender, 1);
     texts.addAll(List.of("35=A|", "35=A|", "35=8|37=1|"));
     follow(deliveries);

@@ -9,18 +9,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests order handling against FIX 4.4, mostly against its order state change matrices.
- */
+/** Tests order handling against FIX 4.4, mostly against its order state change matrices. */
 class Fix44OrderRulesTest {
   private final FixDictionary dictionary = new FixDictionary();
-  private ServedSessions served = ServedSessions.ready();
+  private FixServiceDriver served = FixServiceDriver.ready();
   private final LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
   private final LogonAnswer bob = served.logOn("BOB", Kind.LOGON, 1);
 
-  /**
-   * Returns the fields of a limit order at price 10.
-   */
+  /** Returns the fields of a limit order at price 10. */
   private static String order(String id, int side, int quantity) {
     return "11=" + id + "|55=5|54=" + side + "|38=" + quantity + "|40=2|44=10|60=x|";
   }
@@ -29,9 +25,7 @@ class Fix44OrderRulesTest {
     return "11=" + id + "|55=5|54=" + side + "|38=" + quantity + "|40=1|60=x|";
   }
 
-  /**
-   * Sends a message, and returns the given fields of the resulting messages to both sessions.
-   */
+  /** Sends a message, and returns the given fields of the resulting messages to both sessions. */
   private List<String> say(LogonAnswer who, char type, String rest, Integer... tags) {
     served.take();
     served.say(who, who.equals(alice) ? "ALICE" : "BOB", type, served.next(who), rest);
@@ -53,7 +47,7 @@ class Fix44OrderRulesTest {
 
   /** Matrix F.1.b. */
   @Test
-  void shouldTellTheStateOfAnOrderThatIsSentAgain() {
+  void shouldReportTheStatusOfAResentOrder() {
     assertEquals(
         List.of("11=X|150=0|39=0|38=100|14=0|151=100"), states(alice, 'D', order("X", 1, 100)));
     assertEquals(
@@ -86,7 +80,7 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldKnowTheIdsOfRequestsToo() {
+  void shouldRememberTheClOrdIdsOfRequestsToo() {
     states(alice, 'D', order("a", 1, 10));
     states(alice, 'G', "11=b|41=a|38=20|44=9|60=x|");
     assertEquals(
@@ -117,12 +111,12 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldNotTradeWhatItMayHaveForgotten() {
+  void shouldRejectAResentOrderWhoseIdMayHaveBeenEvicted() {
     states(bob, 'D', order("offer", 2, 1));
     states(alice, 'D', order("first", 1, 1));
     UsedIds ids = served.known(alice).ids;
     FixOrder first = ids.get("first");
-    for (int i = 0; i < UsedIds.MOST; i++) {
+    for (int i = 0; i < UsedIds.MAX_IDS; i++) {
       ids.put("later " + i, first);
     }
     states(bob, 'D', order("another offer", 2, 1));
@@ -131,7 +125,7 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldFillAMarketOrderWholeOrNotAtAllIfItSaysSo() {
+  void shouldFillAFillOrKillMarketOrderCompletelyOrNotAtAll() {
     states(bob, 'D', order("offer", 2, 50));
     assertEquals(
         List.of("150=0|39=0|14=0|151=100", "150=4|39=4|14=0|151=0"),
@@ -147,7 +141,7 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldKeepThePlaceInLineOfAnOrderThatAReplaceOnlyReduces() {
+  void shouldKeepPriorityIfAReplaceOnlyReducesTheQuantity() {
     states(alice, 'D', order("first", 1, 10));
     states(bob, 'D', order("second", 1, 10));
     assertEquals(
@@ -164,7 +158,7 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldRefuseAReplaceOfWhatStays() {
+  void shouldRejectAReplaceOfImmutableFields() {
     states(alice, 'D', order("a", 1, 10));
     String terms = "11=b|41=a|38=10|44=10|60=x|";
     assertEquals(
@@ -181,7 +175,7 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldRefuseByNameWhatItCannotHonour() {
+  void shouldNameTheUnsupportedFieldInARejection() {
     assertEquals(
         List.of("150=8|39=8|103=11|58=MinQty (110) is not supported"),
         say(alice, 'D', "110=10|" + order("a", 1, 10), 150, 39, 103, 58));
@@ -198,7 +192,7 @@ class Fix44OrderRulesTest {
   }
 
   @Test
-  void shouldSayWhyAsACodeAndNameTheSymbolAsItWasWritten() {
+  void shouldReportAReasonCodeAndEchoTheSymbol() {
     for (String symbol : List.of("99999999999", "ACME", "70000", "05")) {
       assertEquals(
           List.of("55=" + symbol + "|150=8|103=1"),
@@ -217,9 +211,7 @@ class Fix44OrderRulesTest {
     assertEquals(List.of("", "", "1=fund 7"), say(bob, 'D', order("b", 2, 5), 1));
   }
 
-  /**
-   * Two sides that reject each other's rejects would loop forever.
-   */
+  /** Two sides that reject each other's rejects would loop forever. */
   @Test
   void shouldNotRejectABusinessReject() {
     assertEquals(List.of(), say(alice, 'j', "45=2|372=8|380=0|", 35));

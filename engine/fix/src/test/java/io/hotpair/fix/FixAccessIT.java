@@ -15,9 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests TLS counterparties with correct and incorrect passwords.
- */
+/** Tests TLS counterparties with correct and incorrect passwords. */
 class FixAccessIT {
   private static final String PASSWORD = "correct horse battery";
 
@@ -43,7 +41,8 @@ class FixAccessIT {
   }
 
   /**
-   * Searches only the node's journal segments, because other files appear and disappear while it runs.
+   * Searches only the node's journal segments, because other files appear and disappear while it
+   * runs.
    */
   private boolean isInTheJournal(String text) {
     Path segments = directory.resolve("node-0/segments");
@@ -65,14 +64,14 @@ class FixAccessIT {
   }
 
   @Test
-  void shouldLetThoseInWhoseUsernameAndPasswordAreRight() throws Exception {
+  void shouldAcceptOnlyValidCredentials() throws Exception {
     Path passwords = directory.resolve("passwords");
     Files.writeString(passwords, Passwords.line("AUDIT", "alice", PASSWORD.toCharArray()) + "\n");
     makePassword(passwords, "ALICE");
     GatewayAccess tls = TestKeystore.create(directory);
     Path keystore = tls.keystore();
-    try (ProcessesOfPair pair =
-            new ProcessesOfPair(
+    try (PairProcesses pair =
+            new PairProcesses(
                 directory,
                 "-Dfix.passwords=" + passwords,
                 "-Dfix.keystore=" + keystore,
@@ -86,8 +85,8 @@ class FixAccessIT {
       alice.order(2, false);
       FixGatewayIT.await("her orders trade", () -> alice.executions.size() == 4);
       assertEquals(List.of(), alice.surprises);
-      FixGatewayIT.await("the other one is refused", () -> pair.hasSaid("AUDIT is disconnected"));
-      assertTrue(pair.hasSaid("Username or Password is wrong, from 127.0.0.1"));
+      FixGatewayIT.await("the other one is refused", () -> pair.hasLogged("AUDIT is disconnected"));
+      assertTrue(pair.hasLogged("Username or Password is wrong, from 127.0.0.1"));
       assertFalse(audit.isLoggedOn());
       alice.changePassword(PASSWORD, "the next password");
       FixGatewayIT.await("her UserRequest is journaled", () -> isInTheJournal("35=BE"));

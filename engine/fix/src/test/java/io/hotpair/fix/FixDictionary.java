@@ -9,9 +9,7 @@ import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
 
-/**
- * Validates the fields, values and types of messages against QuickFIX/J's FIX 4.4 dictionary.
- */
+/** Validates the fields, values and types of messages against QuickFIX/J's FIX 4.4 dictionary. */
 final class FixDictionary {
   private final DataDictionary dictionary;
 
@@ -23,9 +21,7 @@ final class FixDictionary {
     }
   }
 
-  /**
-   * Validates an outgoing message, given as MsgType and the body fields, delimited by |.
-   */
+  /** Validates an outgoing message, given as MsgType and the body fields, delimited by |. */
   void check(String said) {
     int type = said.indexOf('|') + 1;
     String header = "49=HOTPAIR|56=ALICE|34=1|52=20261222-10:00:00.000|";

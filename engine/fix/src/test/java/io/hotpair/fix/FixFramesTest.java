@@ -21,9 +21,7 @@ class FixFramesTest {
     return text + "10=" + Integer.toString(sum).substring(1) + '\1';
   }
 
-  /**
-   * Feeds a stream to the framer in chunks, and returns the messages found.
-   */
+  /** Feeds a stream to the framer in chunks, and returns the messages found. */
   private static List<String> found(String stream, int piece) throws IOException {
     FixFrames frames = new FixFrames();
     List<String> found = new ArrayList<>();
@@ -46,7 +44,7 @@ class FixFramesTest {
   }
 
   @Test
-  void shouldFindWholeMessagesHoweverTheyCome() throws IOException {
+  void shouldFindCompleteMessagesWithAnyFragmentation() throws IOException {
     for (int piece = 1; piece < 80; piece++) {
       assertEquals(List.of("35=0|34=1|", "35=0|34=2|"), found(FIRST + SECOND, piece));
     }

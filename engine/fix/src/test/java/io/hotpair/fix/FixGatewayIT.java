@@ -18,29 +18,29 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Kills real processes while a counterparty trades and recovers according to the FIX protocol.
- */
+/** Kills real processes while a counterparty trades and recovers according to the FIX protocol. */
 class FixGatewayIT {
   private static final int ORDERS = Integer.getInteger("fix.orders", 10_000);
 
   private static final long TIMEOUT_S = 180;
 
   /**
-   * A short heartbeat interval, because only the next heartbeat reveals that the last orders were lost.
+   * A short heartbeat interval, because only the next heartbeat reveals that the last orders were
+   * lost.
    */
   private static final int HEARTBEAT_S = 5;
 
   @TempDir private static Path directory;
 
   /**
-   * The pair that all tests share. Each test uses its own sessions, and leaves the order book empty.
+   * The pair that all tests share. Each test uses its own sessions, and leaves the order book
+   * empty.
    */
-  private static ProcessesOfPair pair;
+  private static PairProcesses pair;
 
   @BeforeAll
   static void start() throws IOException {
-    pair = new ProcessesOfPair(directory);
+    pair = new PairProcesses(directory);
   }
 
   @AfterAll
@@ -59,7 +59,7 @@ class FixGatewayIT {
   }
 
   @Test
-  void shouldExecuteEachOrderOnceWhoeverDies() throws Exception {
+  void shouldExecuteEachOrderOnceWhicheverProcessDies() throws Exception {
     try (Counterparty alice =
             new Counterparty("ALICE", pair.port, directory.resolve("alice"), HEARTBEAT_S);
         Counterparty audit =
@@ -126,7 +126,7 @@ class FixGatewayIT {
   }
 
   @Test
-  void shouldLeaveACounterpartyAloneWhereAnotherLogonOfItIsRefused() throws Exception {
+  void shouldKeepAConnectionWhenASecondLogonIsRefused() throws Exception {
     try (Counterparty bob = new Counterparty("BOB", pair.port, directory.resolve("bob"))) {
       await("he is logged on", bob::isLoggedOn);
       String reset = logOn("34=1|108=30|141=Y|");

@@ -17,7 +17,7 @@ class FixGatewayTest {
   private static final int PORT_BASE = 19_700;
 
   @Test
-  void shouldSayWhyCounterpartiesWaitWhereThereIsNoPair() throws IOException {
+  void shouldLogWhyCounterpartiesWaitIfThereIsNoCluster() throws IOException {
     PrintStream standardError = System.err;
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));

@@ -17,9 +17,7 @@ class FixPasswordIT {
 
   @TempDir private Path directory;
 
-  /**
-   * Java cannot open a terminal, so the test uses an stty stub that records its calls.
-   */
+  /** Java cannot open a terminal, so the test uses an stty stub that records its calls. */
   @Test
   @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void shouldPromptWithoutEchoWhileItsOutputIsRedirected() throws Exception {
@@ -47,6 +45,6 @@ class FixPasswordIT {
     }
     assertEquals(0, process.waitFor());
     assertEquals(List.of("-echo", "echo"), Files.readAllLines(directory.resolve("calls")));
-    assertTrue(new Passwords(passwords).areRight("ALICE", "alice", PASSWORD.toCharArray()));
+    assertTrue(new Passwords(passwords).verify("ALICE", "alice", PASSWORD.toCharArray()));
   }
 }

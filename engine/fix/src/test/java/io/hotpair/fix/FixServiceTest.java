@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class FixServiceTest {
   private static final long ID = FixOrders.FIRST_ID;
 
-  private final ServedSessions served = ServedSessions.ready();
+  private final FixServiceDriver served = FixServiceDriver.ready();
   private final LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
 
   private static String sell(String id, int quantity) {
@@ -81,9 +81,9 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldGoOnWhereItWasWhenACounterpartyLogsOnAgain() {
+  void shouldResumeTheSessionWhenACounterpartyLogsOnAgain() {
     alice('D', 2, sell("a1", 10));
-    ServedSessions restored = served.restored();
+    FixServiceDriver restored = served.restored();
     assertEquals(served.state.digest(), restored.state.digest());
     LogonAnswer again = restored.logOn("ALICE", Kind.LOGON, 3);
     assertEquals(new LogonAnswer(FixSessions.FIRST_OWNER, 3, 4), again);
@@ -101,7 +101,7 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldAskForWhatIsMissingAndTakeEachMessageOnce() {
+  void shouldRequestMissingMessagesAndProcessEachOnce() {
     served.take();
     alice('D', 3, sell("a2", 1));
     assertEquals(List.of("0 2 35=2|7=2|16=0|"), served.take());
@@ -119,7 +119,7 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldCountALogonBehindAGapOnlyOnceTheGapIsFilled() {
+  void shouldCountALogonAfterAGapOnlyOnceTheGapIsFilled() {
     served.take();
     LogonAnswer again = served.logOn("ALICE", Kind.LOGON, 5);
     assertEquals(new LogonAnswer(FixSessions.FIRST_OWNER, 2, 2), again);
@@ -167,7 +167,7 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldTellOfWhatOtherClientsDoToOrders() {
+  void shouldReportChangesThatOtherClientsMakeToOrders() {
     alice('D', 2, sell("a1", 10));
     served.take();
     UnsafeBuffer operation = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
@@ -187,7 +187,7 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldRejectWhatIsWrongAndGoOn() {
+  void shouldRejectInvalidMessagesAndContinue() {
     served.take();
     alice('D', 2, "11=a1|55=5|54=2|38=1|40=2|60=x|");
     alice('D', 3, "11=a1|55=5|54=2|38=|40=2|44=1|60=x|");
@@ -228,18 +228,16 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldSayWhichMessagesAreNoLongerKept() {
+  void shouldReportWhichMessagesAreNoLongerRetained() {
     served.take();
     served.offer(Kind.GONE, alice.owner(), alice.connection(), "messages 1 to 9 are gone");
     assertEquals(List.of("0 2 35=5|58=messages 1 to 9 are gone|"), served.take());
   }
 
-  /**
-   * An exception from the service would stop its node.
-   */
+  /** An exception from the service would stop its node. */
   @Test
   @Tag("slow")
-  void shouldNeverThrowWhateverComes() {
+  void shouldNeverThrowOnRandomMessages() {
     long seed = Long.getLong("hotpair.test.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     String[] rests = {
@@ -264,8 +262,8 @@ class FixServiceTest {
   }
 
   @Test
-  void shouldNotAnswerALogonBeforeAllNodesCanSaySomething() {
-    ServedSessions early = new ServedSessions();
+  void shouldNotAnswerALogonBeforeAllNodesSupportOutputs() {
+    FixServiceDriver early = new FixServiceDriver();
     early.state.onSessionOpen(1, 0, "", 0);
     assertNull(early.logOn("ALICE", Kind.LOGON, 1));
     early.state.onRules(new RuleVersions(ReplicatedState.RULES, 2));

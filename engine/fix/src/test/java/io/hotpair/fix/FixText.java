@@ -25,9 +25,7 @@ final class FixText {
     return bytes(text + "10=" + Integer.toString(sum).substring(1) + '|').byteArray();
   }
 
-  /**
-   * Returns the part of a message body that the gateway forwards.
-   */
+  /** Returns the part of a message body that the gateway forwards. */
   static String filtered(String body) {
     MessageFilter filter = new MessageFilter();
     return text(filter.result(), filter.filter(bytes(body), 0, body.length()));

@@ -10,7 +10,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that no message from a counterparty can stop the service, make replicas diverge, or affect another session.
+ * Checks that no message from a counterparty can stop the service, make replicas diverge, or affect
+ * another session.
  */
 class MalformedMessagesTest {
   private static final String ORDER = "11=a|55=1|54=1|60=x|38=5|40=2|44=10|";
@@ -38,12 +39,12 @@ class MalformedMessagesTest {
           "x".repeat(256),
           "BOB");
 
-  private static void send(ServedSessions served, LogonAnswer session, String body) {
+  private static void send(FixServiceDriver served, LogonAnswer session, String body) {
     served.offer(Kind.MESSAGE, session.owner(), session.connection(), body);
   }
 
   private static String answerTo(int version, String fields) {
-    ServedSessions served = ServedSessions.ready(version);
+    FixServiceDriver served = FixServiceDriver.ready(version);
     LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
     served.take();
     send(served, alice, FixText.filtered("35=D|49=ALICE|34=2|52=x|" + fields));
@@ -68,11 +69,11 @@ class MalformedMessagesTest {
 
   @Test
   void shouldKeepAnEmptyAccountInASnapshot() {
-    ServedSessions served = ServedSessions.ready(3);
+    FixServiceDriver served = FixServiceDriver.ready(3);
     LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
     served.say(alice, "ALICE", 'D', 2, ORDER + "1=|");
     served.take();
-    ServedSessions restored = served.restored();
+    FixServiceDriver restored = served.restored();
     served.say(alice, "ALICE", 'F', 3, "11=b|41=a|60=x|");
     restored.say(alice, "ALICE", 'F', 3, "11=b|41=a|60=x|");
     assertEquals(served.take(), restored.take());
@@ -82,11 +83,11 @@ class MalformedMessagesTest {
   void shouldRespondToRandomMessagesLikeARestoredReplicaAndOnlyToTheirSession() {
     SplittableRandom random = new SplittableRandom(1);
     for (int version = 3; version <= 4; version++) {
-      ServedSessions served = ServedSessions.ready(version);
+      FixServiceDriver served = FixServiceDriver.ready(version);
       LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
       LogonAnswer bob = served.logOn("BOB", Kind.LOGON, 1);
       served.take();
-      ServedSessions restored = served;
+      FixServiceDriver restored = served;
       int trades = 0;
       for (int i = 0; i < 4_000; i++) {
         restored = i % 1_000 == 0 ? served.restored() : restored;
@@ -103,9 +104,7 @@ class MalformedMessagesTest {
     }
   }
 
-  /**
-   * Returns a valid message, preceded by up to two unusual fields that take precedence.
-   */
+  /** Returns a valid message, preceded by up to two unusual fields that take precedence. */
   private static String randomMessage(SplittableRandom random, int id, long sequence) {
     List<String> fields = new ArrayList<>();
     for (int odd = random.nextInt(3); odd > 0; odd--) {

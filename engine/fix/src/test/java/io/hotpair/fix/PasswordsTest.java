@@ -29,18 +29,18 @@ class PasswordsTest {
   void shouldKnowTheNewPasswordAndTheOldOneWhileItsLineIsThere() throws IOException {
     String old = Passwords.line("ALICE", "alice", OLD);
     Passwords passwords = new Passwords(file("# traders", "", old));
-    assertTrue(passwords.areRight("ALICE", "alice", OLD));
-    assertFalse(passwords.areRight("ALICE", "alice", NEW));
-    assertFalse(passwords.areRight("ALICE", "alice", new char[0]));
-    assertFalse(passwords.areRight("BOB", "alice", OLD));
-    assertFalse(passwords.areRight("ALICE", "bob", OLD));
+    assertTrue(passwords.verify("ALICE", "alice", OLD));
+    assertFalse(passwords.verify("ALICE", "alice", NEW));
+    assertFalse(passwords.verify("ALICE", "alice", new char[0]));
+    assertFalse(passwords.verify("BOB", "alice", OLD));
+    assertFalse(passwords.verify("ALICE", "bob", OLD));
 
     String changed = Passwords.line("ALICE", "alice", NEW);
     file(old, changed);
-    assertTrue(passwords.areRight("ALICE", "alice", OLD));
-    assertTrue(passwords.areRight("ALICE", "alice", NEW));
+    assertTrue(passwords.verify("ALICE", "alice", OLD));
+    assertTrue(passwords.verify("ALICE", "alice", NEW));
     file(changed);
-    assertFalse(passwords.areRight("ALICE", "alice", OLD));
+    assertFalse(passwords.verify("ALICE", "alice", OLD));
   }
 
   @Test

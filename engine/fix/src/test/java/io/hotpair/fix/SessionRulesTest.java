@@ -6,13 +6,11 @@ import io.hotpair.fix.FixOperation.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests Logons and sequence numbers against FIX 4.4, volume 2.
- */
+/** Tests Logons and sequence numbers against FIX 4.4, volume 2. */
 class SessionRulesTest {
   private static final String ORDER = "11=a|55=5|54=1|38=1|40=2|44=10|60=x|";
 
-  private ServedSessions served = ServedSessions.ready();
+  private FixServiceDriver served = FixServiceDriver.ready();
   private final LogonAnswer alice = served.logOn("ALICE", Kind.LOGON, 1);
 
   private static LogonAnswer refused(String why) {
@@ -20,7 +18,7 @@ class SessionRulesTest {
   }
 
   @Test
-  void shouldNotTouchWhoIsLoggedOnWhereALogonIsRefused() {
+  void shouldNotAffectTheCurrentConnectionWhenALogonIsRefused() {
     served.take();
     assertEquals(
         refused("ResetSeqNumFlag: numbers go on here, the next one is 2"),
@@ -38,7 +36,7 @@ class SessionRulesTest {
   }
 
   @Test
-  void shouldCountTheLogoutOfARefusedLogonWhereNobodyIsLoggedOn() {
+  void shouldCountTheLogoutOfARefusedLogonIfTheSessionIsLoggedOut() {
     served.offer(Kind.CLOSED, alice.owner(), alice.connection(), "");
     served.take();
     assertEquals(
@@ -54,7 +52,7 @@ class SessionRulesTest {
   }
 
   @Test
-  void shouldTakeALogonWithoutHeartbeats() {
+  void shouldAcceptALogonWithoutHeartbeats() {
     served.take();
     served.logOn("BOB", Kind.LOGON, 1, "98=0|108=0|");
     assertEquals(List.of("1 1 35=A|98=0|108=0|"), served.take());
@@ -65,7 +63,7 @@ class SessionRulesTest {
   }
 
   @Test
-  void shouldRefuseToGoBack() {
+  void shouldRefuseToLowerTheSequenceNumber() {
     served.take();
     served.say(alice, "ALICE", '0', 2, "");
     served.say(alice, "ALICE", '4', 3, "36=2|");

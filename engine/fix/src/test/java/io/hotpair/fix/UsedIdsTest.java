@@ -20,22 +20,22 @@ class UsedIdsTest {
   }
 
   @Test
-  void shouldForgetTheOldestAndKnowThatItHas() {
+  void shouldEvictTheOldestIdAndReportTheEviction() {
     ids.at(at("2026-12-22T10:00:00Z"));
     ids.put("a", order);
     ids.put("b", order);
-    assertTrue(ids.isWhole());
+    assertTrue(ids.isComplete());
     ids.put("c", order);
-    assertFalse(ids.isWhole());
+    assertFalse(ids.isComplete());
     assertNull(ids.get("a"));
     assertSame(order, ids.get("b"));
     ids.at(at("2026-12-23T00:00:00Z"));
-    assertTrue(ids.isWhole());
+    assertTrue(ids.isComplete());
     assertNull(ids.get("c"));
   }
 
   @Test
-  void shouldEndDaysWhenItIsTold() {
+  void shouldEndDaysAtTheConfiguredTime() {
     ids.endDaysAt(TimeUnit.HOURS.toSeconds(22), at("2026-12-22T22:30:00Z"));
     ids.put("a", order);
     ids.at(at("2026-12-23T21:59:59Z"));

@@ -15,7 +15,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Collects all outputs of a stream in the background, and continues across failovers. A {@link TestPair} creates the collector, and closes it when the pair is closed.
+ * Collects all outputs of a stream in the background, and continues across failovers. A {@link
+ * TestPair} creates the collector, and closes it when the pair is closed.
  */
 @NullMarked
 public final class OutputCollector implements AutoCloseable {
@@ -28,15 +29,14 @@ public final class OutputCollector implements AutoCloseable {
     subscriber = TransactionalSubscriber.start(context.sink(new Sink()));
   }
 
-  /**
-   * Returns an immutable list of the outputs that have arrived so far, in stream order.
-   */
+  /** Returns an immutable list of the outputs that have arrived so far, in stream order. */
   public List<Output> outputs() {
     return List.copyOf(outputs);
   }
 
   /**
    * Waits until at least {@code count} outputs have arrived, counted from the start of the stream.
+   *
    * @return all outputs so far, which may be more than {@code count}
    * @throws AssertionError after a minute, or at once if the stream or a node has stopped
    */

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * One node of a {@link TestPair}. Like a node in a separate process, it has its own media driver and its own duty thread. Call this class on the test's thread.
+ * One node of a {@link TestPair}. Like a node in a separate process, it has its own media driver
+ * and its own duty thread. Call this class on the test's thread.
  */
 final class TestNode implements AutoCloseable {
   private final Settings settings;
@@ -46,41 +47,31 @@ final class TestNode implements AutoCloseable {
     return running;
   }
 
-  /**
-   * Returns the node's role, or null if the node is not running, is paused or has failed.
-   */
+  /** Returns the node's role, or null if the node is not running, is paused or has failed. */
   ReplicaRole role() {
     boolean isActive = running != null && !running.isPaused() && failure == null;
     return isActive ? running.replica().role() : null;
   }
 
-  /**
-   * Returns whether this node has applied every record in the other node's journal.
-   */
-  boolean isLevelWith(TestNode other) {
+  /** Returns whether this node has applied every record in the other node's journal. */
+  boolean isCaughtUpWith(TestNode other) {
     return isRunning()
         && other.isRunning()
         && running.replica().applied() == other.running.replica().held();
   }
 
-  /**
-   * Returns the error that stopped the node, or null.
-   */
+  /** Returns the error that stopped the node, or null. */
   Throwable failure() {
     return failure;
   }
 
-  /**
-   * Simulates a crash. The node sends nothing from its next duty cycle on.
-   */
+  /** Simulates a crash. The node sends nothing from its next duty cycle on. */
   void kill() {
     running.kill();
     end();
   }
 
-  /**
-   * Closes the node in the background, because stopping its threads is slow.
-   */
+  /** Closes the node in the background, because stopping its threads is slow. */
   void end() {
     if (running != null) {
       ending = CompletableFuture.runAsync(running::close);
@@ -92,9 +83,7 @@ final class TestNode implements AutoCloseable {
     ending.join();
   }
 
-  /**
-   * Returns the node's state and its active notices.
-   */
+  /** Returns the node's state and its active notices. */
   @Override
   public String toString() {
     String name = "node " + settings.get(Setting.NODE_ID);

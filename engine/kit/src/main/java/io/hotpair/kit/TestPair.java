@@ -44,7 +44,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Runs a real cluster inside a test's process: two nodes with the service under test, and a watchdog. The cluster uses real journals and a real network (multicast on loopback).
+ * Runs a real cluster inside a test's process: two nodes with the service under test, and a
+ * watchdog. The cluster uses real journals and a real network (multicast on loopback).
  *
  * <pre>{@code
  * @RegisterExtension final TestPair pair = TestPair.of(MyService::new);
@@ -58,33 +59,33 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }
  * }</pre>
  *
- * <p>Each test gets a new pair, and begins once there is a primary and a hot standby. The test fails if a node stops because the service threw an exception or is not deterministic. To use a pair without JUnit's extensions, call {@link #start} and {@link #close}.
+ * <p>Each test gets a new pair, and begins once there is a primary and a hot standby. The test
+ * fails if a node stops because the service threw an exception or is not deterministic. To use a
+ * pair without JUnit's extensions, call {@link #start} and {@link #close}.
  *
  * <p>The node ids are 0 and 1. Not thread-safe.
  */
 public final class TestPair implements BeforeEachCallback, AfterEachCallback, AutoCloseable {
-  /**
-   * Identifies the watchdog in {@link #partition} and {@link #heal}.
-   */
+  /** Identifies the watchdog in {@link #partition} and {@link #heal}. */
   public static final int WATCHDOG = Topology.WATCHDOG_ID;
 
-  private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(1);
-  private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+  private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
   private final Supplier<ReplicatedService> services;
   private final TestNode[] nodes = new TestNode[2];
-  private final List<AutoCloseable> handedOut = new ArrayList<>();
-  private Settings asked;
+  private final List<AutoCloseable> resources = new ArrayList<>();
+  private Settings requested;
   private Settings settings;
   private Path ownDirectory;
   private TestWatchdog watchdog;
-  private AskingClient client;
+  private SingleRequestClient client;
 
   private TestPair(Supplier<ReplicatedService> services) {
     this.services = new CheckedServiceFactory(services);
     // Long timeouts keep a pause on a busy build machine from causing a failover. A killed node is
     // detected sooner anyway.
-    asked =
+    requested =
         Settings.defaults()
             .with(Setting.PATIENCE_FLOOR_US, 200_000)
             .with(Setting.PATIENCE_CEILING_US, 400_000)
@@ -93,24 +94,30 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   /**
    * Creates a pair for a service, without starting it.
-   * @param services returns a new, empty service on each call. Each node needs one instance, and snapshots need further instances. {@link #start} rejects a supplier that returns the same instance twice.
+   *
+   * @param services returns a new, empty service on each call. Each node needs one instance, and
+   *     snapshots need further instances. {@link #start} rejects a supplier that returns the same
+   *     instance twice.
    */
   public static TestPair of(Supplier<ReplicatedService> services) {
     return new TestPair(services);
   }
 
   /**
-   * Sets a setting. Call this before the pair starts. The cluster name, hosts and ports cannot be set, because the pair chooses them.
+   * Sets a setting. Call this before the pair starts. The cluster name, hosts and ports cannot be
+   * set, because the pair chooses them.
    *
-   * <p>If you set {@link Setting#DIR}, the journals and event logs are kept in that directory. Otherwise they are deleted when the pair is closed.
+   * <p>If you set {@link Setting#DIR}, the journals and event logs are kept in that directory.
+   * Otherwise they are deleted when the pair is closed.
    */
   public TestPair set(Setting setting, Object value) {
-    asked = asked.with(setting, value);
+    requested = requested.with(setting, value);
     return this;
   }
 
   /**
    * Starts the pair, and waits until there is a primary and a hot standby.
+   *
    * @return this pair
    * @throws RuntimeException if the pair cannot start; the message gives the reason
    */
@@ -122,7 +129,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     requireOwnDrivers();
     Path directory = directory();
     settings =
-        asked
+        requested
             .with(Setting.CLUSTER, "test-" + UUID.randomUUID())
             .with(Setting.NODES, Setting.NODES.defaultValue())
             .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow(TestPair::noPorts));
@@ -137,7 +144,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
         ReplicatedService service = services.get();
         starts.add(() -> node.start(service));
       }
-      doAtOnce(starts);
+      runConcurrently(starts);
       awaitHot();
     } catch (RuntimeException | Error e) {
       close();
@@ -151,10 +158,8 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
         new TestWatchdog(settings.with(Setting.DIR, directory).with(Setting.REGISTER_CREATE, true));
   }
 
-  /**
-   * Runs the tasks concurrently, and waits for all of them even if one fails.
-   */
-  private static void doAtOnce(List<Runnable> tasks) {
+  /** Runs the tasks concurrently, and waits for all of them even if one fails. */
+  private static void runConcurrently(List<Runnable> tasks) {
     CompletableFuture<?>[] running =
         tasks.stream().map(CompletableFuture::runAsync).toArray(CompletableFuture[]::new);
     try {
@@ -165,21 +170,22 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Checks that each node has its own media driver and a single duty thread. Killing, pausing and partitioning a node depend on that.
+   * Checks that each node has its own media driver and a single duty thread. Killing, pausing and
+   * partitioning a node depend on that.
    */
   private void requireOwnDrivers() {
-    Host host = Host.of(asked);
+    Host host = Host.of(requested);
     if (host.topology().mode() == Topology.Mode.IPC) {
-      throw asked.refuse(Setting.CHANNEL, "must be multicast or unicast in a test");
+      throw requested.refuse(Setting.CHANNEL, "must be multicast or unicast in a test");
     }
     if (!host.threads().isShared()) {
-      throw asked.refuse(Setting.THREADS, "must be shared in a test");
+      throw requested.refuse(Setting.THREADS, "must be shared in a test");
     }
   }
 
   private Path directory() {
-    if (asked.isGiven(Setting.DIR)) {
-      return Path.of(asked.get(Setting.DIR));
+    if (requested.isGiven(Setting.DIR)) {
+      return Path.of(requested.get(Setting.DIR));
     }
     try {
       ownDirectory = Files.createTempDirectory("hotpair-test-");
@@ -197,7 +203,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Sends an operation through a client, and waits for the answer. The call continues across failovers.
+   * Sends an operation through a client, and waits for the answer. The call continues across
+   * failovers.
+   *
    * @param operation a buffer whose entire capacity is the operation
    * @return a copy of the answer, which the caller may keep
    * @throws AssertionError if no answer arrives within a minute, or a node has failed
@@ -205,7 +213,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   public DirectBuffer ask(DirectBuffer operation) {
     requireStarted();
     if (client == null) {
-      client = new AskingClient(this);
+      client = new SingleRequestClient(this);
     }
     await("the operation is accepted", () -> client.offer(operation));
     await("there is an answer", () -> client.poll() != null);
@@ -214,18 +222,20 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   /**
    * Connects a client to the pair, and waits until its session is open.
+   *
    * @param listener receives the answers
    * @return the client, which the caller must poll and close
    */
   public HotpairClient connect(AnswerListener listener) {
     HotpairClient connected =
         HotpairClient.connect(new ClientContext().settings(settings()).listener(listener));
-    connected.awaitOpen(TimeUnit.NANOSECONDS.toMillis(PATIENCE_NS));
+    connected.awaitOpen(TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NS));
     return connected;
   }
 
   /**
-   * Starts a futures-based client with an anonymous session. Closing the pair also closes the client.
+   * Starts a futures-based client with an anonymous session. Closing the pair also closes the
+   * client.
    */
   @NullMarked
   public AsyncClient client() {
@@ -233,8 +243,11 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Starts a futures-based client with options, such as a session name. Closing the pair also closes the client.
-   * @param options the client's options. This method replaces their settings with the pair's settings.
+   * Starts a futures-based client with options, such as a session name. Closing the pair also
+   * closes the client.
+   *
+   * @param options the client's options. This method replaces their settings with the pair's
+   *     settings.
    */
   @NullMarked
   public AsyncClient client(AsyncClientContext options) {
@@ -243,6 +256,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   /**
    * Starts collecting a public stream's outputs, beginning with the first output.
+   *
    * @param stream the stream name that the service declared
    */
   @NullMarked
@@ -251,7 +265,9 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Starts collecting an owner's outputs, beginning with the first output. An owner can have only one subscriber at a time.
+   * Starts collecting an owner's outputs, beginning with the first output. An owner can have only
+   * one subscriber at a time.
+   *
    * @param owner the owner id that the service publishes to
    */
   @NullMarked
@@ -264,21 +280,21 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   private <T extends AutoCloseable> T closeWithPair(T resource) {
-    handedOut.add(resource);
+    resources.add(resource);
     return resource;
   }
 
   /**
-   * Returns a running node's replica, which gives access to its status and to in-process clients. A restart creates a new replica. To stop the node, call {@link #kill} instead of closing the replica.
+   * Returns a running node's replica, which gives access to its status and to in-process clients. A
+   * restart creates a new replica. To stop the node, call {@link #kill} instead of closing the
+   * replica.
    */
   @NullMarked
   public Replica replica(int nodeId) {
     return running(nodeId).launched().replica();
   }
 
-  /**
-   * Returns the settings for connecting a client or a subscriber to this pair.
-   */
+  /** Returns the settings for connecting a client or a subscriber to this pair. */
   public Settings settings() {
     requireStarted();
     return settings;
@@ -286,6 +302,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   /**
    * Waits until there is a primary, and returns its node id.
+   *
    * @throws AssertionError if that takes longer than a minute, or a node has failed
    */
   public int primary() {
@@ -293,16 +310,15 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return watchdog.view().primaryId();
   }
 
-  /**
-   * Checks the watchdog's view, because a paused or partitioned node may have an outdated role.
-   */
+  /** Checks the watchdog's view, because a paused or partitioned node may have an outdated role. */
   private boolean hasPrimary() {
     int id = watchdog.view().primaryId();
     return id != View.NO_PRIMARY && nodes[id].role() == ReplicaRole.PRIMARY;
   }
 
   /**
-   * Returns whether there is currently a primary and a hot standby. The result is false while a node is down or catching up.
+   * Returns whether there is currently a primary and a hot standby. The result is false while a
+   * node is down or catching up.
    */
   public boolean isHot() {
     requireStarted();
@@ -314,14 +330,16 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   /**
    * Simulates a crash of a running node. The node stops sending at once, and its journal remains.
    *
-   * <p>Unlike in a real crash, the JVM keeps running. Anything that the service keeps outside its own state, such as static fields, therefore survives.
+   * <p>Unlike in a real crash, the JVM keeps running. Anything that the service keeps outside its
+   * own state, such as static fields, therefore survives.
    */
   public void kill(int nodeId) {
     running(nodeId).kill();
   }
 
   /**
-   * Restarts a node with its existing journal. If the node is still running, it is first shut down cleanly, as for an upgrade.
+   * Restarts a node with its existing journal. If the node is still running, it is first shut down
+   * cleanly, as for an upgrade.
    */
   public void restart(int nodeId) {
     TestNode node = node(nodeId);
@@ -330,21 +348,22 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Suspends a running node's duty thread until {@link #resume}, like a long garbage collection pause. The watchdog removes the node from the view after about 0.4 s.
+   * Suspends a running node's duty thread until {@link #resume}, like a long garbage collection
+   * pause. The watchdog removes the node from the view after about 0.4 s.
    */
   public void pause(int nodeId) {
     running(nodeId).launched().pause();
   }
 
-  /**
-   * Resumes a node that was suspended by {@link #pause}.
-   */
+  /** Resumes a node that was suspended by {@link #pause}. */
   public void resume(int nodeId) {
     running(nodeId).launched().resume();
   }
 
   /**
-   * Drops all traffic between two processes, in both directions, until {@link #heal}. Both processes can still communicate with the third process and with clients.
+   * Drops all traffic between two processes, in both directions, until {@link #heal}. Both
+   * processes can still communicate with the third process and with clients.
+   *
    * @param one a node id
    * @param other the other node's id, or {@link #WATCHDOG}
    */
@@ -354,6 +373,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
 
   /**
    * Ends a {@link #partition} between two processes.
+   *
    * @param one a node id
    * @param other the other node's id, or {@link #WATCHDOG}
    */
@@ -369,22 +389,25 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     if (one == other) {
       throw new IllegalArgumentException("a link needs two different ends");
     }
-    hear(topology, one, other, isCut);
-    hear(topology, other, one, isCut);
+    setPartitioned(topology, one, other, isCut);
+    setPartitioned(topology, other, one, isCut);
   }
 
-  private void hear(Topology topology, int hearer, int sender, boolean isCut) {
-    if (hearer == WATCHDOG) {
+  private void setPartitioned(Topology topology, int receiver, int sender, boolean isCut) {
+    if (receiver == WATCHDOG) {
       watchdog.cut(isCut, topology.feedPort(sender));
     } else if (sender == WATCHDOG) {
-      running(hearer).launched().cut(isCut, topology.feedPort(sender));
+      running(receiver).launched().cut(isCut, topology.feedPort(sender));
     } else {
-      running(hearer).launched().cut(isCut, topology.feedPort(sender), topology.recordPort(sender));
+      running(receiver)
+          .launched()
+          .cut(isCut, topology.feedPort(sender), topology.recordPort(sender));
     }
   }
 
   /**
    * Waits until one node is the primary and the other is a hot standby.
+   *
    * @throws AssertionError if that takes longer than a minute, or a node has failed
    */
   public void awaitHot() {
@@ -392,13 +415,15 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
   }
 
   /**
-   * Waits until both nodes have applied all journaled operations. The test can then call {@link #close} and compare the two service instances.
+   * Waits until both nodes have applied all journaled operations. The test can then call {@link
+   * #close} and compare the two service instances.
+   *
    * @throws AssertionError if that takes longer than a minute, or a node has failed
    */
   public void awaitLevel() {
     await(
         "both nodes are caught up",
-        () -> nodes[0].isLevelWith(nodes[1]) && nodes[1].isLevelWith(nodes[0]));
+        () -> nodes[0].isCaughtUpWith(nodes[1]) && nodes[1].isCaughtUpWith(nodes[0]));
   }
 
   private void await(String what, BooleanSupplier condition) {
@@ -409,10 +434,10 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
       if (client != null) {
         client.poll();
       }
-      if (System.nanoTime() - startNs > PATIENCE_NS) {
+      if (System.nanoTime() - startNs > TIMEOUT_NS) {
         throw new AssertionError("timed out after a minute waiting until " + what + "; " + state());
       }
-      LockSupport.parkNanos(LOOK_NS);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
     }
   }
 
@@ -420,9 +445,7 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return Arrays.stream(nodes).map(TestNode::toString).collect(Collectors.joining("; "));
   }
 
-  /**
-   * Fails the test if a node or the watchdog has stopped with an error.
-   */
+  /** Fails the test if a node or the watchdog has stopped with an error. */
   private void requireNoFailure() {
     List<Throwable> failures =
         Stream.concat(Stream.of(watchdog.failure()), Arrays.stream(nodes).map(TestNode::failure))
@@ -456,13 +479,11 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     return node;
   }
 
-  /**
-   * Stops the pair, and deletes its files unless {@link Setting#DIR} was set.
-   */
+  /** Stops the pair, and deletes its files unless {@link Setting#DIR} was set. */
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(handedOut);
-    handedOut.clear();
+    CloseHelper.quietCloseAll(resources);
+    resources.clear();
     CloseHelper.quietClose(client);
     client = null;
     // Stop both nodes concurrently, because stopping is slow.
@@ -478,16 +499,15 @@ public final class TestPair implements BeforeEachCallback, AfterEachCallback, Au
     }
   }
 
-  /**
-   * Starts the pair. JUnit calls this method before each test.
-   */
+  /** Starts the pair. JUnit calls this method before each test. */
   @Override
   public void beforeEach(ExtensionContext context) {
     start();
   }
 
   /**
-   * Closes the pair, and fails the test if a node has failed. JUnit calls this method after each test.
+   * Closes the pair, and fails the test if a node has failed. JUnit calls this method after each
+   * test.
    */
   @Override
   public void afterEach(ExtensionContext context) {

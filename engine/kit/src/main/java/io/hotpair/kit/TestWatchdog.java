@@ -15,7 +15,8 @@ import java.nio.file.Path;
 import org.agrona.CloseHelper;
 
 /**
- * The watchdog of a {@link TestPair}, with its own media driver. Call this class on the test's thread.
+ * The watchdog of a {@link TestPair}, with its own media driver. Call this class on the test's
+ * thread.
  */
 final class TestWatchdog implements AutoCloseable {
   private final EventLog log;
@@ -42,23 +43,20 @@ final class TestWatchdog implements AutoCloseable {
     process = started;
   }
 
-  /**
-   * Returns the error that stopped the watchdog, or null.
-   */
+  /** Returns the error that stopped the watchdog, or null. */
   Throwable failure() {
     return failure;
   }
 
   /**
-   * Returns the current view. The view is read between duty cycles, because nodes may receive a new view while a cycle is still running.
+   * Returns the current view. The view is read between duty cycles, because nodes may receive a new
+   * view while a cycle is still running.
    */
   View view() {
     return process.call(running::view);
   }
 
-  /**
-   * Starts or stops dropping the packets that arrive on a port.
-   */
+  /** Starts or stops dropping the packets that arrive on a port. */
   void cut(boolean isCut, int port) {
     process.call(
         () -> {

@@ -1,4 +1,2 @@
-/**
- * A test kit that runs your service on a real cluster inside a JUnit test.
- */
+/** A test kit that runs your service on a real cluster inside a JUnit test. */
 package io.hotpair.kit;

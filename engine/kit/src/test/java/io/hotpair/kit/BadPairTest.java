@@ -26,7 +26,7 @@ class BadPairTest {
 
   @Test
   @Tag("slow")
-  void shouldSayThatAServiceIsNotDeterministic() {
+  void shouldReportANonDeterministicService() {
     AtomicInteger instances = new AtomicInteger();
     try (TestPair pair = TestPair.of(() -> new TallyService(instances.getAndIncrement())).start();
         TallyClient client = new TallyClient(pair)) {
@@ -48,7 +48,7 @@ class BadPairTest {
   }
 
   @Test
-  void shouldSayThatItWasNotStarted() {
+  void shouldReportThatThePairWasNotStarted() {
     TestPair pair = TestPair.of(TallyService::new);
     assertEquals(
         "this pair is not running: annotate the field with @RegisterExtension, or call start()",

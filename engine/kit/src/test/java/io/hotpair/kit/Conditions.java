@@ -5,9 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/**
- * Waits for a condition on a state, and reports the last state on timeout.
- */
+/** Waits for a condition on a state, and reports the last state on timeout. */
 final class Conditions {
   private Conditions() {}
 

@@ -39,9 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests a pair with a key against processes that do not have the key.
- */
+/** Tests a pair with a key against processes that do not have the key. */
 @Tag("slow")
 class KeyedPairTest implements AnswerListener {
   private static final List<String> PROCESSES = List.of("node-0", "node-1", "watchdog");
@@ -78,7 +76,7 @@ class KeyedPairTest implements AnswerListener {
   }
 
   @Test
-  void shouldServeAsEverWhileStrangersFloodIt() throws Exception {
+  void shouldKeepServingDuringAnUnauthenticatedFlood() throws Exception {
     try (TestPair started = pair.start();
         TallyClient client = new TallyClient(started)) {
       AtomicBoolean isOver = new AtomicBoolean();
@@ -150,7 +148,8 @@ class KeyedPairTest implements AnswerListener {
   }
 
   /**
-   * Asserts that a subscriber is refused. An authorized subscriber is refused too, because the service has no outputs.
+   * Asserts that a subscriber is refused. An authorized subscriber is refused too, because the
+   * service has no outputs.
    */
   private static void assertRefused(TestPair pair, Path key, long owner, String why) {
     List<String> stopped = new ArrayList<>();
@@ -228,7 +227,8 @@ class KeyedPairTest implements AnswerListener {
   }
 
   /**
-   * Sends about 10,000 datagrams per second to the pair's ports. They resemble Aeron frames or signed datagrams.
+   * Sends about 10,000 datagrams per second to the pair's ports. They resemble Aeron frames or
+   * signed datagrams.
    */
   private static void flood(Settings settings, AtomicBoolean isOver) {
     int base = settings.getInt(Setting.PORT_BASE, 0, 1 << 16);

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Tests linearizable queries while other clients write.
- */
+/** Tests linearizable queries while other clients write. */
 @Tag("slow")
 class LinearizableQueryTest {
   private static final int WRITES = 1_000;
@@ -45,10 +43,11 @@ class LinearizableQueryTest {
   }
 
   /**
-   * Once a write is acknowledged, every client must see it, and no client may see an older value again.
+   * Once a write is acknowledged, every client must see it, and no client may see an older value
+   * again.
    */
   @Test
-  void shouldSeeWhatWasAnsweredBeforeItWasAskedThroughAFailover() {
+  void shouldSeeAllAcknowledgedWritesAcrossAFailover() {
     long seen = 0;
     long answers = 0;
     for (int i = 1; i <= WRITES; i++) {
@@ -69,11 +68,9 @@ class LinearizableQueryTest {
     assertEquals(WRITES, answers);
   }
 
-  /**
-   * A node that only clients can reach still believes that it is a member.
-   */
+  /** A node that only clients can reach still believes that it is a member. */
   @Test
-  void shouldNotBeAnsweredByANodeThatWasLeftBehind() {
+  void shouldNotBeAnsweredByANodeThatWasRemovedFromTheView() {
     int primary = pair.primary();
     int leftBehind = 1 - primary;
     writer.put(1);
@@ -96,9 +93,7 @@ class LinearizableQueryTest {
     assertEquals(2, otherReader.seen());
   }
 
-  /**
-   * A service that stores the last number that it received.
-   */
+  /** A service that stores the last number that it received. */
   private static final class LatestValue implements ReplicatedService {
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
     private long value;
@@ -127,9 +122,7 @@ class LinearizableQueryTest {
     }
   }
 
-  /**
-   * A client with at most one request in flight.
-   */
+  /** A client with at most one request in flight. */
   private static final class Asker implements AnswerListener, AutoCloseable {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Long.BYTES]);
     private final HotpairClient client;
@@ -148,9 +141,7 @@ class LinearizableQueryTest {
       }
     }
 
-    /**
-     * Queries the value, with either a linearizable query or a query that may be stale.
-     */
+    /** Queries the value, with either a linearizable query or a query that may be stale. */
     void ask(boolean isLinearizable) {
       isWaiting = true;
       if (isLinearizable) {

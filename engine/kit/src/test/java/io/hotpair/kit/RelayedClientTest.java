@@ -33,7 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a client that has its own key and a wrong address for the primary. From the start, it can reach only the hot standby.
+ * Tests a client that has its own key and a wrong address for the primary. From the start, it can
+ * reach only the hot standby.
  */
 @Tag("slow")
 class RelayedClientTest implements AnswerListener {

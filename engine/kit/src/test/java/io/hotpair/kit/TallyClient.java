@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A client that repeatedly adds 1 to the tally.
- */
+/** A client that repeatedly adds 1 to the tally. */
 final class TallyClient implements AnswerListener, AutoCloseable {
   private final UnsafeBuffer one = new UnsafeBuffer(new byte[Long.BYTES]);
   private final HotpairClient client;
@@ -23,18 +21,14 @@ final class TallyClient implements AnswerListener, AutoCloseable {
     client = pair.connect(this);
   }
 
-  /**
-   * Connects with custom settings.
-   */
+  /** Connects with custom settings. */
   TallyClient(Settings settings) {
     one.putLong(0, 1);
     client = HotpairClient.connect(new ClientContext().settings(settings).listener(this));
     client.awaitOpen(TimeUnit.MINUTES.toMillis(1));
   }
 
-  /**
-   * Offers a number of operations, waits for all answers, and returns the tally.
-   */
+  /** Offers a number of operations, waits for all answers, and returns the tally. */
   long add(int operations) {
     int end = offered + operations;
     while (answered < end) {

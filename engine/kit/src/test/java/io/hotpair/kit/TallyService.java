@@ -8,9 +8,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A minimal service that adds each operation's number to a tally, and answers with the tally.
- */
+/** A minimal service that adds each operation's number to a tally, and answers with the tally. */
 final class TallyService implements ReplicatedService {
   private final UnsafeBuffer frame = new UnsafeBuffer(new byte[Long.BYTES]);
   private long tally;
@@ -19,9 +17,7 @@ final class TallyService implements ReplicatedService {
     this(0);
   }
 
-  /**
-   * Creates a service with a different initial tally, so that its answers diverge.
-   */
+  /** Creates a service with a different initial tally, so that its answers diverge. */
   TallyService(long tally) {
     this.tally = tally;
   }

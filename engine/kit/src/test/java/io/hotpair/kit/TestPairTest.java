@@ -37,7 +37,7 @@ class TestPairTest {
 
   @Test
   @Tag("slow")
-  void shouldReplaceAPrimaryThatStandsStill() {
+  void shouldReplaceAStalledPrimary() {
     try (TallyClient client = new TallyClient(pair)) {
       int first = pair.primary();
       pair.pause(first);
@@ -51,7 +51,7 @@ class TestPairTest {
 
   @Test
   @Tag("slow")
-  void shouldServeWhileTheWatchdogDoesNotHearThePrimary() {
+  void shouldServeWhileTheWatchdogIsPartitionedFromThePrimary() {
     int first = pair.primary();
     for (int tally = 1; tally <= 300; tally++) {
       if (tally == 100) {
@@ -67,7 +67,7 @@ class TestPairTest {
 
   @Test
   @Tag("slow")
-  void shouldGoOnWithThePrimaryWhenTheNodesDoNotHearEachOther() {
+  void shouldKeepThePrimaryWhenTheNodesArePartitioned() {
     try (TallyClient client = new TallyClient(pair)) {
       int first = pair.primary();
       pair.partition(0, 1);

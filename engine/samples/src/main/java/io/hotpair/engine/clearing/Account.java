@@ -4,9 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/**
- * An account's cash balance and positions.
- */
+/** An account's cash balance and positions. */
 final class Account {
   private final long id;
   private final Balance money;
@@ -38,7 +36,8 @@ final class Account {
   }
 
   /**
-   * Returns the non-zero positions, sorted by symbol. This method allocates, so use it only for queries and snapshots.
+   * Returns the non-zero positions, sorted by symbol. This method allocates, so use it only for
+   * queries and snapshots.
    */
   List<Balance> positions() {
     return positions.values().stream()

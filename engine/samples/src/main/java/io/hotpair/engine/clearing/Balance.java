@@ -3,12 +3,11 @@ package io.hotpair.engine.clearing;
 import io.hotpair.engine.orderbook.Hash;
 
 /**
- * An account's cash balance, or its position in one symbol. The value is a 128-bit integer, because price times quantity needs up to 126 bits.
+ * An account's cash balance, or its position in one symbol. The value is a 128-bit integer, because
+ * price times quantity needs up to 126 bits.
  */
 final class Balance {
-  /**
-   * The symbol id that marks a cash balance.
-   */
+  /** The symbol id that marks a cash balance. */
   static final int MONEY = -1;
 
   private final long account;
@@ -30,16 +29,12 @@ final class Balance {
     return symbolId;
   }
 
-  /**
-   * Returns the upper 64 bits, which carry the sign.
-   */
+  /** Returns the upper 64 bits, which carry the sign. */
   long high() {
     return high;
   }
 
-  /**
-   * Returns the lower 64 bits, which are unsigned.
-   */
+  /** Returns the lower 64 bits, which are unsigned. */
   long low() {
     return low;
   }
@@ -48,9 +43,7 @@ final class Balance {
     return high == 0 && low == 0;
   }
 
-  /**
-   * Returns a hash of the account, the symbol and the value. The hash of a zero balance is 0.
-   */
+  /** Returns a hash of the account, the symbol and the value. The hash of a zero balance is 0. */
   long hash() {
     return hash;
   }

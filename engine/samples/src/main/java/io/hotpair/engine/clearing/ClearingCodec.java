@@ -14,7 +14,8 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders the clearing service's operations and answers as JSON objects. Executions are rendered by {@link OrderBookCodec}. Cash balances and positions are integers of up to 128 bits.
+ * Renders the clearing service's operations and answers as JSON objects. Executions are rendered by
+ * {@link OrderBookCodec}. Cash balances and positions are integers of up to 128 bits.
  */
 public final class ClearingCodec implements ServiceCodec {
   private final OrderBookCodec orders = new OrderBookCodec();
@@ -84,9 +85,7 @@ public final class ClearingCodec implements ServiceCodec {
     }
   }
 
-  /**
-   * Converts a cash balance or a position from a statement to a {@link BigInteger}.
-   */
+  /** Converts a cash balance or a position from a statement to a {@link BigInteger}. */
   public static BigInteger number(Int128Decoder number) {
     BigInteger low = new BigInteger(Long.toUnsignedString(number.low()));
     return BigInteger.valueOf(number.high()).shiftLeft(Long.SIZE).add(low);

@@ -26,17 +26,19 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Tracks each account's cash balance and its position in each symbol.
  *
- * <p>The service books only executions that arrive over the link from the matching component. Clients can only query accounts; see {@link ClearingCommands}. Trades of orders without an owner are booked to a separate account. As a result, the positions in each symbol always sum to zero, and so do the cash balances.
+ * <p>The service books only executions that arrive over the link from the matching component.
+ * Clients can only query accounts; see {@link ClearingCommands}. Trades of orders without an owner
+ * are booked to a separate account. As a result, the positions in each symbol always sum to zero,
+ * and so do the cash balances.
  *
- * <p>Not thread-safe. The service allocates nothing per execution once its tables have grown to fit the accounts and their symbols.
+ * <p>Not thread-safe. The service allocates nothing per execution once its tables have grown to fit
+ * the accounts and their symbols.
  */
 public final class ClearingService implements ReplicatedService {
-  private static final int MOST_POSITIONS = 1000;
+  private static final int MAX_POSITIONS = 1000;
   private static final int LAST_PAGE = -1;
 
-  /**
-   * Identifies the messages of the clearing schema.
-   */
+  /** Identifies the messages of the clearing schema. */
   static final MessageForm MESSAGES =
       new MessageForm(QueryAccountDecoder.SCHEMA_ID, QueryAccountDecoder.SCHEMA_VERSION)
           .with(QueryAccountDecoder.TEMPLATE_ID, QueryAccountDecoder.BLOCK_LENGTH)
@@ -98,12 +100,12 @@ public final class ClearingService implements ReplicatedService {
   }
 
   private int state(QueryAccountDecoder query, MutableDirectBuffer answer) {
-    Account account = ledger.look(query.account());
+    Account account = ledger.peek(query.account());
     int from = query.fromSymbolId();
     List<Balance> positions =
         account.positions().stream().filter(position -> position.symbolId() >= from).toList();
-    boolean hasMore = positions.size() > MOST_POSITIONS;
-    int count = Math.min(positions.size(), MOST_POSITIONS);
+    boolean hasMore = positions.size() > MAX_POSITIONS;
+    int count = Math.min(positions.size(), MAX_POSITIONS);
     statement
         .wrapAndApplyHeader(answer, 0, answerHeader)
         .account(account.id())

@@ -14,11 +14,13 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Generates operations for the {@link ClearingService}. It feeds orders from another source into an order book, and returns the resulting executions. Every eighth operation is an account query instead.
+ * Generates operations for the {@link ClearingService}. It feeds orders from another source into an
+ * order book, and returns the resulting executions. Every eighth operation is an account query
+ * instead.
  */
 public final class ExecutionSource implements OperationSource {
   private static final String STREAM = "executions";
-  private static final int ONE_QUESTION_IN = 8;
+  private static final int QUERY_INTERVAL = 8;
 
   private final OperationSource orders;
   private final int accounts;
@@ -31,11 +33,9 @@ public final class ExecutionSource implements OperationSource {
   private final UnsafeBuffer bytes;
   private long given;
 
-  /**
-   * Captures the executions that the book publishes.
-   */
+  /** Captures the executions that the book publishes. */
   private final class Link implements ServiceContext, Outputs {
-    private final UnsafeBuffer said = new UnsafeBuffer(new byte[MAX_LENGTH]);
+    private final UnsafeBuffer output = new UnsafeBuffer(new byte[MAX_LENGTH]);
     private final ExecutionReader reader = new ExecutionReader();
     private int stream;
 
@@ -47,7 +47,7 @@ public final class ExecutionSource implements OperationSource {
 
     @Override
     public MutableDirectBuffer buffer() {
-      return said;
+      return output;
     }
 
     @Override
@@ -57,9 +57,9 @@ public final class ExecutionSource implements OperationSource {
 
     @Override
     public long toStream(int to, int length) {
-      if (to == stream && reader.read(said, 0, length).fills().count() > 0) {
+      if (to == stream && reader.read(output, 0, length).fills().count() > 0) {
         byte[] execution = new byte[length];
-        said.getBytes(0, execution);
+        output.getBytes(0, execution);
         executions.add(execution);
       }
       return 1;
@@ -78,6 +78,7 @@ public final class ExecutionSource implements OperationSource {
 
   /**
    * Creates a source.
+   *
    * @param orders an endless source of orders with owners, which is closed with this source
    * @param accounts the number of owners, whose ids start at 1
    * @param count the number of operations to generate
@@ -97,8 +98,8 @@ public final class ExecutionSource implements OperationSource {
       return END;
     }
     given++;
-    if (given % ONE_QUESTION_IN == 0) {
-      return commands.queryAccount(into, offset, 1 + given / ONE_QUESTION_IN % accounts, 0);
+    if (given % QUERY_INTERVAL == 0) {
+      return commands.queryAccount(into, offset, 1 + given / QUERY_INTERVAL % accounts, 0);
     }
     while (executions.isEmpty()) {
       matching.onOperation(order.wrap(bytes, 0, orders.next(bytes, 0)), answer);

@@ -5,14 +5,13 @@ import java.util.List;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The entire replicated state of the clearing service. All changes go through this class, which updates the digest incrementally.
+ * The entire replicated state of the clearing service. All changes go through this class, which
+ * updates the digest incrementally.
  */
 final class Ledger {
   private final Long2ObjectHashMap<Account> accounts = new Long2ObjectHashMap<>();
 
-  /**
-   * The sum of the balances' hashes, which does not depend on the order of the updates.
-   */
+  /** The sum of the balances' hashes, which does not depend on the order of the updates. */
   private long digest;
 
   long digest() {
@@ -22,21 +21,17 @@ final class Ledger {
   /**
    * Returns an account for reading. For an unknown id, returns an empty account without storing it.
    */
-  Account look(long id) {
+  Account peek(long id) {
     Account account = accounts.get(id);
     return account == null ? new Account(id) : account;
   }
 
-  /**
-   * Returns all accounts, sorted by id. This method allocates, so use it only for snapshots.
-   */
+  /** Returns all accounts, sorted by id. This method allocates, so use it only for snapshots. */
   List<Account> accounts() {
     return accounts.values().stream().sorted(Comparator.comparingLong(Account::id)).toList();
   }
 
-  /**
-   * Books a trade. The buyer and the seller may be the same account.
-   */
+  /** Books a trade. The buyer and the seller may be the same account. */
   void trade(long buyer, long seller, int symbolId, long price, long quantity) {
     long valueHigh = Math.multiplyHigh(price, quantity);
     long valueLow = price * quantity;
@@ -48,9 +43,7 @@ final class Ledger {
     add(selling.money(), valueHigh, valueLow);
   }
 
-  /**
-   * Restores a balance from a snapshot.
-   */
+  /** Restores a balance from a snapshot. */
   void restore(long id, int symbolId, long high, long low) {
     Account account = account(id);
     add(symbolId == Balance.MONEY ? account.money() : account.position(symbolId), high, low);

@@ -40,9 +40,7 @@ final class LedgerSnapshotReader implements SnapshotOutput {
     }
   }
 
-  /**
-   * Verifies that the snapshot is complete, and returns the restored ledger.
-   */
+  /** Verifies that the snapshot is complete, and returns the restored ledger. */
   Ledger finish() {
     frames.end(ledger.digest());
     return ledger;

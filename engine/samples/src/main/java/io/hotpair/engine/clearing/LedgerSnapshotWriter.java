@@ -9,12 +9,11 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Writes a ledger as snapshot frames. Equal ledgers produce identical bytes. Use one instance per snapshot.
+ * Writes a ledger as snapshot frames. Equal ledgers produce identical bytes. Use one instance per
+ * snapshot.
  */
 final class LedgerSnapshotWriter {
-  /**
-   * The version of the snapshot format. The reader rejects any other version.
-   */
+  /** The version of the snapshot format. The reader rejects any other version. */
   static final int FORMAT_VERSION = 1;
 
   private final Ledger ledger;

@@ -3,9 +3,7 @@ package io.hotpair.engine.flow;
 import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * Reads the operations of an order file in a single pass.
- */
+/** Reads the operations of an order file in a single pass. */
 final class FileSource implements OperationSource {
   private final OrderFileReader reader;
   private final OrderEncoder encoder;

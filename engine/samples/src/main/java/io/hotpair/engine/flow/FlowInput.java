@@ -13,13 +13,9 @@ import java.util.Arrays;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/**
- * Reads a file's bytes and tracks the offset. Gzip, zip and UTF-16 are decoded transparently.
- */
+/** Reads a file's bytes and tracks the offset. Gzip, zip and UTF-16 are decoded transparently. */
 final class FlowInput implements AutoCloseable {
-  /**
-   * The value that {@link #read} and {@link #peek} return at the end of the file.
-   */
+  /** The value that {@link #read} and {@link #peek} return at the end of the file. */
   static final int END = -1;
 
   private static final int BUFFER_LENGTH = 1 << 16;
@@ -56,16 +52,12 @@ final class FlowInput implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the file name to use in error messages.
-   */
+  /** Returns the file name to use in error messages. */
   String name() {
     return file.toString();
   }
 
-  /**
-   * Returns the offset of the next byte in the uncompressed content.
-   */
+  /** Returns the offset of the next byte in the uncompressed content. */
   long offset() {
     return limitOffset - limit + position;
   }
@@ -76,6 +68,7 @@ final class FlowInput implements AutoCloseable {
 
   /**
    * Copies the next line, which may end with LF, CR or CRLF.
+   *
    * @return the number of bytes copied, which is at most {@code into.length}, or {@link #END}
    */
   int readLine(byte[] into) throws IOException {
@@ -103,9 +96,7 @@ final class FlowInput implements AutoCloseable {
     return position < limit || fill() ? buffer[position] & 0xFF : END;
   }
 
-  /**
-   * Returns whether the file starts with the given bytes. Call this before reading anything.
-   */
+  /** Returns whether the file starts with the given bytes. Call this before reading anything. */
   boolean startsWith(String bytes) throws IOException {
     if (position == limit && !fill()) {
       return false;
@@ -114,9 +105,7 @@ final class FlowInput implements AutoCloseable {
     return limit >= start.length && Arrays.equals(buffer, 0, start.length, start, 0, start.length);
   }
 
-  /**
-   * Reads {@code length} bytes, or fewer at the end of the file, and returns their count.
-   */
+  /** Reads {@code length} bytes, or fewer at the end of the file, and returns their count. */
   int read(byte[] into, int offset, int length) throws IOException {
     int done = 0;
     while (done < length && (position < limit || fill())) {
@@ -128,9 +117,7 @@ final class FlowInput implements AutoCloseable {
     return done;
   }
 
-  /**
-   * Converts a read error into an exception with a message for the user.
-   */
+  /** Converts a read error into an exception with a message for the user. */
   FlowException failure(String where, IOException cause) {
     return failure(file, isZip, where, cause);
   }

@@ -4,9 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Factory methods for {@link OperationSource}.
- */
+/** Factory methods for {@link OperationSource}. */
 public final class FlowSources {
   private static final int GENERATED_SYMBOLS = 8;
 
@@ -14,6 +12,7 @@ public final class FlowSources {
 
   /**
    * Opens the source that matches the user's options.
+   *
    * @param kind the service that the operations are intended for
    * @param file a file of orders or recorded operations, or empty to generate the operations
    * @param seed the generator's seed, which is ignored if a file is given
@@ -44,7 +43,9 @@ public final class FlowSources {
   }
 
   /**
-   * Opens a source that reads an order file once. The file holds LOBSTER or NASDAQ ITCH 5.0 messages, and may be compressed as .gz or .zip. The format is detected from the content.
+   * Opens a source that reads an order file once. The file holds LOBSTER or NASDAQ ITCH 5.0
+   * messages, and may be compressed as .gz or .zip. The format is detected from the content.
+   *
    * @throws FlowException if the file cannot be used
    */
   public static OperationSource orders(Path file) {
@@ -52,7 +53,9 @@ public final class FlowSources {
   }
 
   /**
-   * Opens a source that repeats an order file as often as needed, with new order ids in each pass. Between passes, all resting orders are cancelled, as at the end of a trading day.
+   * Opens a source that repeats an order file as often as needed, with new order ids in each pass.
+   * Between passes, all resting orders are cancelled, as at the end of a trading day.
+   *
    * @param count the number of operations after which the source ends, at least 1
    * @throws FlowException if the file cannot be used
    */
@@ -62,6 +65,7 @@ public final class FlowSources {
 
   /**
    * Generates a realistic order flow for a few symbols.
+   *
    * @param seed the same seed produces the same operations
    * @param count the number of operations after which the source ends, at least 1
    */
@@ -71,6 +75,7 @@ public final class FlowSources {
 
   /**
    * Wraps a source, and assigns owners to its new orders in rotation.
+   *
    * @param orders the source to wrap, which is closed with the returned source
    * @param owners the number of owners, whose ids start at 1
    */
@@ -80,6 +85,7 @@ public final class FlowSources {
 
   /**
    * Generates orders that all rest in the book and never match those of {@link #generatedOrders}.
+   *
    * @param count the number of operations after which the source ends, at least 1
    */
   public static OperationSource restingOrders(long count) {
@@ -88,7 +94,9 @@ public final class FlowSources {
 
   /**
    * Generates key-value operations on a small set of keys.
-   * @param seed the same seed produces the same operations. Sources with different seeds never write the same value.
+   *
+   * @param seed the same seed produces the same operations. Sources with different seeds never
+   *     write the same value.
    * @param count the number of operations after which the source ends, at least 1
    */
   public static OperationSource generatedKeyValues(long seed, long count) {
@@ -97,6 +105,7 @@ public final class FlowSources {
 
   /**
    * Validates the input file for any kind of source before a run starts.
+   *
    * @return a warning for the user, or empty if there is none
    * @throws FlowException if the file cannot be used, or a required file is not given
    */
@@ -110,6 +119,7 @@ public final class FlowSources {
 
   /**
    * Reads an entire order file, so that errors are reported before a run starts.
+   *
    * @return a summary of the file's content
    * @throws FlowException if the file cannot be used
    */

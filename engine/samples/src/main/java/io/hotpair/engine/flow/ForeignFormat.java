@@ -3,7 +3,8 @@ package io.hotpair.engine.flow;
 import java.io.IOException;
 
 /**
- * File formats that the user must first convert with another program. They are recognized by their first bytes.
+ * File formats that the user must first convert with another program. They are recognized by their
+ * first bytes.
  */
 enum ForeignFormat {
   SEVEN_ZIP(
@@ -25,9 +26,7 @@ enum ForeignFormat {
     this.advice = advice;
   }
 
-  /**
-   * Returns advice for the user if the file has one of these formats, otherwise null.
-   */
+  /** Returns advice for the user if the file has one of these formats, otherwise null. */
   static String of(FlowInput input) throws IOException {
     for (ForeignFormat format : values()) {
       if (input.startsWith(format.start)) {

@@ -1,7 +1,9 @@
 package io.hotpair.engine.flow;
 
 /**
- * The generator's model of one symbol's live orders, which lets it mostly cancel orders that still exist. The model matches by price-time priority. It uses linear scans, because its capacity is small.
+ * The generator's model of one symbol's live orders, which lets it mostly cancel orders that still
+ * exist. The model matches by price-time priority. It uses linear scans, because its capacity is
+ * small.
  */
 final class GeneratedBook {
   private final long[] ids;
@@ -54,9 +56,7 @@ final class GeneratedBook {
     quantities[index] = quantities[size];
   }
 
-  /**
-   * Reduces an order's quantity, and removes the order if nothing remains.
-   */
+  /** Reduces an order's quantity, and removes the order if nothing remains. */
   void reduce(int index, long quantity) {
     quantities[index] -= quantity;
     if (quantities[index] <= 0) {
@@ -64,16 +64,12 @@ final class GeneratedBook {
     }
   }
 
-  /**
-   * Returns whether an order with this limit price would match any resting order.
-   */
+  /** Returns whether an order with this limit price would match any resting order. */
   boolean crosses(boolean buy, long limit) {
     return best(buy, limit) >= 0;
   }
 
-  /**
-   * Returns the resting quantity that an order with this limit price could match.
-   */
+  /** Returns the resting quantity that an order with this limit price could match. */
   long available(boolean buy, long limit) {
     long sum = 0;
     for (int i = 0; i < size; i++) {
@@ -84,9 +80,7 @@ final class GeneratedBook {
     return sum;
   }
 
-  /**
-   * Matches an order, and returns its unfilled quantity.
-   */
+  /** Matches an order, and returns its unfilled quantity. */
   long match(boolean buy, long limit, long quantity) {
     long left = quantity;
     int index = best(buy, limit);

@@ -9,7 +9,10 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Generates endless, contended key-value operations for a linearizability checker. There are few keys, and the first keys are used most. Every written value is unique. Most compare-and-set operations succeed unless another client has written the key in between. Half of the operations are reads.
+ * Generates endless, contended key-value operations for a linearizability checker. There are few
+ * keys, and the first keys are used most. Every written value is unique. Most compare-and-set
+ * operations succeed unless another client has written the key in between. Half of the operations
+ * are reads.
  */
 final class GeneratedKeyValues implements OperationSource {
   private static final int KEY_COUNT = 16;
@@ -18,9 +21,7 @@ final class GeneratedKeyValues implements OperationSource {
   private static final int NUMBER_DIGITS = 12;
   private static final int VALUE_LENGTH = SEED_DIGITS + 1 + NUMBER_DIGITS;
 
-  /**
-   * The value number for a key that holds no value written by this source.
-   */
+  /** The value number for a key that holds no value written by this source. */
   private static final long NONE = 0;
 
   private final KeyValueCommands commands = new KeyValueCommands();
@@ -29,9 +30,7 @@ final class GeneratedKeyValues implements OperationSource {
   private final UnsafeBuffer value;
   private final UnsafeBuffer expected;
 
-  /**
-   * The number of the value that each key holds, assuming that no other source writes.
-   */
+  /** The number of the value that each key holds, assuming that no other source writes. */
   private final long[] numbers = new long[KEY_COUNT];
 
   private long lastNumber = NONE;

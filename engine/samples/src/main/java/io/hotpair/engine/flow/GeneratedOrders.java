@@ -7,19 +7,19 @@ import java.util.SplittableRandom;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Generates an endless, realistic order flow for symbols whose ids start at 1. Each fair price is a mean-reverting random walk. The distance of limit orders from the fair price is geometrically distributed.
+ * Generates an endless, realistic order flow for symbols whose ids start at 1. Each fair price is a
+ * mean-reverting random walk. The distance of limit orders from the fair price is geometrically
+ * distributed.
  *
- * <p>As on a real venue, most orders are cancelled, almost always while they are still live. Some orders are replaced, reduced or post-only, and a few take liquidity (market, IOC, FOK). Occasionally a symbol is halted briefly. The number of live orders is bounded.
+ * <p>As on a real venue, most orders are cancelled, almost always while they are still live. Some
+ * orders are replaced, reduced or post-only, and a few take liquidity (market, IOC, FOK).
+ * Occasionally a symbol is halted briefly. The number of live orders is bounded.
  */
 final class GeneratedOrders implements OperationSource {
-  /**
-   * The tick size, in units of 1/10,000 of the currency.
-   */
+  /** The tick size, in units of 1/10,000 of the currency. */
   static final long TICK = 100;
 
-  /**
-   * The maximum number of live orders per symbol.
-   */
+  /** The maximum number of live orders per symbol. */
   static final int MAX_LIVE_ORDERS = 256;
 
   private static final int USUAL_LIVE_ORDERS = MAX_LIVE_ORDERS / 2;
@@ -93,7 +93,8 @@ final class GeneratedOrders implements OperationSource {
   }
 
   /**
-   * Generates an operation for a halted symbol: usually a cancel, otherwise a new order that will be rejected.
+   * Generates an operation for a halted symbol: usually a cancel, otherwise a new order that will
+   * be rejected.
    */
   private int duringHalt(MutableDirectBuffer into, int offset, int symbolId) {
     final GeneratedBook book = books[symbolId - 1];
@@ -189,9 +190,7 @@ final class GeneratedOrders implements OperationSource {
     return commands.newOrder(into, offset, symbolId, lastOrderId, side, type, price, quantity);
   }
 
-  /**
-   * Matches the newest order in the model, and adds any remainder to the model's book.
-   */
+  /** Matches the newest order in the model, and adds any remainder to the model's book. */
   private void rest(GeneratedBook book, boolean buy, long price, long quantity) {
     final long left = book.match(buy, price, quantity);
     if (left > 0) {
@@ -204,9 +203,7 @@ final class GeneratedOrders implements OperationSource {
     return Math.max(1, buy ? ticks - 1 - distance() : ticks + 1 + distance()) * TICK;
   }
 
-  /**
-   * Returns a number of ticks from a geometric distribution with a mean of about 3.
-   */
+  /** Returns a number of ticks from a geometric distribution with a mean of about 3. */
   private int distance() {
     int ticks = 0;
     while (ticks < 64 && random.nextInt(4) != 0) {
@@ -215,9 +212,7 @@ final class GeneratedOrders implements OperationSource {
     return ticks;
   }
 
-  /**
-   * Returns a random quantity, which is usually a round lot.
-   */
+  /** Returns a random quantity, which is usually a round lot. */
   private long quantity() {
     return random.nextInt(4) == 0 ? 1 + random.nextInt(100) : 100L * (1 + random.nextInt(10));
   }

@@ -2,9 +2,7 @@ package io.hotpair.engine.flow;
 
 /** Lengths of the messages of NASDAQ TotalView-ITCH 5.0, by type. */
 final class ItchLengths {
-  /**
-   * The value that {@link #length} returns for an unknown message type.
-   */
+  /** The value that {@link #length} returns for an unknown message type. */
   static final int UNKNOWN = 0;
 
   static final int MAX_LENGTH = 50;

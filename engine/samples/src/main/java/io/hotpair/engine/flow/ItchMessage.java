@@ -20,18 +20,14 @@ final class ItchMessage {
   private final byte[] bytes = new byte[ItchLengths.MAX_LENGTH];
   private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
-  /**
-   * The offset of the message's length prefix in the uncompressed content.
-   */
+  /** The offset of the message's length prefix in the uncompressed content. */
   private long messageOffset;
 
   ItchMessage(FlowInput input) {
     this.input = input;
   }
 
-  /**
-   * Reads the next message. Returns false at the end of the file.
-   */
+  /** Reads the next message. Returns false at the end of the file. */
   boolean read() throws IOException {
     messageOffset = input.offset();
     final int high = input.read();

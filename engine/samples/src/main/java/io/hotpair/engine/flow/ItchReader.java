@@ -5,11 +5,16 @@ import java.io.IOException;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /**
- * Reads NASDAQ TotalView-ITCH 5.0 files, in which each message has a two-byte big-endian length prefix. The stock locate code becomes the symbol id.
+ * Reads NASDAQ TotalView-ITCH 5.0 files, in which each message has a two-byte big-endian length
+ * prefix. The stock locate code becomes the symbol id.
  *
- * <p>Types A and F become new limit orders, X a reduce, D a cancel, and U a replace. An execution (E, C) becomes an order on the opposite side that matches the executed order. Other messages do not change the book and are skipped.
+ * <p>Types A and F become new limit orders, X a reduce, D a cancel, and U a replace. An execution
+ * (E, C) becomes an order on the opposite side that matches the executed order. Other messages do
+ * not change the book and are skipped.
  *
- * <p>A file that starts during the trading day refers to orders that it never added. Executions of such orders are skipped, because they would match a different order. X, D and U messages are still forwarded, because an engine must reject them.
+ * <p>A file that starts during the trading day refers to orders that it never added. Executions of
+ * such orders are skipped, because they would match a different order. X, D and U messages are
+ * still forwarded, because an engine must reject them.
  */
 final class ItchReader implements OrderFileReader {
   private static final int ORDER_REF = 11;

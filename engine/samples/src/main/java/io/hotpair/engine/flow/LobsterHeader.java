@@ -4,18 +4,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/**
- * Detects a header row. LOBSTER writes no header, but spreadsheets, pandas and R do.
- */
+/** Detects a header row. LOBSTER writes no header, but spreadsheets, pandas and R do. */
 final class LobsterHeader {
-  /**
-   * The value that {@link #firstColumn} returns if the row is not a header.
-   */
+  /** The value that {@link #firstColumn} returns if the row is not a header. */
   static final int NONE = -1;
 
-  /**
-   * The words that identify each column, in column order.
-   */
+  /** The words that identify each column, in column order. */
   private static final List<List<String>> WORDS =
       List.of(
           List.of("time"),
@@ -28,7 +22,9 @@ final class LobsterHeader {
   private LobsterHeader() {}
 
   /**
-   * Returns the index of the first data column, or {@link #NONE} if the row is not a header. The index is 1 if an unnamed column of row numbers comes first, and otherwise 0.
+   * Returns the index of the first data column, or {@link #NONE} if the row is not a header. The
+   * index is 1 if an unnamed column of row numbers comes first, and otherwise 0.
+   *
    * @throws IllegalArgumentException if the header shows that the columns are in the wrong order
    */
   static int firstColumn(List<String> cells) {
@@ -57,7 +53,8 @@ final class LobsterHeader {
   }
 
   /**
-   * Detects the default header of pandas: 0, 1, 2 and so on. No order looks like this, because 5 is not a valid direction.
+   * Detects the default header of pandas: 0, 1, 2 and so on. No order looks like this, because 5 is
+   * not a valid direction.
    */
   private static boolean areNumbered(List<String> names) {
     return IntStream.range(0, names.size()).allMatch(i -> names.get(i).equals(Integer.toString(i)));

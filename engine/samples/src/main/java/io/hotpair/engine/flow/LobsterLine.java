@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A flyweight for the current line of a LOBSTER message file. It normally allocates only to report an error. It accepts the changes that spreadsheets and data frames make: other separators, quotes, spaces, a header, a column of row numbers, and empty rows.
+ * A flyweight for the current line of a LOBSTER message file. It normally allocates only to report
+ * an error. It accepts the changes that spreadsheets and data frames make: other separators,
+ * quotes, spaces, a header, a column of row numbers, and empty rows.
  */
 final class LobsterLine {
   static final int TIME = 0;
@@ -19,10 +21,8 @@ final class LobsterLine {
 
   private static final int COLUMNS = 6;
 
-  /**
-   * Many files have a seventh column with the market participant, which is ignored.
-   */
-  private static final int MOST_COLUMNS = 7;
+  /** Many files have a seventh column with the market participant, which is ignored. */
+  private static final int MAX_COLUMNS = 7;
 
   private static final int MAX_LENGTH = 256;
   private static final String SEPARATORS = "\t;|,";
@@ -37,9 +37,7 @@ final class LobsterLine {
   private final int[] ends = new int[COLUMNS];
   private byte separator;
 
-  /**
-   * The index of the first data column: 1 if a column of row numbers comes first, otherwise 0.
-   */
+  /** The index of the first data column: 1 if a column of row numbers comes first, otherwise 0. */
   private int firstColumn;
 
   private int length;
@@ -63,7 +61,7 @@ final class LobsterLine {
       }
     }
     final int columns = split();
-    if (columns < COLUMNS || columns > MOST_COLUMNS) {
+    if (columns < COLUMNS || columns > MAX_COLUMNS) {
       throw wrongColumns(columns);
     }
     return true;
@@ -84,21 +82,17 @@ final class LobsterLine {
     return true;
   }
 
-  /**
-   * Returns whether the line contains only separators, spaces and quotes.
-   */
+  /** Returns whether the line contains only separators, spaces and quotes. */
   private boolean isEmpty() {
     for (int i = 0; i < length; i++) {
-      if (!isAround(bytes[i]) && SEPARATORS.indexOf(bytes[i]) < 0) {
+      if (!isPadding(bytes[i]) && SEPARATORS.indexOf(bytes[i]) < 0) {
         return false;
       }
     }
     return true;
   }
 
-  /**
-   * Detects the separator. The comma is tried last, because it may be a decimal separator.
-   */
+  /** Detects the separator. The comma is tried last, because it may be a decimal separator. */
   private byte findSeparator() {
     for (int i = 0; i < SEPARATORS.length(); i++) {
       separator = (byte) SEPARATORS.charAt(i);
@@ -128,9 +122,7 @@ final class LobsterLine {
     }
   }
 
-  /**
-   * Locates the columns and returns their count, excluding empty extra columns at the end.
-   */
+  /** Locates the columns and returns their count, excluding empty extra columns at the end. */
   private int split() {
     int column = -firstColumn;
     int start = 0;
@@ -156,23 +148,21 @@ final class LobsterLine {
   private void trim(int column, int from, int to) {
     int start = from;
     int end = to;
-    while (start < end && isAround(bytes[start])) {
+    while (start < end && isPadding(bytes[start])) {
       start++;
     }
-    while (end > start && isAround(bytes[end - 1])) {
+    while (end > start && isPadding(bytes[end - 1])) {
       end--;
     }
     starts[column] = start;
     ends[column] = end;
   }
 
-  private static boolean isAround(byte value) {
+  private static boolean isPadding(byte value) {
     return value == ' ' || value == '"';
   }
 
-  /**
-   * Returns the integer in a column. A trailing ".0", which data frames write, is accepted.
-   */
+  /** Returns the integer in a column. A trailing ".0", which data frames write, is accepted. */
   long number(int column) {
     final int end = isFloat(column) ? ends[column] - 2 : ends[column];
     int i = starts[column];
@@ -198,7 +188,8 @@ final class LobsterLine {
   }
 
   /**
-   * Parses an integer in NumPy's notation, such as 1.80e+01. Rejects a value such as 1.8E+07, because its last digits have been lost.
+   * Parses an integer in NumPy's notation, such as 1.80e+01. Rejects a value such as 1.8E+07,
+   * because its last digits have been lost.
    */
   private long scientific(int column) {
     final String text = text(starts[column], ends[column]);
@@ -221,7 +212,8 @@ final class LobsterLine {
   }
 
   /**
-   * Validates the time column. Operations do not use the time, but a line without a time is invalid.
+   * Validates the time column. Operations do not use the time, but a line without a time is
+   * invalid.
    */
   void checkTime() {
     int points = 0;

@@ -4,18 +4,21 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.io.IOException;
 
 /**
- * Reads a LOBSTER message file, which covers one symbol. The columns are time, type, order id, size, price and the direction of the resting order. Many files also have the market participant.
+ * Reads a LOBSTER message file, which covers one symbol. The columns are time, type, order id,
+ * size, price and the direction of the resting order. Many files also have the market participant.
+ *
  * <ul>
- * <li>Type 1 becomes a new limit order, type 2 a reduce, and type 3 a cancel.
- * <li>Type 4, the execution of a visible order, becomes an order on the opposite side that matches the executed order. It is skipped if the file never added the executed order, because it would match a different order.
- * <li>Types 5 (hidden executions) and 6 (auctions) are skipped.
- * <li>Type 7 halts the symbol if the price is -1, and resumes it if the price is 1. Price 0 means that only quoting resumes, and is skipped.
+ *   <li>Type 1 becomes a new limit order, type 2 a reduce, and type 3 a cancel.
+ *   <li>Type 4, the execution of a visible order, becomes an order on the opposite side that
+ *       matches the executed order. It is skipped if the file never added the executed order,
+ *       because it would match a different order.
+ *   <li>Types 5 (hidden executions) and 6 (auctions) are skipped.
+ *   <li>Type 7 halts the symbol if the price is -1, and resumes it if the price is 1. Price 0 means
+ *       that only quoting resumes, and is skipped.
  * </ul>
  */
 final class LobsterReader implements OrderFileReader {
-  /**
-   * The symbol id used in all operations.
-   */
+  /** The symbol id used in all operations. */
   static final int SYMBOL_ID = 1;
 
   private static final int NEW = 1;
@@ -83,7 +86,8 @@ final class LobsterReader implements OrderFileReader {
   }
 
   /**
-   * Returns the validated order id. Do not call this for auctions, halts or hidden executions, whose id is 0 or -1.
+   * Returns the validated order id. Do not call this for auctions, halts or hidden executions,
+   * whose id is 0 or -1.
    */
   private long orderId() {
     final long orderId = line.number(LobsterLine.ORDER_ID);

@@ -10,19 +10,25 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Encodes a file's events as operations. Prices are in units of 1/10,000 of the currency, and quantities are in the file's own unit. Each further pass over the file shifts all order ids above the highest id used so far, so ids are never reused.
+ * Encodes a file's events as operations. Prices are in units of 1/10,000 of the currency, and
+ * quantities are in the file's own unit. Each further pass over the file shifts all order ids above
+ * the highest id used so far, so ids are never reused.
  *
- * <p>A file states which resting order was executed, whereas an order book chooses that order itself. The encoder therefore also applies the operations to a local book. If that book would match a different order than the market did, the encoder reduces the executed order without a trade. Otherwise the executed order would stay in the book and trade later.
+ * <p>A file states which resting order was executed, whereas an order book chooses that order
+ * itself. The encoder therefore also applies the operations to a local book. If that book would
+ * match a different order than the market did, the encoder reduces the executed order without a
+ * trade. Otherwise the executed order would stay in the book and trade later.
  */
 final class OrderEncoder {
   /**
-   * The highest order id that a file may use. Higher ids are reserved for the generated taker orders.
+   * The highest order id that a file may use. Higher ids are reserved for the generated taker
+   * orders.
    */
   static final long MAX_ORDER_ID = (1L << 62) - 1;
 
   private final Path file;
   private final OrderCommands commands = new OrderCommands();
-  private final PlayedBook book = new PlayedBook();
+  private final LocalBook book = new LocalBook();
   private final LongArrayList restingOrders = new LongArrayList();
   private final IntArrayList haltedSymbols = new IntArrayList();
   private MutableDirectBuffer into;
@@ -38,31 +44,27 @@ final class OrderEncoder {
     this.file = file;
   }
 
-  /**
-   * Sets the destination for the next operation.
-   */
+  /** Sets the destination for the next operation. */
   void wrap(MutableDirectBuffer into, int offset) {
     this.into = into;
     this.offset = offset;
     length = 0;
   }
 
-  /**
-   * Returns the length of the operation encoded since {@link #wrap}, or 0 if there is none.
-   */
+  /** Returns the length of the operation encoded since {@link #wrap}, or 0 if there is none. */
   int length() {
     return length;
   }
 
-  /**
-   * Returns the number of operations whose outcome differs from the recorded market.
-   */
+  /** Returns the number of operations whose outcome differs from the recorded market. */
   long altered() {
     return altered;
   }
 
   /**
-   * Encodes the next end-of-day operation. These operations cancel all resting orders and resume all halted symbols.
+   * Encodes the next end-of-day operation. These operations cancel all resting orders and resume
+   * all halted symbols.
+   *
    * @return false if no such operation remains
    */
   boolean endDay() {
@@ -80,16 +82,12 @@ final class OrderEncoder {
     return isEnding;
   }
 
-  /**
-   * Prepares for another pass over the same file.
-   */
+  /** Prepares for another pass over the same file. */
   void nextRound() {
     idShift = greatestId + 1;
   }
 
-  /**
-   * Encodes a limit order as it was submitted, so the order may trade immediately.
-   */
+  /** Encodes a limit order as it was submitted, so the order may trade immediately. */
   void onLimitOrder(int symbolId, long orderId, Side side, long price, long quantity) {
     if (book.view().isHalted(symbolId)) {
       altered++; // Real markets accept orders during a halt, but this book does not.
@@ -111,6 +109,7 @@ final class OrderEncoder {
 
   /**
    * Encodes the execution of a resting order. The files do not identify the taker.
+   *
    * @param price the trade price
    * @return false if the file never added the order, or the order is no longer in the book
    */
@@ -138,9 +137,7 @@ final class OrderEncoder {
     return true;
   }
 
-  /**
-   * Returns the price of an order from the file, or 0 if the order is not in the book.
-   */
+  /** Returns the price of an order from the file, or 0 if the order is not in the book. */
   long price(long orderId) {
     final long id = id(orderId);
     return book.view().remaining(id) == 0 ? 0 : book.view().price(id);
@@ -154,9 +151,7 @@ final class OrderEncoder {
     play(commands.cancelOrder(into, offset, id(orderId)));
   }
 
-  /**
-   * Encodes the replacement of an order by a new resting order.
-   */
+  /** Encodes the replacement of an order by a new resting order. */
   void onReplace(long orderId, long newOrderId, long price, long quantity) {
     final boolean isKnown = book.view().remaining(id(orderId)) > 0;
     play(commands.replaceOrder(into, offset, id(orderId), id(newOrderId), price, quantity));

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;
 
-/**
- * Opens order files. The reader is chosen by the file's content, not by its name.
- */
+/** Opens order files. The reader is chosen by the file's content, not by its name. */
 final class OrderFiles {
   private OrderFiles() {}
 

@@ -5,9 +5,7 @@ import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.NewOrderDecoder;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * Assigns owners to another source's new orders in rotation.
- */
+/** Assigns owners to another source's new orders in rotation. */
 final class OwnedOrders extends SourceFilter {
   private final int owners;
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -2,15 +2,11 @@ package io.hotpair.engine.flow;
 
 import java.util.SplittableRandom;
 
-/**
- * A fair price in ticks, modelled as a random walk that reverts to its initial value.
- */
+/** A fair price in ticks, modelled as a random walk that reverts to its initial value. */
 final class PriceWalk {
   private static final int MOVES_ONE_IN = 96;
 
-  /**
-   * The distance in ticks at which every move is toward the initial price.
-   */
+  /** The distance in ticks at which every move is toward the initial price. */
   private static final int GREATEST_DISTANCE = 200;
 
   private final long anchorTicks;

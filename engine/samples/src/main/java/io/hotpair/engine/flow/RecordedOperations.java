@@ -11,13 +11,12 @@ import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Reads recorded operations of any service from a file, and repeats them endlessly. Each operation has a 4-byte big-endian length prefix, as written by {@link java.io.DataOutputStream}.
+ * Reads recorded operations of any service from a file, and repeats them endlessly. Each operation
+ * has a 4-byte big-endian length prefix, as written by {@link java.io.DataOutputStream}.
  */
 final class RecordedOperations implements OperationSource {
-  /**
-   * The maximum operation length. A longer operation would not fit a client's largest window.
-   */
-  private static final int MOST_BYTES = 1 << 24;
+  /** The maximum operation length. A longer operation would not fit a client's largest window. */
+  private static final int MAX_BYTES = 1 << 24;
 
   private static final int BUFFER_LENGTH = 1 << 16;
 
@@ -25,9 +24,7 @@ final class RecordedOperations implements OperationSource {
   private final byte[] operation;
   private DataInputStream input;
 
-  /**
-   * Reads the entire file once, so that errors are reported before a run starts.
-   */
+  /** Reads the entire file once, so that errors are reported before a run starts. */
   RecordedOperations(Path file) {
     this.file = file;
     operation = new byte[longestOf(file)];
@@ -39,7 +36,7 @@ final class RecordedOperations implements OperationSource {
     long offset = 0;
     try (DataInputStream input = open(file)) {
       for (int length = nextLength(input); length != END; length = nextLength(input)) {
-        if (length < 1 || length > MOST_BYTES) {
+        if (length < 1 || length > MAX_BYTES) {
           throw new FlowException(
               file
                   + ", byte offset "
@@ -80,9 +77,7 @@ final class RecordedOperations implements OperationSource {
     return new FlowException(file + ": cannot be read (" + cause.getMessage() + ")", cause);
   }
 
-  /**
-   * Returns the length of the next operation, or {@link #END} at the end of the file.
-   */
+  /** Returns the length of the next operation, or {@link #END} at the end of the file. */
   private static int nextLength(DataInputStream input) throws IOException {
     int first = input.read();
     if (first < 0) {

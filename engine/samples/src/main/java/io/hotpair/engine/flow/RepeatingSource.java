@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Repeats the operations of an order file endlessly, with new order ids in each pass. Between passes, all resting orders are cancelled, as at the end of a trading day. Otherwise they would trade with the orders of the next pass.
+ * Repeats the operations of an order file endlessly, with new order ids in each pass. Between
+ * passes, all resting orders are cancelled, as at the end of a trading day. Otherwise they would
+ * trade with the orders of the next pass.
  */
 final class RepeatingSource implements OperationSource {
   private final Path file;

@@ -6,7 +6,8 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Generates endless bids that all rest in the book. They use symbols and order ids that {@link GeneratedOrders} never uses.
+ * Generates endless bids that all rest in the book. They use symbols and order ids that {@link
+ * GeneratedOrders} never uses.
  */
 final class RestingBook implements OperationSource {
   private static final int FIRST_SYMBOL = 1_001;

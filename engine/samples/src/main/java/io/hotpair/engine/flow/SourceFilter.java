@@ -1,17 +1,11 @@
 package io.hotpair.engine.flow;
 
-/**
- * A base class for sources that wrap another source and modify its operations.
- */
+/** A base class for sources that wrap another source and modify its operations. */
 public abstract class SourceFilter implements OperationSource {
-  /**
-   * The wrapped source.
-   */
+  /** The wrapped source. */
   protected final OperationSource source;
 
-  /**
-   * Wraps a source. Closing this filter also closes the source.
-   */
+  /** Wraps a source. Closing this filter also closes the source. */
   protected SourceFilter(OperationSource source) {
     this.source = source;
   }

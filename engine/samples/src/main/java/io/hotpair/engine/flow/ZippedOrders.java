@@ -12,11 +12,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Finds the order file in a downloaded .zip. LOBSTER's archives also contain order book files, which are ignored.
+ * Finds the order file in a downloaded .zip. LOBSTER's archives also contain order book files,
+ * which are ignored.
  */
 final class ZippedOrders {
   private static final byte[] MAGIC = {'P', 'K', 3, 4};
-  private static final int MOST_NAMES = 4;
+  private static final int MAX_NAMES = 4;
 
   private ZippedOrders() {}
 
@@ -26,9 +27,7 @@ final class ZippedOrders {
     }
   }
 
-  /**
-   * Opens the archive's only order file. Closing the returned stream closes the archive.
-   */
+  /** Opens the archive's only order file. Closing the returned stream closes the archive. */
   static InputStream open(Path file) throws IOException {
     final ZipFile zip = new ZipFile(file.toFile());
     try {
@@ -46,7 +45,9 @@ final class ZippedOrders {
 
   private static ZipEntry choose(Path file, ZipFile zip) {
     final List<? extends ZipEntry> files =
-        zip.stream().filter(entry -> !entry.isDirectory() && !isOfSystem(entry.getName())).toList();
+        zip.stream()
+            .filter(entry -> !entry.isDirectory() && !isMacMetadata(entry.getName()))
+            .toList();
     if (zip.getEntry("[Content_Types].xml") != null) {
       throw new FlowException(file + ": is a spreadsheet; save it as CSV, unchanged");
     }
@@ -66,16 +67,14 @@ final class ZippedOrders {
                 : found.size()
                     + " candidate files ("
                     + String.join(
-                        ", ", found.stream().limit(MOST_NAMES).map(ZipEntry::getName).toList())
-                    + (found.size() > MOST_NAMES ? ", ..." : "")
+                        ", ", found.stream().limit(MAX_NAMES).map(ZipEntry::getName).toList())
+                    + (found.size() > MAX_NAMES ? ", ..." : "")
                     + ")")
             + "; unpack it and name the file of orders");
   }
 
-  /**
-   * Returns whether an entry is metadata that macOS has added.
-   */
-  private static boolean isOfSystem(String name) {
+  /** Returns whether an entry is metadata that macOS has added. */
+  private static boolean isMacMetadata(String name) {
     return name.startsWith("__MACOSX/") || name.endsWith(".DS_Store");
   }
 }

@@ -4,7 +4,8 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * A platform-independent 64-bit hash of byte strings. It mixes in eight bytes at a time with the SplitMix64 finalizer, so changing one input bit changes about half of the output bits.
+ * A platform-independent 64-bit hash of byte strings. It mixes in eight bytes at a time with the
+ * SplitMix64 finalizer, so changing one input bit changes about half of the output bits.
  */
 final class ByteHash {
   private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;

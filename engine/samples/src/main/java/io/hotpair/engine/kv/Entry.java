@@ -17,9 +17,7 @@ final class Entry {
   private long keyHash;
   private long digest;
 
-  /**
-   * The next entry in the bucket or in the free list.
-   */
+  /** The next entry in the bucket or in the free list. */
   Entry next;
 
   UnsafeBuffer key() {
@@ -42,9 +40,7 @@ final class Entry {
     return valueLength;
   }
 
-  /**
-   * Returns a hash of the key and the value.
-   */
+  /** Returns a hash of the key and the value. */
   long digest() {
     return digest;
   }
@@ -84,9 +80,7 @@ final class Entry {
     return true;
   }
 
-  /**
-   * Compares keys lexicographically as unsigned bytes.
-   */
+  /** Compares keys lexicographically as unsigned bytes. */
   static int compareKeys(Entry left, Entry right) {
     return Arrays.compareUnsigned(
         left.key.byteArray(), 0, left.keyLength, right.key.byteArray(), 0, right.keyLength);

@@ -5,7 +5,9 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * A chained hash map of byte strings, with an incrementally updated digest of its content. Removed entries are pooled for reuse. Memory use therefore follows the peak number of entries, and the map allocates only when it grows.
+ * A chained hash map of byte strings, with an incrementally updated digest of its content. Removed
+ * entries are pooled for reuse. Memory use therefore follows the peak number of entries, and the
+ * map allocates only when it grows.
  */
 final class EntryMap {
   private static final int INITIAL_BUCKETS = 1024;
@@ -15,9 +17,7 @@ final class EntryMap {
   private Entry free;
   private int size;
 
-  /**
-   * The sum of the entries' digests, which does not depend on the order of the updates.
-   */
+  /** The sum of the entries' digests, which does not depend on the order of the updates. */
   private long digestSum;
 
   int size() {
@@ -81,9 +81,7 @@ final class EntryMap {
     free = entry;
   }
 
-  /**
-   * Returns the entries sorted by key. This method allocates, so use it only for snapshots.
-   */
+  /** Returns the entries sorted by key. This method allocates, so use it only for snapshots. */
   List<Entry> sorted() {
     final List<Entry> entries = new ArrayList<>(size);
     for (final Entry first : buckets) {

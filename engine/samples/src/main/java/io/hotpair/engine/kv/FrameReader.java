@@ -12,12 +12,12 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * Validates that bytes are exactly one message of the key-value schema, and locates its variable-length fields. Use it before trusting any length in a message. This flyweight does not allocate.
+ * Validates that bytes are exactly one message of the key-value schema, and locates its
+ * variable-length fields. Use it before trusting any length in a message. This flyweight does not
+ * allocate.
  */
 final class FrameReader {
-  /**
-   * The value that {@link #wrap} returns if the bytes are not a message of this schema version.
-   */
+  /** The value that {@link #wrap} returns if the bytes are not a message of this schema version. */
   static final int MALFORMED = -1;
 
   private static final int MAX_FIELDS = 3;
@@ -30,6 +30,7 @@ final class FrameReader {
 
   /**
    * Wraps and validates a frame.
+   *
    * @return the message's template id, or {@link #MALFORMED}
    */
   int wrap(DirectBuffer buffer, int offset, int length) {
@@ -57,9 +58,7 @@ final class FrameReader {
     return buffer;
   }
 
-  /**
-   * Returns the offset of the fixed-length fields, which the generated decoders need.
-   */
+  /** Returns the offset of the fixed-length fields, which the generated decoders need. */
   int bodyOffset() {
     return bodyOffset;
   }

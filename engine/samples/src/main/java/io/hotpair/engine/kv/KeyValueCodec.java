@@ -10,11 +10,17 @@ import io.hotpair.engine.kv.sbe.Status;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders the key-value service's operations and answers as JSON objects for a linearizability checker. Examples are {@code {"type":"cas","key":"k","expect":"a","value":"b"}} and {@code {"status":"OK","value":"a"}}. The types are {@code get}, {@code put}, {@code cas}, {@code delete} and {@code malformed}.
+ * Renders the key-value service's operations and answers as JSON objects for a linearizability
+ * checker. Examples are {@code {"type":"cas","key":"k","expect":"a","value":"b"}} and {@code
+ * {"status":"OK","value":"a"}}. The types are {@code get}, {@code put}, {@code cas}, {@code delete}
+ * and {@code malformed}.
  *
- * <p>Only answers with the status OK or MISMATCH have a {@code value}. For OK, the value is empty unless the operation was a get. For MISMATCH, it is the key's current value.
+ * <p>Only answers with the status OK or MISMATCH have a {@code value}. For OK, the value is empty
+ * unless the operation was a get. For MISMATCH, it is the key's current value.
  *
- * <p>Each byte becomes one character, so different byte strings never look the same. Printable ASCII is written unchanged, and other bytes are escaped as {@code \\u0000} to {@code \\u00ff}. Not thread-safe.
+ * <p>Each byte becomes one character, so different byte strings never look the same. Printable
+ * ASCII is written unchanged, and other bytes are escaped as {@code \\u0000} to {@code \\u00ff}.
+ * Not thread-safe.
  */
 public final class KeyValueCodec implements ServiceCodec {
   private static final char[] HEX = "0123456789abcdef".toCharArray();
@@ -49,7 +55,8 @@ public final class KeyValueCodec implements ServiceCodec {
   }
 
   /**
-   * Returns an answer's status, or NULL_VAL if the bytes are not an answer or the status is unknown.
+   * Returns an answer's status, or NULL_VAL if the bytes are not an answer or the status is
+   * unknown.
    */
   private Status status(DirectBuffer buffer, int offset, int length) {
     if (reader.wrap(buffer, offset, length) != AnswerDecoder.TEMPLATE_ID) {

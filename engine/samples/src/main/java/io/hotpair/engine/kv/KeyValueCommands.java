@@ -9,9 +9,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes operations for the {@link KeyValueService}. Each method writes one operation into the buffer {@code into} at {@code offset}, and returns the encoded length in bytes. The buffer must be large enough. Allocation-free and not thread-safe.
+ * Encodes operations for the {@link KeyValueService}. Each method writes one operation into the
+ * buffer {@code into} at {@code offset}, and returns the encoded length in bytes. The buffer must
+ * be large enough. Allocation-free and not thread-safe.
  *
- * <p>Keys and values of up to 65,535 bytes can be encoded. The service has lower limits, and answers with an error status if they are exceeded.
+ * <p>Keys and values of up to 65,535 bytes can be encoded. The service has lower limits, and
+ * answers with an error status if they are exceeded.
  */
 public final class KeyValueCommands {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -20,18 +23,14 @@ public final class KeyValueCommands {
   private final CompareAndSetEncoder compareAndSet = new CompareAndSetEncoder();
   private final DeleteEncoder delete = new DeleteEncoder();
 
-  /**
-   * Encodes an operation that reads a key, and returns the encoded length.
-   */
+  /** Encodes an operation that reads a key, and returns the encoded length. */
   public int get(
       MutableDirectBuffer into, int offset, DirectBuffer key, int keyOffset, int keyLength) {
     get.wrapAndApplyHeader(into, offset, header).putKey(key, keyOffset, keyLength);
     return get.limit() - offset;
   }
 
-  /**
-   * Encodes an operation that sets a key's value, and returns the encoded length.
-   */
+  /** Encodes an operation that sets a key's value, and returns the encoded length. */
   public int put(
       MutableDirectBuffer into,
       int offset,
@@ -48,7 +47,8 @@ public final class KeyValueCommands {
   }
 
   /**
-   * Encodes an operation that sets a key's value only if its current value equals {@code expected}. Returns the encoded length.
+   * Encodes an operation that sets a key's value only if its current value equals {@code expected}.
+   * Returns the encoded length.
    */
   public int compareAndSet(
       MutableDirectBuffer into,
@@ -70,9 +70,7 @@ public final class KeyValueCommands {
     return compareAndSet.limit() - offset;
   }
 
-  /**
-   * Encodes an operation that removes a key, and returns the encoded length.
-   */
+  /** Encodes an operation that removes a key, and returns the encoded length. */
   public int delete(
       MutableDirectBuffer into, int offset, DirectBuffer key, int keyOffset, int keyLength) {
     delete.wrapAndApplyHeader(into, offset, header).putKey(key, keyOffset, keyLength);

@@ -16,19 +16,18 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A replicated map from byte strings to byte strings. {@link KeyValueCommands} encodes its operations, and each operation gets an {@code Answer} message. An oversized or malformed operation gets an error status and changes nothing. The service has no timers and no per-session state.
+ * A replicated map from byte strings to byte strings. {@link KeyValueCommands} encodes its
+ * operations, and each operation gets an {@code Answer} message. An oversized or malformed
+ * operation gets an error status and changes nothing. The service has no timers and no per-session
+ * state.
  *
  * <p>The service allocates only when the number or the length of its entries reaches a new maximum.
  */
 public final class KeyValueService implements ReplicatedService {
-  /**
-   * The maximum key length in bytes.
-   */
+  /** The maximum key length in bytes. */
   public static final int MAX_KEY_LENGTH = 1024;
 
-  /**
-   * The maximum value length in bytes.
-   */
+  /** The maximum value length in bytes. */
   public static final int MAX_VALUE_LENGTH = 3072;
 
   private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -52,9 +51,7 @@ public final class KeyValueService implements ReplicatedService {
     };
   }
 
-  /**
-   * Reads a key. The query must be encoded by {@link KeyValueCommands#get}.
-   */
+  /** Reads a key. The query must be encoded by {@link KeyValueCommands#get}. */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     if (reader.wrap(query, offset, length) != GetDecoder.TEMPLATE_ID) {

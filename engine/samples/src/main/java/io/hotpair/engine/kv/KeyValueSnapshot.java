@@ -10,9 +10,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/**
- * Writes and reads snapshots of the entries. Equal content produces identical bytes.
- */
+/** Writes and reads snapshots of the entries. Equal content produces identical bytes. */
 final class KeyValueSnapshot {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final SnapshotBeginEncoder beginEncoder = new SnapshotBeginEncoder();
@@ -35,6 +33,7 @@ final class KeyValueSnapshot {
 
   /**
    * Reads a snapshot into a new map.
+   *
    * @throws IllegalArgumentException if the frames are not a complete, valid snapshot
    */
   EntryMap read(SnapshotInput input) {

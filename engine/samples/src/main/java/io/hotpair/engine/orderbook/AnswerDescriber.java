@@ -23,7 +23,9 @@ final class AnswerDescriber {
 
   /**
    * Appends an answer as JSON.
-   * @return false if the bytes are not a valid answer, in which case partial JSON may have been appended
+   *
+   * @return false if the bytes are not a valid answer, in which case partial JSON may have been
+   *     appended
    */
   boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     return switch (ANSWERS.templateId(buffer, offset, length)) {

@@ -5,14 +5,16 @@ import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * The entire replicated state of an order book service. All changes go through this class, which updates the digest incrementally.
+ * The entire replicated state of an order book service. All changes go through this class, which
+ * updates the digest incrementally.
  */
 final class Book {
   private static final float LOAD_FACTOR = 0.55f;
-  private static final int MOST_EXPECTED_LEVELS = 1 << 14;
+  private static final int MAX_EXPECTED_LEVELS = 1 << 14;
 
   /**
-   * The minimum average number of levels per block. Neighboring blocks are merged when together they fill at most half a block.
+   * The minimum average number of levels per block. Neighboring blocks are merged when together
+   * they fill at most half a block.
    */
   private static final int LEVELS_PER_BLOCK = LadderBlock.CAPACITY / 4;
 
@@ -39,7 +41,7 @@ final class Book {
         Hash.combine(
             Hash.combine(settings.maxSymbols(), settings.maxOrders()), settings.maxFills());
     orders = new Orders(settings.expectedOrders());
-    int expectedLevels = Math.min(settings.expectedOrders(), MOST_EXPECTED_LEVELS);
+    int expectedLevels = Math.min(settings.expectedOrders(), MAX_EXPECTED_LEVELS);
     levels = new Levels(orders, expectedLevels);
     blocks = new LadderBlockPool(expectedLevels / LEVELS_PER_BLOCK + 1);
     int capacity = (int) (settings.expectedOrders() / LOAD_FACTOR) + 1;
@@ -58,23 +60,20 @@ final class Book {
     return levels;
   }
 
-  /**
-   * Returns the handle of the live order with the given id, or {@link Orders#NONE}.
-   */
+  /** Returns the handle of the live order with the given id, or {@link Orders#NONE}. */
   int find(long orderId) {
     return (int) orderById.get(orderId);
   }
 
   /**
-   * Returns a symbol's book, or null if the symbol has never been used. The id must not be negative.
+   * Returns a symbol's book, or null if the symbol has never been used. The id must not be
+   * negative.
    */
   SymbolBook symbolOrNull(int symbolId) {
     return symbolId < symbols.length ? symbols[symbolId] : null;
   }
 
-  /**
-   * Returns a symbol's book. Creating it on first use does not change the visible state.
-   */
+  /** Returns a symbol's book. Creating it on first use does not change the visible state. */
   SymbolBook symbol(int symbolId) {
     if (symbolId >= symbols.length) {
       int length = Math.min(settings.maxSymbols(), Math.max(symbols.length << 1, symbolId + 1));
@@ -88,9 +87,7 @@ final class Book {
     return symbol;
   }
 
-  /**
-   * Returns an exclusive upper bound on the symbol ids used so far.
-   */
+  /** Returns an exclusive upper bound on the symbol ids used so far. */
   int symbolsEnd() {
     return symbols.length;
   }
@@ -106,6 +103,7 @@ final class Book {
 
   /**
    * Adds a new resting order at the end of the queue for its price.
+   *
    * @return false if the level's total quantity would overflow, in which case nothing has changed
    */
   boolean rest(SymbolBook symbol, Side side, long orderId, long price, long quantity) {
@@ -117,7 +115,8 @@ final class Book {
   }
 
   /**
-   * Adds a resting order like {@link #rest}, but with a given arrival number, such as one from a snapshot.
+   * Adds a resting order like {@link #rest}, but with a given arrival number, such as one from a
+   * snapshot.
    */
   boolean insert(
       SymbolBook symbol, Side side, long orderId, long price, long quantity, long arrival) {
@@ -129,8 +128,8 @@ final class Book {
     } else if (!levels.fits(level, quantity)) {
       return false;
     }
-    int place = Orders.place(symbol.symbolId(), side);
-    int order = orders.add(orderId, place, price, quantity, arrival, level);
+    int symbolAndSide = Orders.symbolAndSide(symbol.symbolId(), side);
+    int order = orders.add(orderId, symbolAndSide, price, quantity, arrival, level);
     levels.append(level, order);
     orderById.put(orderId, order);
     ordersHash += Hash.order(orders.identity(order), quantity);
@@ -139,6 +138,7 @@ final class Book {
 
   /**
    * Sets the owner of a resting order. Does nothing if the order is not in the book.
+   *
    * @param sessionId the session that entered the order
    */
   void own(long orderId, long owner, long sessionId) {
@@ -151,7 +151,8 @@ final class Book {
   }
 
   /**
-   * Reduces a live order by a quantity, which must not exceed the remaining quantity. Removes the order if nothing remains.
+   * Reduces a live order by a quantity, which must not exceed the remaining quantity. Removes the
+   * order if nothing remains.
    */
   void take(int order, long quantity) {
     long identity = orders.identity(order);
@@ -168,9 +169,7 @@ final class Book {
     }
   }
 
-  /**
-   * Reduces a live order like {@link #take}, and counts the quantity as a fill.
-   */
+  /** Reduces a live order like {@link #take}, and counts the quantity as a fill. */
   void fill(int order, long quantity) {
     fillCount++;
     filledQuantity += quantity;
@@ -187,18 +186,14 @@ final class Book {
     orders.free(order);
   }
 
-  /**
-   * Restores the counters from a snapshot.
-   */
+  /** Restores the counters from a snapshot. */
   void counters(long arrivals, long fillCount, long filledQuantity) {
     this.arrivals = arrivals;
     this.fillCount = fillCount;
     this.filledQuantity = filledQuantity;
   }
 
-  /**
-   * Returns the number of orders that have ever rested in the book.
-   */
+  /** Returns the number of orders that have ever rested in the book. */
   long arrivals() {
     return arrivals;
   }

@@ -16,7 +16,9 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Publishes the book's outputs to its streams and to the owners of orders. For each operation that changes orders, call {@link #begin}, then report the changes, then call {@link #end}. Nothing is published until the active service version supports outputs.
+ * Publishes the book's outputs to its streams and to the owners of orders. For each operation that
+ * changes orders, call {@link #begin}, then report the changes, then call {@link #end}. Nothing is
+ * published until the active service version supports outputs.
  */
 final class BookOutputs {
   static final int TRADES = 1;
@@ -26,18 +28,19 @@ final class BookOutputs {
   /**
    * The maximum number of fills per execution message, which keeps it well below the output limit.
    */
-  private static final int MOST_FILLS = 1000;
+  private static final int MAX_FILLS = 1000;
 
   /**
-   * The maximum number of fills per execution message if the operation arrived over a link. This keeps the message within the default operation length of the downstream component.
+   * The maximum number of fills per execution message if the operation arrived over a link. This
+   * keeps the message within the default operation length of the downstream component.
    */
-  private static final int MOST_FILLS_OF_LINK = 32;
+  private static final int MAX_LINK_FILLS = 32;
 
   private static final int EXECUTION_LENGTH =
       MessageHeaderEncoder.ENCODED_LENGTH
           + ExecutionEncoder.BLOCK_LENGTH
           + ExecutionEncoder.FillsEncoder.HEADER_SIZE
-          + MOST_FILLS * ExecutionEncoder.FillsEncoder.sbeBlockLength();
+          + MAX_FILLS * ExecutionEncoder.FillsEncoder.sbeBlockLength();
 
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
   private final TradeEncoder trade = new TradeEncoder();
@@ -47,11 +50,9 @@ final class BookOutputs {
   private final UnsafeBuffer executionBuffer = new UnsafeBuffer(new byte[EXECUTION_LENGTH]);
   private ServiceContext context;
   private Outputs outputs;
-  private boolean isSpeaking;
+  private boolean isEnabled;
 
-  /**
-   * Whether the current operation arrived over a link, in which case its answer is discarded.
-   */
+  /** Whether the current operation arrived over a link, in which case its answer is discarded. */
   private boolean isLink;
 
   private Book book;
@@ -61,7 +62,7 @@ final class BookOutputs {
   private Side side;
   private long price;
   private long owner;
-  private boolean isOwnerTold;
+  private boolean notifiesOwner;
   private long originalOrderId;
   private ExecutionEncoder.FillsEncoder fills;
   private int fillCount;
@@ -69,26 +70,20 @@ final class BookOutputs {
   private Side changedSide;
   private long changedPrice;
 
-  /**
-   * Opens the output streams. Call this once, before any operation is applied.
-   */
+  /** Opens the output streams. Call this once, before any operation is applied. */
   void start(ServiceContext serviceContext) {
     context = serviceContext;
     outputs = serviceContext.outputs("trades", "book", "executions");
   }
 
-  /**
-   * Sets whether the active service version supports outputs.
-   */
-  void speak(boolean isInForce) {
-    isSpeaking = outputs != null && isInForce;
+  /** Sets whether the active service version supports outputs. */
+  void enable(boolean isInForce) {
+    isEnabled = outputs != null && isInForce;
   }
 
-  /**
-   * Sets the session that offered the next operation.
-   */
+  /** Sets the session that offered the next operation. */
   void by(long session) {
-    isLink = isSpeaking && !context.link(session).isEmpty();
+    isLink = isEnabled && !context.link(session).isEmpty();
   }
 
   void book(Book next) {
@@ -97,10 +92,14 @@ final class BookOutputs {
 
   /**
    * Starts the outputs for an operation that enters or changes an order.
-   * @param isAnothers whether the order was entered by a different session. The owner does not see the answer in that case, or if the operation arrived over a link, and receives reports instead.
+   *
+   * @param isOtherSession whether the order was entered by a different session. The owner does not
+   *     see the answer in that case, or if the operation arrived over a link, and receives reports
+   *     instead.
    */
-  void begin(long id, int symbol, Side orderSide, long limit, long orderOwner, boolean isAnothers) {
-    if (!isSpeaking) {
+  void begin(
+      long id, int symbol, Side orderSide, long limit, long orderOwner, boolean isOtherSession) {
+    if (!isEnabled) {
       return;
     }
     orderId = id;
@@ -108,23 +107,21 @@ final class BookOutputs {
     side = orderSide;
     price = limit;
     owner = orderOwner;
-    isOwnerTold = (isAnothers || isLink) && orderOwner != Orders.NO_OWNER;
+    notifiesOwner = (isOtherSession || isLink) && orderOwner != Orders.NO_OWNER;
     originalOrderId = 0;
     changedSide = null;
     beginExecution();
   }
 
-  /**
-   * Records that the current order replaces an order that was just removed.
-   */
+  /** Records that the current order replaces an order that was just removed. */
   void replaces(long original, long originalPrice, long quantity) {
-    if (!isSpeaking) {
+    if (!isEnabled) {
       return;
     }
     originalOrderId = original;
     change(side, originalPrice);
-    if (isOwnerTold) {
-      tell(original, side, OwnerEvent.REPLACED, CancelReason.NONE)
+    if (notifiesOwner) {
+      ownerReport(original, side, OwnerEvent.REPLACED, CancelReason.NONE)
           .otherOrderId(orderId)
           .price(price)
           .quantity(quantity)
@@ -134,10 +131,11 @@ final class BookOutputs {
   }
 
   /**
-   * Records a fill of the current order against a resting order. Call this before changing the book.
+   * Records a fill of the current order against a resting order. Call this before changing the
+   * book.
    */
   void fill(int maker, long quantity, long makerRemaining, long remaining) {
-    if (!isSpeaking) {
+    if (!isEnabled) {
       return;
     }
     Orders orders = book.orders();
@@ -156,12 +154,12 @@ final class BookOutputs {
         .takerSide(side);
     outputs.toStream(TRADES, trade.limit());
     if (makerOwner != Orders.NO_OWNER) {
-      tellFill(makerOwner, makerId, makerSide, orderId, makerPrice, quantity, makerRemaining);
+      publishFill(makerOwner, makerId, makerSide, orderId, makerPrice, quantity, makerRemaining);
     }
-    if (isOwnerTold) {
-      tellFill(owner, orderId, side, makerId, makerPrice, quantity, remaining);
+    if (notifiesOwner) {
+      publishFill(owner, orderId, side, makerId, makerPrice, quantity, remaining);
     }
-    if (fillCount == (isLink ? MOST_FILLS_OF_LINK : MOST_FILLS)) {
+    if (fillCount == (isLink ? MAX_LINK_FILLS : MAX_FILLS)) {
       ReportStatus status = originalOrderId == 0 ? ReportStatus.ACCEPTED : ReportStatus.REPLACED;
       endExecution(status, remaining + quantity, 0, CancelReason.NONE, false);
       beginExecution();
@@ -176,20 +174,18 @@ final class BookOutputs {
         .makerRemaining(makerRemaining);
   }
 
-  /**
-   * Publishes the remaining outputs of the current operation.
-   */
+  /** Publishes the remaining outputs of the current operation. */
   void end(ReportStatus status, long remaining, long cancelled, CancelReason reason) {
-    if (!isSpeaking) {
+    if (!isEnabled) {
       return;
     }
     if (remaining > 0 || reason == CancelReason.REQUESTED) {
       change(side, price);
     }
-    sayChange();
-    if (isOwnerTold && cancelled > 0) {
+    publishChange();
+    if (notifiesOwner && cancelled > 0) {
       OwnerEvent event = remaining == 0 ? OwnerEvent.CANCELLED : OwnerEvent.REDUCED;
-      tell(orderId, side, event, reason)
+      ownerReport(orderId, side, event, reason)
           .otherOrderId(0)
           .price(price)
           .quantity(cancelled)
@@ -200,7 +196,9 @@ final class BookOutputs {
   }
 
   /**
-   * Publishes the rejection of an order that arrived over a link. A link discards answers, so the sender and the owner need these outputs instead. Does nothing for other orders.
+   * Publishes the rejection of an order that arrived over a link. A link discards answers, so the
+   * sender and the owner need these outputs instead. Does nothing for other orders.
+   *
    * @param original the id of the order that was to be replaced, or 0
    */
   void refuse(long id, long original, int symbol, Side orderSide, long limit, long orderOwner) {
@@ -214,7 +212,7 @@ final class BookOutputs {
     price = limit;
     owner = orderOwner;
     if (owner >= 0) {
-      tell(id, side, OwnerEvent.REJECTED, CancelReason.NONE)
+      ownerReport(id, side, OwnerEvent.REJECTED, CancelReason.NONE)
           .otherOrderId(original)
           .price(price)
           .quantity(0)
@@ -227,7 +225,7 @@ final class BookOutputs {
 
   private void beginExecution() {
     execution.wrapAndApplyHeader(executionBuffer, 0, header);
-    fills = execution.fillsCount(MOST_FILLS);
+    fills = execution.fillsCount(MAX_FILLS);
     fillCount = 0;
   }
 
@@ -252,7 +250,8 @@ final class BookOutputs {
     outputs.toStream(EXECUTIONS, length);
   }
 
-  private OwnerReportEncoder tell(long id, Side orderSide, OwnerEvent event, CancelReason reason) {
+  private OwnerReportEncoder ownerReport(
+      long id, Side orderSide, OwnerEvent event, CancelReason reason) {
     return report
         .wrapAndApplyHeader(outputs.buffer(), 0, header)
         .orderId(id)
@@ -262,9 +261,9 @@ final class BookOutputs {
         .cancelReason(reason);
   }
 
-  private void tellFill(
+  private void publishFill(
       long to, long id, Side orderSide, long other, long at, long quantity, long remaining) {
-    tell(id, orderSide, OwnerEvent.FILLED, CancelReason.NONE)
+    ownerReport(id, orderSide, OwnerEvent.FILLED, CancelReason.NONE)
         .otherOrderId(other)
         .price(at)
         .quantity(quantity)
@@ -277,13 +276,13 @@ final class BookOutputs {
    */
   private void change(Side levelSide, long levelPrice) {
     if (changedSide != levelSide || changedPrice != levelPrice) {
-      sayChange();
+      publishChange();
       changedSide = levelSide;
       changedPrice = levelPrice;
     }
   }
 
-  private void sayChange() {
+  private void publishChange() {
     if (changedSide == null) {
       return;
     }

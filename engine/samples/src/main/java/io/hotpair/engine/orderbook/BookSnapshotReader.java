@@ -10,7 +10,8 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 
 /**
- * Builds a new book from snapshot frames. It validates every value and verifies the final digest. Use one instance per snapshot.
+ * Builds a new book from snapshot frames. It validates every value and verifies the final digest.
+ * Use one instance per snapshot.
  */
 final class BookSnapshotReader implements SnapshotOutput {
   private static final MessageForm FORM =
@@ -56,21 +57,20 @@ final class BookSnapshotReader implements SnapshotOutput {
     }
   }
 
-  /**
-   * Verifies that the snapshot is complete, and returns the restored book.
-   */
+  /** Verifies that the snapshot is complete, and returns the restored book. */
   Book finish() {
-    frames.checkWhole(book != null, "it has no frames");
-    frames.checkWhole(
+    frames.checkSnapshot(book != null, "it has no frames");
+    frames.checkSnapshot(
         book.haltedCount() == expectedHalted && book.orders().size() == expectedOrders,
         "it should have "
             + (expectedHalted + " halted symbols and " + expectedOrders + " orders, but has ")
             + (book.haltedCount() + " and " + book.orders().size()));
     for (int symbolId = 0; symbolId < book.symbolsEnd(); symbolId++) {
       SymbolBook symbol = book.symbolOrNull(symbolId);
-      frames.checkWhole(symbol == null || !isCrossed(symbol), "symbol " + symbolId + " is crossed");
+      frames.checkSnapshot(
+          symbol == null || !isCrossed(symbol), "symbol " + symbolId + " is crossed");
     }
-    frames.checkWhole(
+    frames.checkSnapshot(
         book.digest() == digest,
         "its digest is "
             + Long.toHexString(book.digest())

@@ -13,16 +13,16 @@ import java.util.function.IntSupplier;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Writes a book as snapshot frames: a header, the halted symbols, the orders of each level (oldest first), and the orders' owners. Use one instance per snapshot.
+ * Writes a book as snapshot frames: a header, the halted symbols, the orders of each level (oldest
+ * first), and the orders' owners. Use one instance per snapshot.
  */
 final class BookSnapshotWriter {
-  /**
-   * The version of the snapshot format. The reader rejects any other version.
-   */
+  /** The version of the snapshot format. The reader rejects any other version. */
   static final int FORMAT_VERSION = 1;
 
   /**
-   * Limits the time per frame to tens of microseconds, because the writer can pause only between frames.
+   * Limits the time per frame to tens of microseconds, because the writer can pause only between
+   * frames.
    */
   private static final int ENTRIES_PER_FRAME = 256;
 
@@ -34,9 +34,7 @@ final class BookSnapshotWriter {
   private final SnapshotOrdersEncoder orders = new SnapshotOrdersEncoder();
   private final SnapshotOwnersEncoder owners = new SnapshotOwnersEncoder();
 
-  /**
-   * The symbol ids or order handles for the next frame.
-   */
+  /** The symbol ids or order handles for the next frame. */
   private final int[] entries = new int[ENTRIES_PER_FRAME];
 
   private int count;
@@ -55,9 +53,7 @@ final class BookSnapshotWriter {
     }
   }
 
-  /**
-   * Writes all entries that {@code loop} visits, batched into frames.
-   */
+  /** Writes all entries that {@code loop} visits, batched into frames. */
   private void writeAll(Consumer<IntConsumer> loop, IntSupplier frameWriter) {
     loop.accept(
         entry -> {

@@ -3,7 +3,8 @@ package io.hotpair.engine.orderbook;
 import io.hotpair.engine.orderbook.sbe.Side;
 
 /**
- * A read-only view of an {@link OrderBookService}'s books, for replays and tests. Use it between operations, on the thread that applies them. Allocation-free.
+ * A read-only view of an {@link OrderBookService}'s books, for replays and tests. Use it between
+ * operations, on the thread that applies them. Allocation-free.
  */
 public final class BookView {
   private final OrderBookService service;
@@ -12,13 +13,12 @@ public final class BookView {
     this.service = service;
   }
 
-  /**
-   * A callback for {@link BookView#forEachLevel}.
-   */
+  /** A callback for {@link BookView#forEachLevel}. */
   @FunctionalInterface
   public interface LevelVisitor {
     /**
      * Visits a price level.
+     *
      * @param price the price, in units of 1/10,000 of the currency
      * @param quantity the total quantity of the orders at this price
      * @param orders the number of orders at this price
@@ -26,13 +26,12 @@ public final class BookView {
     void onLevel(long price, long quantity, int orders);
   }
 
-  /**
-   * A callback for {@link BookView#forEachOrder}.
-   */
+  /** A callback for {@link BookView#forEachOrder}. */
   @FunctionalInterface
   public interface OrderVisitor {
     /**
      * Visits a resting order.
+     *
      * @param price the price, in units of 1/10,000 of the currency
      * @param remaining the unfilled quantity
      */
@@ -40,7 +39,9 @@ public final class BookView {
   }
 
   /**
-   * Visits the price levels on one side of a symbol, best price first. An unused symbol has no levels.
+   * Visits the price levels on one side of a symbol, best price first. An unused symbol has no
+   * levels.
+   *
    * @param depth the maximum number of levels to visit
    */
   public void forEachLevel(int symbolId, Side side, int depth, LevelVisitor visitor) {
@@ -60,7 +61,8 @@ public final class BookView {
   }
 
   /**
-   * Visits the resting orders on one side of a symbol, in price-time priority. An unused symbol has no orders.
+   * Visits the resting orders on one side of a symbol, in price-time priority. An unused symbol has
+   * no orders.
    */
   public void forEachOrder(int symbolId, Side side, OrderVisitor visitor) {
     Book book = service.book();
@@ -79,9 +81,7 @@ public final class BookView {
     }
   }
 
-  /**
-   * Returns an order's remaining quantity, or 0 if the order is not in the book.
-   */
+  /** Returns an order's remaining quantity, or 0 if the order is not in the book. */
   public long remaining(long orderId) {
     int order = service.book().find(orderId);
     return order == Orders.NONE ? 0 : service.book().orders().remaining(order);
@@ -89,6 +89,7 @@ public final class BookView {
 
   /**
    * Returns whether an order is next to trade on its side, as the oldest order at the best price.
+   *
    * @throws IllegalArgumentException if the order is not in the book
    */
   public boolean isFirst(long orderId) {
@@ -100,6 +101,7 @@ public final class BookView {
 
   /**
    * Returns a resting order's price, in units of 1/10,000 of the currency.
+   *
    * @throws IllegalArgumentException if the order is not in the book
    */
   public long price(long orderId) {
@@ -108,6 +110,7 @@ public final class BookView {
 
   /**
    * Returns a resting order's side.
+   *
    * @throws IllegalArgumentException if the order is not in the book
    */
   public Side side(long orderId) {
@@ -116,6 +119,7 @@ public final class BookView {
 
   /**
    * Returns a resting order's symbol id.
+   *
    * @throws IllegalArgumentException if the order is not in the book
    */
   public int symbolId(long orderId) {
@@ -130,24 +134,18 @@ public final class BookView {
     return order;
   }
 
-  /**
-   * Returns whether a symbol is halted. An unused symbol is not halted.
-   */
+  /** Returns whether a symbol is halted. An unused symbol is not halted. */
   public boolean isHalted(int symbolId) {
     SymbolBook symbol = symbol(symbolId);
     return symbol != null && symbol.halted();
   }
 
-  /**
-   * Returns the number of resting orders across all symbols.
-   */
+  /** Returns the number of resting orders across all symbols. */
   public int orderCount() {
     return service.book().orders().size();
   }
 
-  /**
-   * Returns an exclusive upper bound on the symbol ids used so far.
-   */
+  /** Returns an exclusive upper bound on the symbol ids used so far. */
   public int symbolsEnd() {
     return service.book().symbolsEnd();
   }

@@ -9,7 +9,8 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.DirectBuffer;
 
 /**
- * Decodes the book's {@code executions} stream for downstream components. Allocation-free and not thread-safe.
+ * Decodes the book's {@code executions} stream for downstream components. Allocation-free and not
+ * thread-safe.
  */
 public final class ExecutionReader {
   private static final MessageForm FORM =
@@ -24,7 +25,9 @@ public final class ExecutionReader {
 
   /**
    * Validates and decodes an execution message.
-   * @return a decoder that is valid until the next call, or null if the bytes are not a valid execution
+   *
+   * @return a decoder that is valid until the next call, or null if the bytes are not a valid
+   *     execution
    */
   public ExecutionDecoder read(DirectBuffer buffer, int offset, int length) {
     if (FORM.templateId(buffer, offset, length) == MessageForm.NONE) {
@@ -35,7 +38,10 @@ public final class ExecutionReader {
   }
 
   /**
-   * Returns whether an execution belongs to a buy order. Use this method instead of {@code side()}, which throws for an unknown value. A rejection can have an unknown side, even after {@link #read} has accepted it.
+   * Returns whether an execution belongs to a buy order. Use this method instead of {@code side()},
+   * which throws for an unknown value. A rejection can have an unknown side, even after {@link
+   * #read} has accepted it.
+   *
    * @param execution a result of {@link #read}
    * @return false for a sell order, and for a rejection without a side
    */

@@ -1,7 +1,8 @@
 package io.hotpair.engine.orderbook;
 
 /**
- * Appends a JSON object to a string builder, one member at a time. Names and string values are not escaped, so they must not contain special characters.
+ * Appends a JSON object to a string builder, one member at a time. Names and string values are not
+ * escaped, so they must not contain special characters.
  */
 final class JsonObject {
   private final StringBuilder json;
@@ -23,9 +24,7 @@ final class JsonObject {
     return this;
   }
 
-  /**
-   * Appends a numeric member unless its value equals {@code absent}.
-   */
+  /** Appends a numeric member unless its value equals {@code absent}. */
   JsonObject numberUnless(long absent, String name, long value) {
     return value == absent ? this : number(name, value);
   }
@@ -41,9 +40,7 @@ final class JsonObject {
     json.append('[');
   }
 
-  /**
-   * Starts a new object in the current array.
-   */
+  /** Starts a new object in the current array. */
   JsonObject beginElement() {
     if (json.charAt(json.length() - 1) != '[') {
       json.append(',');

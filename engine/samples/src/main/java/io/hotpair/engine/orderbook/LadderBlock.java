@@ -1,8 +1,6 @@
 package io.hotpair.engine.orderbook;
 
-/**
- * A block of adjacent price levels in a {@link PriceLadder}, sorted by ascending key.
- */
+/** A block of adjacent price levels in a {@link PriceLadder}, sorted by ascending key. */
 final class LadderBlock {
   static final int CAPACITY = 64;
 
@@ -11,7 +9,8 @@ final class LadderBlock {
   int size;
 
   /**
-   * Returns the slot of the greatest key that is less than or equal to {@code key}, or -1 if there is none.
+   * Returns the slot of the greatest key that is less than or equal to {@code key}, or -1 if there
+   * is none.
    */
   int floor(long key) {
     int low = 0;
@@ -41,9 +40,7 @@ final class LadderBlock {
     System.arraycopy(levels, slot + 1, levels, slot, size - slot);
   }
 
-  /**
-   * Moves the entries from {@code slot} onward to the end of another block.
-   */
+  /** Moves the entries from {@code slot} onward to the end of another block. */
   void moveTail(int slot, LadderBlock target) {
     int count = size - slot;
     System.arraycopy(keys, slot, target.keys, target.size, count);

@@ -3,12 +3,11 @@ package io.hotpair.engine.orderbook;
 import java.util.Arrays;
 
 /**
- * Stores all price levels in one array. A level is a FIFO queue of the orders at one price, and is identified by a handle. Handles are reused. This class allocates only when the array doubles.
+ * Stores all price levels in one array. A level is a FIFO queue of the orders at one price, and is
+ * identified by a handle. Handles are reused. This class allocates only when the array doubles.
  */
 final class Levels {
-  /**
-   * The handle value that means "no level".
-   */
+  /** The handle value that means "no level". */
   static final int NONE = -1;
 
   private static final int STRIDE_SHIFT = 2;
@@ -28,9 +27,7 @@ final class Levels {
     fields = new long[capacity << STRIDE_SHIFT];
   }
 
-  /**
-   * Creates an empty level, and returns its handle.
-   */
+  /** Creates an empty level, and returns its handle. */
   int add(long price) {
     int level = freeHead;
     if (level == NONE) {
@@ -55,7 +52,8 @@ final class Levels {
   }
 
   /**
-   * Appends an order to a level's queue. The caller must first check its quantity with {@link #fits}.
+   * Appends an order to a level's queue. The caller must first check its quantity with {@link
+   * #fits}.
    */
   void append(int level, int order) {
     int at = level << STRIDE_SHIFT;
@@ -72,7 +70,8 @@ final class Levels {
   }
 
   /**
-   * Removes an order from a level's queue. The caller must first subtract its quantity from the level's total.
+   * Removes an order from a level's queue. The caller must first subtract its quantity from the
+   * level's total.
    */
   void unlink(int level, int order) {
     fields[(level << STRIDE_SHIFT) + COUNT]--;
@@ -93,9 +92,7 @@ final class Levels {
     ends(level, head, tail);
   }
 
-  /**
-   * Returns whether a quantity can be added to a level without overflowing the level's total.
-   */
+  /** Returns whether a quantity can be added to a level without overflowing the level's total. */
   boolean fits(int level, long quantity) {
     return total(level) <= Long.MAX_VALUE - quantity;
   }

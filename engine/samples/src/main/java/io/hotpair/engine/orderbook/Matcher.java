@@ -2,9 +2,7 @@ package io.hotpair.engine.orderbook;
 
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/**
- * Matches an incoming order against resting orders in price-time priority.
- */
+/** Matches an incoming order against resting orders in price-time priority. */
 final class Matcher {
   private final Book book;
   private final Orders orders;
@@ -23,7 +21,9 @@ final class Matcher {
   }
 
   /**
-   * Matches an order until it is filled, no resting order satisfies its limit price, or the maximum number of fills per operation is reached.
+   * Matches an order until it is filled, no resting order satisfies its limit price, or the maximum
+   * number of fills per operation is reached.
+   *
    * @param makers the opposite side of the book
    * @return the unfilled quantity
    */
@@ -45,6 +45,7 @@ final class Matcher {
 
   /**
    * Returns whether {@link #match} would fill an order completely. This method changes no state.
+   *
    * @param makers the opposite side of the book
    */
   boolean canFill(PriceLadder makers, Side side, long price, long quantity) {

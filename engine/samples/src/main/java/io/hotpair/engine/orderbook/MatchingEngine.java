@@ -7,7 +7,8 @@ import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 
 /**
- * Validates each operation, applies it to the book and writes the answer. The methods for operations return the answer's length. A rejected operation changes no state.
+ * Validates each operation, applies it to the book and writes the answer. The methods for
+ * operations return the answer's length. A rejected operation changes no state.
  */
 final class MatchingEngine {
   private final Book book;
@@ -32,9 +33,7 @@ final class MatchingEngine {
     return book;
   }
 
-  /**
-   * Sets the session that offered the next operation.
-   */
+  /** Sets the session that offered the next operation. */
   void by(long session) {
     sessionId = session;
     outputs.by(session);
@@ -84,7 +83,7 @@ final class MatchingEngine {
     if (order == Orders.NONE) {
       return report.rejected(ReportWriter.NO_SYMBOL, orderId, RejectReason.UNKNOWN_ORDER);
     }
-    return takeOff(order, orders.remaining(order));
+    return reduce(order, orders.remaining(order));
   }
 
   int reduceOrder(long orderId, long quantity) {
@@ -95,7 +94,7 @@ final class MatchingEngine {
     if (quantity < 1) {
       return report.rejected(orders.symbolId(order), orderId, RejectReason.BAD_QUANTITY);
     }
-    return takeOff(order, Math.min(quantity, orders.remaining(order)));
+    return reduce(order, Math.min(quantity, orders.remaining(order)));
   }
 
   int replaceOrder(long orderId, long newOrderId, long price, long quantity) {
@@ -171,17 +170,18 @@ final class MatchingEngine {
     return report.entered(status, symbol.symbolId(), orderId, remaining, left - remaining, reason);
   }
 
-  private int takeOff(int order, long quantity) {
+  private int reduce(int order, long quantity) {
     long orderId = orders.id(order);
     int symbolId = orders.symbolId(order);
     long remaining = orders.remaining(order) - quantity;
     long owner = orders.owner(order);
-    boolean isAnothers = owner != Orders.NO_OWNER && orders.sessionId(order) != sessionId;
-    outputs.begin(orderId, symbolId, orders.side(order), orders.price(order), owner, isAnothers);
+    boolean isOtherSession = owner != Orders.NO_OWNER && orders.sessionId(order) != sessionId;
+    outputs.begin(
+        orderId, symbolId, orders.side(order), orders.price(order), owner, isOtherSession);
     book.take(order, quantity);
     ReportStatus status = remaining == 0 ? ReportStatus.CANCELLED : ReportStatus.REDUCED;
     outputs.end(status, remaining, quantity, CancelReason.REQUESTED);
-    return report.takenOff(symbolId, orderId, remaining, quantity, status);
+    return report.reduced(symbolId, orderId, remaining, quantity, status);
   }
 
   private RejectReason checkSymbol(int symbolId) {

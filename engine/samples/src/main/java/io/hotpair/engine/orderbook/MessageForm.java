@@ -6,33 +6,27 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 
 /**
- * Identifies and validates the messages of one SBE schema. A message must have exactly the expected schema version and length. It may consist only of fixed-length fields, optionally followed by one repeating group of fixed-length entries. After setup, an instance does not change or allocate.
+ * Identifies and validates the messages of one SBE schema. A message must have exactly the expected
+ * schema version and length. It may consist only of fixed-length fields, optionally followed by one
+ * repeating group of fixed-length entries. After setup, an instance does not change or allocate.
  */
 public final class MessageForm {
-  /**
-   * The value that {@link #templateId} returns if the bytes are not a valid message.
-   */
+  /** The value that {@link #templateId} returns if the bytes are not a valid message. */
   public static final int NONE = -1;
 
-  private static final int MOST_TEMPLATES = 64;
+  private static final int MAX_TEMPLATES = 64;
   private static final int GROUP_HEADER_LENGTH = 2 * Short.BYTES;
 
   private final int schemaId;
   private final int version;
 
-  /**
-   * The block length by template id, or {@link #NONE} for an unregistered id.
-   */
-  private final int[] blockLengths = new int[MOST_TEMPLATES];
+  /** The block length by template id, or {@link #NONE} for an unregistered id. */
+  private final int[] blockLengths = new int[MAX_TEMPLATES];
 
-  /**
-   * The length of a group entry by template id, or 0 if the message has no group.
-   */
-  private final int[] entryLengths = new int[MOST_TEMPLATES];
+  /** The length of a group entry by template id, or 0 if the message has no group. */
+  private final int[] entryLengths = new int[MAX_TEMPLATES];
 
-  /**
-   * Creates an instance for a schema version, with no message types registered.
-   */
+  /** Creates an instance for a schema version, with no message types registered. */
   public MessageForm(int schemaId, int version) {
     this.schemaId = schemaId;
     this.version = version;
@@ -41,6 +35,7 @@ public final class MessageForm {
 
   /**
    * Registers a message type without a repeating group.
+   *
    * @param templateId the message's template id, below 64
    * @param blockLength the length of the message's fields, in bytes
    */
@@ -50,6 +45,7 @@ public final class MessageForm {
 
   /**
    * Registers a message type with a repeating group.
+   *
    * @param templateId the message's template id, below 64
    * @param blockLength the length of the fields before the group, in bytes
    * @param entryLength the length of each group entry, in bytes
@@ -61,7 +57,8 @@ public final class MessageForm {
   }
 
   /**
-   * Returns the template id of the message in the given bytes, or {@link #NONE} if the bytes are not a valid message.
+   * Returns the template id of the message in the given bytes, or {@link #NONE} if the bytes are
+   * not a valid message.
    */
   public int templateId(DirectBuffer buffer, int offset, int length) {
     if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
@@ -69,16 +66,16 @@ public final class MessageForm {
     }
     int templateId = number(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
     boolean isMessage =
-        templateId < MOST_TEMPLATES
+        templateId < MAX_TEMPLATES
             && number(buffer, offset + MessageHeaderDecoder.schemaIdEncodingOffset()) == schemaId
             && number(buffer, offset + MessageHeaderDecoder.versionEncodingOffset()) == version
             && number(buffer, offset + MessageHeaderDecoder.blockLengthEncodingOffset())
                 == blockLengths[templateId]
-            && isWhole(templateId, buffer, offset, length);
+            && hasExactLength(templateId, buffer, offset, length);
     return isMessage ? templateId : NONE;
   }
 
-  private boolean isWhole(int templateId, DirectBuffer buffer, int offset, int length) {
+  private boolean hasExactLength(int templateId, DirectBuffer buffer, int offset, int length) {
     int groupOffset = MessageHeaderDecoder.ENCODED_LENGTH + blockLengths[templateId];
     int entryLength = entryLengths[templateId];
     if (entryLength == 0) {
@@ -91,9 +88,7 @@ public final class MessageForm {
             == entriesOffset + entryLength * number(buffer, offset + groupOffset + Short.BYTES);
   }
 
-  /**
-   * Describes the header of an invalid message, for use in error messages.
-   */
+  /** Describes the header of an invalid message, for use in error messages. */
   static String describe(DirectBuffer buffer, int offset, int length) {
     if (length < MessageHeaderDecoder.ENCODED_LENGTH) {
       return "shorter than a message header";

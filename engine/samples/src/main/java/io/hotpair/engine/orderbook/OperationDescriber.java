@@ -19,7 +19,9 @@ final class OperationDescriber {
 
   /**
    * Appends an operation as JSON.
-   * @return false if the bytes are not a valid operation, in which case partial JSON may have been appended
+   *
+   * @return false if the bytes are not a valid operation, in which case partial JSON may have been
+   *     appended
    */
   boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     JsonObject object = new JsonObject(json);

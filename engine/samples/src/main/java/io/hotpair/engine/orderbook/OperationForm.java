@@ -11,13 +11,9 @@ import io.hotpair.engine.orderbook.sbe.ReplaceOrderDecoder;
 import io.hotpair.engine.orderbook.sbe.ResumeSymbolDecoder;
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/**
- * Validates the encoding of order book operations.
- */
+/** Validates the encoding of order book operations. */
 public final class OperationForm {
-  /**
-   * Identifies the order book's operations.
-   */
+  /** Identifies the order book's operations. */
   public static final MessageForm OPERATIONS =
       new MessageForm(NewOrderDecoder.SCHEMA_ID, NewOrderDecoder.SCHEMA_VERSION)
           .with(NewOrderDecoder.TEMPLATE_ID, NewOrderDecoder.BLOCK_LENGTH)
@@ -31,9 +27,7 @@ public final class OperationForm {
 
   private OperationForm() {}
 
-  /**
-   * Returns the side for an encoded value, or null if the value is invalid.
-   */
+  /** Returns the side for an encoded value, or null if the value is invalid. */
   public static Side sideOrNull(int raw) {
     return switch (raw) {
       case 1 -> Side.BUY;
@@ -42,9 +36,7 @@ public final class OperationForm {
     };
   }
 
-  /**
-   * Returns the order type for an encoded value, or null if the value is invalid.
-   */
+  /** Returns the order type for an encoded value, or null if the value is invalid. */
   public static OrderType orderTypeOrNull(int raw) {
     return switch (raw) {
       case 1 -> OrderType.LIMIT;

@@ -4,12 +4,13 @@ import io.hotpair.engine.internal.text.ServiceCodec;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders the order book's operations, answers and outputs as JSON objects. Invalid bytes are rendered as {@code {"malformed":"<hex>","length":n}}, which shows at most the first 64 bytes. Prices, quantities and order ids are integers of up to 63 bits, so a double cannot always represent them exactly.
+ * Renders the order book's operations, answers and outputs as JSON objects. Invalid bytes are
+ * rendered as {@code {"malformed":"<hex>","length":n}}, which shows at most the first 64 bytes.
+ * Prices, quantities and order ids are integers of up to 63 bits, so a double cannot always
+ * represent them exactly.
  */
 public final class OrderBookCodec implements ServiceCodec {
-  /**
-   * The prefix of the JSON for bytes that are not a valid order book message.
-   */
+  /** The prefix of the JSON for bytes that are not a valid order book message. */
   public static final String MALFORMED = "{\"malformed\":\"";
 
   private static final int MAX_HEX_BYTES = 64;

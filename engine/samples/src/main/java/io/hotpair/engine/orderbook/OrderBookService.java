@@ -23,17 +23,21 @@ import org.agrona.MutableDirectBuffer;
 /**
  * The reference trading engine: order books with price-time priority for many symbols.
  *
- * <p>An operation is one message of {@code orderbook.xml}, encoded by {@link OrderCommands}. The answer is a {@code TopOfBook}, or an {@code OrderReport} that lists every fill. Invalid bytes are rejected with the reason MALFORMED. A rejected operation changes neither the state nor the digest.
+ * <p>An operation is one message of {@code orderbook.xml}, encoded by {@link OrderCommands}. The
+ * answer is a {@code TopOfBook}, or an {@code OrderReport} that lists every fill. Invalid bytes are
+ * rejected with the reason MALFORMED. A rejected operation changes neither the state nor the
+ * digest.
  *
- * <p>The service checks an operation in this order: encoding, existence of the order (for cancel, reduce and replace), symbol, order id, price, quantity, halt, duplicate id, capacity for orders, and finally the conditions of the order type.
+ * <p>The service checks an operation in this order: encoding, existence of the order (for cancel,
+ * reduce and replace), symbol, order id, price, quantity, halt, duplicate id, capacity for orders,
+ * and finally the conditions of the order type.
  *
- * <p>Not thread-safe. The service allocates nothing per operation once its tables have grown to fit the live orders, levels and symbols.
+ * <p>Not thread-safe. The service allocates nothing per operation once its tables have grown to fit
+ * the live orders, levels and symbols.
  */
 public final class OrderBookService implements ReplicatedService {
-  /**
-   * The first service version in which orders can have owners and the book publishes outputs.
-   */
-  private static final int SPEAKS = 2;
+  /** The first service version in which orders can have owners and the book publishes outputs. */
+  private static final int OUTPUTS_VERSION = 2;
 
   private final OrderBookSettings settings;
   private final NewOrderDecoder newOrder = new NewOrderDecoder();
@@ -49,25 +53,19 @@ public final class OrderBookService implements ReplicatedService {
   private int rules = 1;
   private MatchingEngine engine;
 
-  /**
-   * Creates an empty service with {@link OrderBookSettings#DEFAULT}.
-   */
+  /** Creates an empty service with {@link OrderBookSettings#DEFAULT}. */
   public OrderBookService() {
     this(OrderBookSettings.DEFAULT);
   }
 
-  /**
-   * Creates an empty service with the given limits.
-   */
+  /** Creates an empty service with the given limits. */
   public OrderBookService(OrderBookSettings settings) {
     this.settings = settings;
     report = new ReportWriter(settings.maxFills());
     engine = new MatchingEngine(new Book(settings), report, outputs);
   }
 
-  /**
-   * Returns a read-only view that always reflects the current state of this service.
-   */
+  /** Returns a read-only view that always reflects the current state of this service. */
   public BookView view() {
     return new BookView(this);
   }
@@ -78,13 +76,13 @@ public final class OrderBookService implements ReplicatedService {
 
   @Override
   public int rulesVersion() {
-    return SPEAKS;
+    return OUTPUTS_VERSION;
   }
 
   @Override
   public void onRulesVersion(int version) {
     rules = version;
-    outputs.speak(rules >= SPEAKS);
+    outputs.enable(rules >= OUTPUTS_VERSION);
   }
 
   @Override
@@ -99,7 +97,7 @@ public final class OrderBookService implements ReplicatedService {
     int offset = operation.offset();
     int templateId = OperationForm.OPERATIONS.templateId(buffer, offset, operation.length());
     if (templateId == MessageForm.NONE
-        || (rules < SPEAKS && templateId == NewOwnedOrderDecoder.TEMPLATE_ID)) {
+        || (rules < OUTPUTS_VERSION && templateId == NewOwnedOrderDecoder.TEMPLATE_ID)) {
       return report.rejected(ReportWriter.NO_SYMBOL, 0, RejectReason.MALFORMED);
     }
     engine.by(operation.sessionId());
@@ -147,7 +145,8 @@ public final class OrderBookService implements ReplicatedService {
   }
 
   /**
-   * Handles a new order. {@code NewOwnedOrder} starts with the same fields as {@code NewOrder}, so one decoder reads both.
+   * Handles a new order. {@code NewOwnedOrder} starts with the same fields as {@code NewOrder}, so
+   * one decoder reads both.
    */
   private int onNewOrder(DirectBuffer buffer, int offset, long owner) {
     newOrder.wrap(buffer, offset, NewOrderDecoder.BLOCK_LENGTH, NewOrderDecoder.SCHEMA_VERSION);
@@ -179,7 +178,8 @@ public final class OrderBookService implements ReplicatedService {
   /**
    * {@inheritDoc}
    *
-   * <p>If the snapshot is rejected, the state remains unchanged. A snapshot taken with different limits is also rejected, because the service would then answer differently.
+   * <p>If the snapshot is rejected, the state remains unchanged. A snapshot taken with different
+   * limits is also rejected, because the service would then answer differently.
    */
   @Override
   public void readSnapshot(SnapshotInput input) {

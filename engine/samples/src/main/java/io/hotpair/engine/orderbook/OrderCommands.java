@@ -14,14 +14,18 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes operations for the {@link OrderBookService}. Each method writes one operation into {@code buffer} at {@code offset}, and returns the encoded length in bytes. The methods do not validate their arguments: the service rejects invalid values with a reason. Allocation-free and not thread-safe.
+ * Encodes operations for the {@link OrderBookService}. Each method writes one operation into {@code
+ * buffer} at {@code offset}, and returns the encoded length in bytes. The methods do not validate
+ * their arguments: the service rejects invalid values with a reason. Allocation-free and not
+ * thread-safe.
  *
- * <p>Prices are in units of 1/10,000 of the currency, and quantities are in the symbol's smallest unit. Prices, quantities and order ids must be at least 1. An order id must be unique among the live orders of all symbols. Symbol ids range from 0 up to, but excluding, the service's {@code maxSymbols}.
+ * <p>Prices are in units of 1/10,000 of the currency, and quantities are in the symbol's smallest
+ * unit. Prices, quantities and order ids must be at least 1. An order id must be unique among the
+ * live orders of all symbols. Symbol ids range from 0 up to, but excluding, the service's {@code
+ * maxSymbols}.
  */
 public final class OrderCommands {
-  /**
-   * The maximum length of an operation, in bytes.
-   */
+  /** The maximum length of an operation, in bytes. */
   public static final int MAX_LENGTH =
       MessageHeaderEncoder.ENCODED_LENGTH + NewOwnedOrderEncoder.BLOCK_LENGTH;
 
@@ -37,6 +41,7 @@ public final class OrderCommands {
 
   /**
    * Encodes a new order without an owner, and returns the encoded length.
+   *
    * @param orderId an id chosen by the client
    * @param price the limit price, which is ignored for {@link OrderType#MARKET}
    */
@@ -61,7 +66,10 @@ public final class OrderCommands {
   }
 
   /**
-   * Encodes a new order with an owner, and returns the encoded length. The owner receives an output for each fill while the order rests, and for each change that another session makes to the order. A replacement order inherits the owner.
+   * Encodes a new order with an owner, and returns the encoded length. The owner receives an output
+   * for each fill while the order rests, and for each change that another session makes to the
+   * order. A replacement order inherits the owner.
+   *
    * @param owner a non-negative id, such as an account number
    * @param orderId an id chosen by the client
    * @param price the limit price, which is ignored for {@link OrderType#MARKET}
@@ -88,17 +96,18 @@ public final class OrderCommands {
     return newOwnedOrder.limit() - offset;
   }
 
-  /**
-   * Encodes the cancellation of a live order, and returns the encoded length.
-   */
+  /** Encodes the cancellation of a live order, and returns the encoded length. */
   public int cancelOrder(MutableDirectBuffer buffer, int offset, long orderId) {
     cancelOrder.wrapAndApplyHeader(buffer, offset, header).orderId(orderId);
     return cancelOrder.limit() - offset;
   }
 
   /**
-   * Encodes a reduction of a live order's quantity, and returns the encoded length. The order keeps its time priority.
-   * @param quantity the quantity to subtract. If it is at least the remaining quantity, the order is cancelled.
+   * Encodes a reduction of a live order's quantity, and returns the encoded length. The order keeps
+   * its time priority.
+   *
+   * @param quantity the quantity to subtract. If it is at least the remaining quantity, the order
+   *     is cancelled.
    */
   public int reduceOrder(MutableDirectBuffer buffer, int offset, long orderId, long quantity) {
     reduceOrder.wrapAndApplyHeader(buffer, offset, header).orderId(orderId).quantity(quantity);
@@ -106,7 +115,10 @@ public final class OrderCommands {
   }
 
   /**
-   * Encodes an atomic cancel-and-replace, and returns the encoded length. The new order is a limit order with the same symbol and side. It does not inherit the old order's time priority, and it may match immediately.
+   * Encodes an atomic cancel-and-replace, and returns the encoded length. The new order is a limit
+   * order with the same symbol and side. It does not inherit the old order's time priority, and it
+   * may match immediately.
+   *
    * @param orderId the id of the order to replace
    * @param newOrderId the id of the new order, which may equal {@code orderId}
    */
@@ -127,7 +139,8 @@ public final class OrderCommands {
   }
 
   /**
-   * Encodes a trading halt, and returns the encoded length. The orders of a halted symbol can only be cancelled or reduced. Halting a halted symbol has no effect.
+   * Encodes a trading halt, and returns the encoded length. The orders of a halted symbol can only
+   * be cancelled or reduced. Halting a halted symbol has no effect.
    */
   public int haltSymbol(MutableDirectBuffer buffer, int offset, int symbolId) {
     haltSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);
@@ -135,7 +148,8 @@ public final class OrderCommands {
   }
 
   /**
-   * Encodes the end of a trading halt, and returns the encoded length. The operation has no effect if the symbol is not halted.
+   * Encodes the end of a trading halt, and returns the encoded length. The operation has no effect
+   * if the symbol is not halted.
    */
   public int resumeSymbol(MutableDirectBuffer buffer, int offset, int symbolId) {
     resumeSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);
@@ -143,7 +157,8 @@ public final class OrderCommands {
   }
 
   /**
-   * Encodes a request for a symbol's best prices and their quantities, and returns the encoded length. The operation changes no state.
+   * Encodes a request for a symbol's best prices and their quantities, and returns the encoded
+   * length. The operation changes no state.
    */
   public int queryTop(MutableDirectBuffer buffer, int offset, int symbolId) {
     queryTop.wrapAndApplyHeader(buffer, offset, header).symbolId(symbolId);

@@ -13,12 +13,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Finds the order and the symbol that an operation refers to, for tools that filter operations. Cancel, reduce and replace operations contain no symbol, so this class remembers the symbol of each new order. Pass it every operation, starting with the first. Not thread-safe.
+ * Finds the order and the symbol that an operation refers to, for tools that filter operations.
+ * Cancel, reduce and replace operations contain no symbol, so this class remembers the symbol of
+ * each new order. Pass it every operation, starting with the first. Not thread-safe.
  */
 public final class OrderReferences {
-  /**
-   * The value that means "no order" or "no symbol".
-   */
+  /** The value that means "no order" or "no symbol". */
   public static final long NONE = -1;
 
   private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -34,9 +34,7 @@ public final class OrderReferences {
   private long newOrderId;
   private long symbolId;
 
-  /**
-   * Reads the next operation. Invalid bytes refer to no order and no symbol.
-   */
+  /** Reads the next operation. Invalid bytes refer to no order and no symbol. */
   public void wrap(DirectBuffer buffer, int offset, int length) {
     orderId = NONE;
     newOrderId = NONE;
@@ -81,15 +79,14 @@ public final class OrderReferences {
     symbolId = symbolOf.get(id);
   }
 
-  /**
-   * Returns whether the current operation enters or changes the order with the given id.
-   */
+  /** Returns whether the current operation enters or changes the order with the given id. */
   public boolean names(long id) {
     return id != NONE && (orderId == id || newOrderId == id);
   }
 
   /**
-   * Returns the current operation's symbol id, or {@link #NONE} if it is unknown. If the operation contains no symbol, the result is the symbol of the latest new order with the same order id.
+   * Returns the current operation's symbol id, or {@link #NONE} if it is unknown. If the operation
+   * contains no symbol, the result is the symbol of the latest new order with the same order id.
    */
   public long symbolId() {
     return symbolId;

@@ -5,19 +5,17 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.Arrays;
 
 /**
- * Stores all live orders in one array. An order occupies 8 longs, the size of a cache line, and is identified by a handle. This class allocates only when the array doubles.
+ * Stores all live orders in one array. An order occupies 8 longs, the size of a cache line, and is
+ * identified by a handle. This class allocates only when the array doubles.
  *
- * <p>Handles are reused, so do not keep a handle after its order is removed. The service's behavior must never depend on the value of a handle.
+ * <p>Handles are reused, so do not keep a handle after its order is removed. The service's behavior
+ * must never depend on the value of a handle.
  */
 final class Orders {
-  /**
-   * The handle value that means "no order".
-   */
+  /** The handle value that means "no order". */
   static final int NONE = -1;
 
-  /**
-   * The owner value that means "no owner", as defined by the schema.
-   */
+  /** The owner value that means "no owner", as defined by the schema. */
   static final long NO_OWNER = NewOwnedOrderDecoder.ownerNullValue();
 
   private static final int STRIDE_SHIFT = 3;
@@ -26,7 +24,7 @@ final class Orders {
   private static final int PRICE = 2;
   private static final int ARRIVAL = 3;
   private static final int IDENTITY = 4;
-  private static final int LEVEL_AND_PLACE = 5;
+  private static final int LEVEL_SYMBOL_AND_SIDE = 5;
   private static final int NEXT = 6;
   private static final int PREVIOUS = 7;
 
@@ -37,9 +35,7 @@ final class Orders {
 
   private long[] fields;
 
-  /**
-   * The owner and session id of each order that has an owner.
-   */
+  /** The owner and session id of each order that has an owner. */
   private long[] owners = {};
 
   private int used;
@@ -51,10 +47,8 @@ final class Orders {
     fields = new long[capacity << STRIDE_SHIFT];
   }
 
-  /**
-   * Packs a symbol id and a side into one integer.
-   */
-  static int place(int symbolId, Side side) {
+  /** Packs a symbol id and a side into one integer. */
+  static int symbolAndSide(int symbolId, Side side) {
     return symbolId << 1 | (side == Side.SELL ? 1 : 0);
   }
 
@@ -62,10 +56,8 @@ final class Orders {
     return size;
   }
 
-  /**
-   * Creates an order that is not yet linked into a level, and returns its handle.
-   */
-  int add(long id, int place, long price, long remaining, long arrival, int level) {
+  /** Creates an order that is not yet linked into a level, and returns its handle. */
+  int add(long id, int symbolAndSide, long price, long remaining, long arrival, int level) {
     int order = freeHead;
     if (order == NONE) {
       order = used++;
@@ -80,8 +72,8 @@ final class Orders {
     fields[at + REMAINING] = remaining;
     fields[at + PRICE] = price;
     fields[at + ARRIVAL] = arrival;
-    fields[at + IDENTITY] = Hash.identity(id, place, price, arrival);
-    fields[at + LEVEL_AND_PLACE] = (long) level << 32 | place;
+    fields[at + IDENTITY] = Hash.identity(id, symbolAndSide, price, arrival);
+    fields[at + LEVEL_SYMBOL_AND_SIDE] = (long) level << 32 | symbolAndSide;
     fields[at + NEXT] = NONE;
     fields[at + PREVIOUS] = NONE;
     size++;
@@ -90,6 +82,7 @@ final class Orders {
 
   /**
    * Sets an order's owner.
+   *
    * @param sessionId the session that entered the order
    */
   void own(int order, long owner, long sessionId) {
@@ -99,7 +92,7 @@ final class Orders {
     }
     owners[at] = owner;
     owners[at + 1] = sessionId;
-    fields[(order << STRIDE_SHIFT) + LEVEL_AND_PLACE] |= IS_OWNED;
+    fields[(order << STRIDE_SHIFT) + LEVEL_SYMBOL_AND_SIDE] |= IS_OWNED;
     fields[(order << STRIDE_SHIFT) + IDENTITY] = Hash.owned(identity(order), owner, sessionId);
     ownedCount++;
   }
@@ -138,38 +131,34 @@ final class Orders {
   }
 
   int level(int order) {
-    return (int) (fields[(order << STRIDE_SHIFT) + LEVEL_AND_PLACE] >> 32);
+    return (int) (fields[(order << STRIDE_SHIFT) + LEVEL_SYMBOL_AND_SIDE] >> 32);
   }
 
   int symbolId(int order) {
-    return ((int) fields[(order << STRIDE_SHIFT) + LEVEL_AND_PLACE] & ~IS_OWNED) >>> 1;
+    return ((int) fields[(order << STRIDE_SHIFT) + LEVEL_SYMBOL_AND_SIDE] & ~IS_OWNED) >>> 1;
   }
 
   Side side(int order) {
-    return (fields[(order << STRIDE_SHIFT) + LEVEL_AND_PLACE] & 1) == 0 ? Side.BUY : Side.SELL;
+    return (fields[(order << STRIDE_SHIFT) + LEVEL_SYMBOL_AND_SIDE] & 1) == 0
+        ? Side.BUY
+        : Side.SELL;
   }
 
   private boolean isOwned(int order) {
-    return (fields[(order << STRIDE_SHIFT) + LEVEL_AND_PLACE] & IS_OWNED) != 0;
+    return (fields[(order << STRIDE_SHIFT) + LEVEL_SYMBOL_AND_SIDE] & IS_OWNED) != 0;
   }
 
-  /**
-   * Returns an order's owner, or {@link #NO_OWNER}.
-   */
+  /** Returns an order's owner, or {@link #NO_OWNER}. */
   long owner(int order) {
     return isOwned(order) ? owners[order << 1] : NO_OWNER;
   }
 
-  /**
-   * Returns the session that entered an order. Valid only if the order has an owner.
-   */
+  /** Returns the session that entered an order. Valid only if the order has an owner. */
   long sessionId(int order) {
     return owners[(order << 1) + 1];
   }
 
-  /**
-   * Returns the number of live orders that have an owner.
-   */
+  /** Returns the number of live orders that have an owner. */
   int ownedCount() {
     return ownedCount;
   }

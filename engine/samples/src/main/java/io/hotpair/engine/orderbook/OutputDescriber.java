@@ -10,9 +10,7 @@ import io.hotpair.engine.orderbook.sbe.PriceLevelDecoder;
 import io.hotpair.engine.orderbook.sbe.TradeDecoder;
 import org.agrona.DirectBuffer;
 
-/**
- * Renders the book's outputs as JSON objects.
- */
+/** Renders the book's outputs as JSON objects. */
 final class OutputDescriber {
   private static final MessageForm OUTPUTS =
       new MessageForm(TradeDecoder.SCHEMA_ID, TradeDecoder.SCHEMA_VERSION)
@@ -25,7 +23,9 @@ final class OutputDescriber {
 
   /**
    * Appends an output as JSON.
-   * @return false if the bytes are not a valid output, in which case partial JSON may have been appended
+   *
+   * @return false if the bytes are not a valid output, in which case partial JSON may have been
+   *     appended
    */
   boolean describe(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     JsonObject object = new JsonObject(json);

@@ -4,14 +4,16 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.Arrays;
 
 /**
- * The sorted price levels on one side of one symbol. The levels are stored in blocks of up to 64, with a sorted directory of the blocks. A change therefore moves at most one block's worth of entries. The directory changes only when a block splits, empties or merges. Most orders arrive near the best price, which is the last entry of the last block.
+ * The sorted price levels on one side of one symbol. The levels are stored in blocks of up to 64,
+ * with a sorted directory of the blocks. A change therefore moves at most one block's worth of
+ * entries. The directory changes only when a block splits, empties or merges. Most orders arrive
+ * near the best price, which is the last entry of the last block.
  *
- * <p>Levels are sorted by a key that increases toward the best price. The key is the price for bids, and the negated price for asks.
+ * <p>Levels are sorted by a key that increases toward the best price. The key is the price for
+ * bids, and the negated price for asks.
  */
 final class PriceLadder {
-  /**
-   * The cursor value after the worst level.
-   */
+  /** The cursor value after the worst level. */
   static final long END = -1;
 
   /**
@@ -33,9 +35,7 @@ final class PriceLadder {
     this.pool = pool;
   }
 
-  /**
-   * Returns the level with the best price, or {@link Levels#NONE}.
-   */
+  /** Returns the level with the best price, or {@link Levels#NONE}. */
   int best() {
     if (blockCount == 0) {
       return Levels.NONE;
@@ -44,9 +44,7 @@ final class PriceLadder {
     return last.levels[last.size - 1];
   }
 
-  /**
-   * Returns whether an opposite order with the given limit price would match the best level.
-   */
+  /** Returns whether an opposite order with the given limit price would match the best level. */
   boolean isReachedBy(long price) {
     if (blockCount == 0) {
       return false;
@@ -55,9 +53,7 @@ final class PriceLadder {
     return last.keys[last.size - 1] >= key(price);
   }
 
-  /**
-   * Returns the level at a price, or {@link Levels#NONE}.
-   */
+  /** Returns the level at a price, or {@link Levels#NONE}. */
   int find(long price) {
     if (blockCount == 0) {
       return Levels.NONE;
@@ -68,9 +64,7 @@ final class PriceLadder {
     return slot >= 0 && block.keys[slot] == key ? block.levels[slot] : Levels.NONE;
   }
 
-  /**
-   * Adds a level. The ladder must not already have a level at this price.
-   */
+  /** Adds a level. The ladder must not already have a level at this price. */
   void insert(long price, int level) {
     if (blockCount == 0) {
       insertBlock(0, pool.take());
@@ -91,9 +85,7 @@ final class PriceLadder {
     firstKeys[index] = block.keys[0];
   }
 
-  /**
-   * Removes the level at a price. The level must exist.
-   */
+  /** Removes the level at a price. The level must exist. */
   void remove(long price) {
     long key = key(price);
     int index = blockOf(key);
@@ -114,15 +106,14 @@ final class PriceLadder {
   }
 
   /**
-   * Returns a cursor at the best level, or {@link #END}. Any change to the ladder invalidates cursors.
+   * Returns a cursor at the best level, or {@link #END}. Any change to the ladder invalidates
+   * cursors.
    */
   long first() {
     return blockCount == 0 ? END : cursor(blockCount - 1, blocks[blockCount - 1].size - 1);
   }
 
-  /**
-   * Returns a cursor at the next worse level, or {@link #END}.
-   */
+  /** Returns a cursor at the next worse level, or {@link #END}. */
   long next(long cursor) {
     int index = (int) (cursor >> 32);
     int slot = (int) cursor;
@@ -145,7 +136,8 @@ final class PriceLadder {
   }
 
   /**
-   * Returns the index of the block for a key: the last block whose first key is not greater, or else block 0.
+   * Returns the index of the block for a key: the last block whose first key is not greater, or
+   * else block 0.
    */
   private int blockOf(long key) {
     int low = 0;

@@ -15,9 +15,7 @@ import org.agrona.MutableDirectBuffer;
  * holds an earlier answer.
  */
 final class ReportWriter {
-  /**
-   * The symbol id that means "unknown".
-   */
+  /** The symbol id that means "unknown". */
   static final int NO_SYMBOL = -1;
 
   private final int maxFills;
@@ -31,9 +29,7 @@ final class ReportWriter {
     this.maxFills = maxFills;
   }
 
-  /**
-   * Sets the buffer for the next answer.
-   */
+  /** Sets the buffer for the next answer. */
   void wrap(MutableDirectBuffer answer) {
     this.answer = answer;
   }
@@ -53,9 +49,7 @@ final class ReportWriter {
         .makerRemaining(makerRemaining);
   }
 
-  /**
-   * Completes the current report, and returns its length.
-   */
+  /** Completes the current report, and returns its length. */
   int entered(
       ReportStatus status,
       int symbolId,
@@ -77,9 +71,7 @@ final class ReportWriter {
     return report.limit();
   }
 
-  /**
-   * Adds the replaced order's id and remaining quantity to a completed report.
-   */
+  /** Adds the replaced order's id and remaining quantity to a completed report. */
   void original(long orderId, long remaining) {
     report.originalOrderId(orderId).originalRemaining(remaining);
   }
@@ -91,10 +83,8 @@ final class ReportWriter {
     return length;
   }
 
-  /**
-   * Writes the report for a cancel or reduce operation, and returns its length.
-   */
-  int takenOff(int symbolId, long orderId, long remaining, long cancelled, ReportStatus status) {
+  /** Writes the report for a cancel or reduce operation, and returns its length. */
+  int reduced(int symbolId, long orderId, long remaining, long cancelled, ReportStatus status) {
     begin();
     return entered(status, symbolId, orderId, remaining, cancelled, CancelReason.REQUESTED);
   }
@@ -105,7 +95,8 @@ final class ReportWriter {
   }
 
   /**
-   * Writes the answer to a top-of-book request, and returns its length. The symbol id must be valid.
+   * Writes the answer to a top-of-book request, and returns its length. The symbol id must be
+   * valid.
    */
   int topOfBook(Book book, int symbolId) {
     SymbolBook symbol = book.symbolOrNull(symbolId);

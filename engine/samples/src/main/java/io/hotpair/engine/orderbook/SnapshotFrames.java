@@ -3,7 +3,9 @@ package io.hotpair.engine.orderbook;
 import org.agrona.DirectBuffer;
 
 /**
- * Validates the frames of a snapshot. It checks that the header comes first, that all frames are present and well formed, and that the restored state has the expected digest. Use one instance per snapshot.
+ * Validates the frames of a snapshot. It checks that the header comes first, that all frames are
+ * present and well formed, and that the restored state has the expected digest. Use one instance
+ * per snapshot.
  */
 public final class SnapshotFrames {
   private final String subject;
@@ -15,6 +17,7 @@ public final class SnapshotFrames {
 
   /**
    * Creates a validator.
+   *
    * @param subject the name of the service, for error messages
    * @param form the valid frame types
    * @param beginId the template id of the header frame
@@ -27,6 +30,7 @@ public final class SnapshotFrames {
 
   /**
    * Validates the next frame, and returns its template id.
+   *
    * @throws IllegalArgumentException if the frame is unknown or out of order
    */
   public int next(DirectBuffer buffer, int offset, int length) {
@@ -43,6 +47,7 @@ public final class SnapshotFrames {
 
   /**
    * Checks the header frame's format version, and records the expected frame count and digest.
+   *
    * @param formatVersion the snapshot's format version
    * @param known the format version that the service can read
    * @param others the number of frames after the header
@@ -62,30 +67,30 @@ public final class SnapshotFrames {
 
   /**
    * Checks a condition on the current frame.
+   *
    * @param what a description of the defect, for the error message
    * @throws IllegalArgumentException if the condition is false
    */
   public void check(boolean condition, String what) {
     if (!condition) {
-      checkWhole(false, "frame " + count + " " + what);
+      checkSnapshot(false, "frame " + count + " " + what);
     }
   }
 
   /**
    * Checks the snapshot after its last frame.
+   *
    * @param stateDigest the digest of the restored state
    * @throws IllegalArgumentException if the frame count or the digest does not match the header
    */
   public void end(long stateDigest) {
-    checkWhole(count > 0, "it has no frames");
-    checkWhole(count == expected, "it should have " + expected + ", has " + count);
-    checkWhole(stateDigest == digest, "its digest does not match its content");
+    checkSnapshot(count > 0, "it has no frames");
+    checkSnapshot(count == expected, "it should have " + expected + ", has " + count);
+    checkSnapshot(stateDigest == digest, "its digest does not match its content");
   }
 
-  /**
-   * Checks a condition on the entire snapshot.
-   */
-  void checkWhole(boolean condition, String what) {
+  /** Checks a condition on the entire snapshot. */
+  void checkSnapshot(boolean condition, String what) {
     if (!condition) {
       throw new IllegalArgumentException("not a snapshot of " + subject + ": " + what);
     }

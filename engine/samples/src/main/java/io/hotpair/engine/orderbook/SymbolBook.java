@@ -2,9 +2,7 @@ package io.hotpair.engine.orderbook;
 
 import io.hotpair.engine.orderbook.sbe.Side;
 
-/**
- * One symbol's bids and asks, and whether the symbol is halted.
- */
+/** One symbol's bids and asks, and whether the symbol is halted. */
 final class SymbolBook {
   private final int symbolId;
   private final PriceLadder bids;

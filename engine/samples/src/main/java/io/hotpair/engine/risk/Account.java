@@ -5,13 +5,9 @@ import io.hotpair.engine.risk.sbe.Reason;
 import java.util.Collection;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/**
- * An account's limits and holdings.
- */
+/** An account's limits and holdings. */
 final class Account {
-  /**
-   * Distinguishes the hashes of limits from the other hashes in the digest.
-   */
+  /** Distinguishes the hashes of limits from the other hashes in the digest. */
   private static final long HASH_SEED = 0x6c696d697473L;
 
   private final long id;
@@ -57,9 +53,10 @@ final class Account {
   }
 
   /**
-   * Returns a holding for reading. For an unknown symbol, returns an empty holding without storing it.
+   * Returns a holding for reading. For an unknown symbol, returns an empty holding without storing
+   * it.
    */
-  Holding look(int symbolId) {
+  Holding peek(int symbolId) {
     Holding holding = holdings.get(symbolId);
     return holding == null ? new Holding(id, symbolId) : holding;
   }
@@ -74,9 +71,7 @@ final class Account {
         && maxOpenValue == RiskService.DEFAULT_MAX_OPEN_VALUE;
   }
 
-  /**
-   * Returns a hash of the limits, or 0 for the default limits.
-   */
+  /** Returns a hash of the limits, or 0 for the default limits. */
   long hash() {
     return hasDefaultLimits()
         ? 0
@@ -89,6 +84,7 @@ final class Account {
 
   /**
    * Checks a new order against the limits. Returns {@code NONE} if the order is allowed.
+   *
    * @param price the limit price, or 0 for a market order, to which only the position limit applies
    */
   Reason check(Holding holding, boolean isBuy, long price, long quantity) {

@@ -5,7 +5,8 @@ import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
 import io.hotpair.engine.orderbook.sbe.ReportStatus;
 
 /**
- * Applies executions from the matching component. An order that bypassed the risk check changes positions, but is not counted as open.
+ * Applies executions from the matching component. An order that bypassed the risk check changes
+ * positions, but is not counted as open.
  */
 final class ExecutionBooker {
   private static final long NO_OWNER = ExecutionDecoder.ownerNullValue();
@@ -17,7 +18,8 @@ final class ExecutionBooker {
   }
 
   /**
-   * Applies an execution. One operation may produce several executions, each with the quantity that then remains.
+   * Applies an execution. One operation may produce several executions, each with the quantity that
+   * then remains.
    */
   void book(ExecutionDecoder execution) {
     long orderId = execution.orderId();

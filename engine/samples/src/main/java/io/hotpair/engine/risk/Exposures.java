@@ -4,21 +4,18 @@ import java.util.Collection;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The entire replicated state of the risk service: limits, positions and open orders. All changes go through this class, which updates the digest incrementally.
+ * The entire replicated state of the risk service: limits, positions and open orders. All changes
+ * go through this class, which updates the digest incrementally.
  */
 final class Exposures {
   private final Long2ObjectHashMap<Account> accounts = new Long2ObjectHashMap<>();
 
-  /**
-   * The open orders by id. An order with a pending replace is also stored under its new id.
-   */
+  /** The open orders by id. An order with a pending replace is also stored under its new id. */
   private final Long2ObjectHashMap<OpenOrder> orders = new Long2ObjectHashMap<>();
 
   private OpenOrder free;
 
-  /**
-   * The sum of the hashes of all parts, which does not depend on the order of the updates.
-   */
+  /** The sum of the hashes of all parts, which does not depend on the order of the updates. */
   private long digest;
 
   long digest() {
@@ -29,16 +26,12 @@ final class Exposures {
     return accounts.values();
   }
 
-  /**
-   * Returns the open orders. An order with a pending replace may appear twice.
-   */
+  /** Returns the open orders. An order with a pending replace may appear twice. */
   Collection<OpenOrder> orders() {
     return orders.values();
   }
 
-  /**
-   * Returns an account. Creating it on first use does not change the visible state.
-   */
+  /** Returns an account. Creating it on first use does not change the visible state. */
   Account account(long id) {
     return accounts.computeIfAbsent(id, Account::new);
   }
@@ -46,21 +39,17 @@ final class Exposures {
   /**
    * Returns an account for reading. For an unknown id, returns an empty account without storing it.
    */
-  Account look(long id) {
+  Account peek(long id) {
     Account account = accounts.get(id);
     return account == null ? new Account(id) : account;
   }
 
-  /**
-   * Returns whether an open order or a pending replace uses this id.
-   */
+  /** Returns whether an open order or a pending replace uses this id. */
   boolean isTaken(long orderId) {
     return orders.containsKey(orderId);
   }
 
-  /**
-   * Returns the open order whose current id is {@code orderId}, or null.
-   */
+  /** Returns the open order whose current id is {@code orderId}, or null. */
   OpenOrder order(long orderId) {
     OpenOrder order = orders.get(orderId);
     return order != null && order.id() == orderId ? order : null;
@@ -91,9 +80,7 @@ final class Exposures {
     return order;
   }
 
-  /**
-   * Records a replace request that has been forwarded to the matching component.
-   */
+  /** Records a replace request that has been forwarded to the matching component. */
   void replace(OpenOrder order, long nextId, long price, long quantity) {
     digest -= order.discount();
     order.next(nextId, price, quantity);
@@ -101,9 +88,7 @@ final class Exposures {
     digest += order.count();
   }
 
-  /**
-   * Completes a pending replace that the matching component has accepted.
-   */
+  /** Completes a pending replace that the matching component has accepted. */
   void replaced(OpenOrder order) {
     digest -= order.discount();
     if (order.nextId() != order.id()) {
@@ -113,9 +98,7 @@ final class Exposures {
     digest += order.count();
   }
 
-  /**
-   * Discards a pending replace that the matching component has rejected.
-   */
+  /** Discards a pending replace that the matching component has rejected. */
   void notReplaced(OpenOrder order) {
     digest -= order.discount();
     if (order.nextId() != order.id()) {

@@ -2,18 +2,14 @@ package io.hotpair.engine.risk;
 
 import io.hotpair.engine.orderbook.Hash;
 
-/**
- * An account's position and open order quantities in one symbol.
- */
+/** An account's position and open order quantities in one symbol. */
 final class Holding {
   /**
    * The maximum absolute position, which keeps sums with open orders and limits from overflowing.
    */
   private static final long POSITION_BOUND = 1L << 61;
 
-  /**
-   * Distinguishes the hashes of positions from the other hashes in the digest.
-   */
+  /** Distinguishes the hashes of positions from the other hashes in the digest. */
   private static final long HASH_SEED = 0x706f736974696f6eL;
 
   private final long account;
@@ -49,14 +45,16 @@ final class Holding {
   }
 
   /**
-   * Returns a hash of the position, or 0 if the position is zero. Open orders are hashed separately.
+   * Returns a hash of the position, or 0 if the position is zero. Open orders are hashed
+   * separately.
    */
   long hash() {
     return hash;
   }
 
   /**
-   * Returns the quantity that can still be ordered within the position limit. The result may be negative.
+   * Returns the quantity that can still be ordered within the position limit. The result may be
+   * negative.
    */
   long room(boolean isBuy, long maxPosition) {
     return isBuy ? maxPosition - position - openBuys : maxPosition + position - openSells;
@@ -71,7 +69,8 @@ final class Holding {
   }
 
   /**
-   * Applies a trade, clamping the position to its bound. Only orders that bypassed the risk check can reach the bound.
+   * Applies a trade, clamping the position to its bound. Only orders that bypassed the risk check
+   * can reach the bound.
    */
   void trade(boolean isBuy, long quantity) {
     long most = Math.min(quantity, 2 * POSITION_BOUND);

@@ -3,12 +3,11 @@ package io.hotpair.engine.risk;
 import io.hotpair.engine.orderbook.Hash;
 
 /**
- * An order that was forwarded to the matching component and may still trade. While a replace is pending, both the old and the new order count toward the limits. Instances are pooled.
+ * An order that was forwarded to the matching component and may still trade. While a replace is
+ * pending, both the old and the new order count toward the limits. Instances are pooled.
  */
 final class OpenOrder {
-  /**
-   * Distinguishes the hashes of orders from the other hashes in the digest.
-   */
+  /** Distinguishes the hashes of orders from the other hashes in the digest. */
   private static final long HASH_SEED = 0x6f72646572L;
 
   private long id;
@@ -22,9 +21,7 @@ final class OpenOrder {
   private long nextQuantity;
   private long hash;
 
-  /**
-   * The next order in the free list.
-   */
+  /** The next order in the free list. */
   OpenOrder next;
 
   void begin(
@@ -103,9 +100,7 @@ final class OpenOrder {
     return remaining == 0 && !isBeingReplaced();
   }
 
-  /**
-   * Adds this order to the account's open quantity and value, and returns the order's hash.
-   */
+  /** Adds this order to the account's open quantity and value, and returns the order's hash. */
   long count() {
     holding.open(isBuy, remaining + nextQuantity);
     account.open(remaining * price + nextQuantity * nextPrice);
@@ -119,9 +114,7 @@ final class OpenOrder {
     return hash;
   }
 
-  /**
-   * Subtracts what {@link #count} added, and returns the same hash.
-   */
+  /** Subtracts what {@link #count} added, and returns the same hash. */
   long discount() {
     holding.open(isBuy, -remaining - nextQuantity);
     account.open(-remaining * price - nextQuantity * nextPrice);

@@ -16,7 +16,9 @@ import io.hotpair.engine.service.Outputs;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks order book operations against the account's limits, and forwards the permitted operations. A forwarded order counts as open until the matching component reports otherwise. Orders in flight therefore cannot take an account over its limits.
+ * Checks order book operations against the account's limits, and forwards the permitted operations.
+ * A forwarded order counts as open until the matching component reports otherwise. Orders in flight
+ * therefore cannot take an account over its limits.
  */
 final class OrderGate {
   private static final int ORDERS = 1;
@@ -40,15 +42,14 @@ final class OrderGate {
     this.outputs = outputs;
   }
 
-  /**
-   * Returns the order id of the last operation, or 0 if it had none.
-   */
+  /** Returns the order id of the last operation, or 0 if it had none. */
   long orderId() {
     return orderId;
   }
 
   /**
    * Checks an operation and forwards it if permitted. Returns the reject reason, or {@code NONE}.
+   *
    * @param templateId the template id of the operation, whose encoding has already been validated
    */
   Reason pass(int templateId, DirectBuffer bytes, int start, int byteCount) {
@@ -69,9 +70,9 @@ final class OrderGate {
       case ReplaceOrderDecoder.TEMPLATE_ID ->
           replace(replaceOrder.wrapAndApplyHeader(buffer, offset, header));
       case HaltSymbolDecoder.TEMPLATE_ID ->
-          passOn(haltSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId());
+          forward(haltSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId());
       case ResumeSymbolDecoder.TEMPLATE_ID ->
-          passOn(resumeSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId());
+          forward(resumeSymbol.wrapAndApplyHeader(buffer, offset, header).symbolId());
       default -> Reason.NOT_ANSWERED_HERE;
     };
   }
@@ -102,7 +103,7 @@ final class OrderGate {
     long price = isMarket ? 0 : order.price();
     reason = account.check(account.holding(order.symbolId()), isBuy, price, order.quantity());
     if (reason == Reason.NONE) {
-      reason = passOn(order.symbolId());
+      reason = forward(order.symbolId());
     }
     if (reason == Reason.NONE) {
       exposures.open(orderId, account, order.symbolId(), isBuy, price, order.quantity());
@@ -111,14 +112,15 @@ final class OrderGate {
   }
 
   /**
-   * Handles a cancel or a reduce. The quantity stays open until the matching component confirms the change.
+   * Handles a cancel or a reduce. The quantity stays open until the matching component confirms the
+   * change.
    */
   private Reason take(long id, long quantity) {
     orderId = id;
     if (!exposures.isTaken(id)) {
       return Reason.UNKNOWN_ORDER;
     }
-    return quantity < 1 ? Reason.BAD_QUANTITY : passOn(0);
+    return quantity < 1 ? Reason.BAD_QUANTITY : forward(0);
   }
 
   private Reason replace(ReplaceOrderDecoder replace) {
@@ -142,7 +144,7 @@ final class OrderGate {
     }
     reason = order.account().check(order.holding(), order.isBuy(), price, quantity);
     if (reason == Reason.NONE) {
-      reason = passOn(0);
+      reason = forward(0);
     }
     if (reason == Reason.NONE) {
       exposures.replace(order, nextId, price, quantity);
@@ -160,7 +162,7 @@ final class OrderGate {
     return quantity < 1 ? Reason.BAD_QUANTITY : Reason.NONE;
   }
 
-  private Reason passOn(int symbolId) {
+  private Reason forward(int symbolId) {
     if (symbolId < 0) {
       return Reason.BAD_SYMBOL;
     }

@@ -15,7 +15,8 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders the risk service's operations, answers and outputs as JSON objects. Order book messages are rendered by {@link OrderBookCodec}.
+ * Renders the risk service's operations, answers and outputs as JSON objects. Order book messages
+ * are rendered by {@link OrderBookCodec}.
  */
 public final class RiskCodec implements ServiceCodec {
   private final OrderBookCodec orders = new OrderBookCodec();

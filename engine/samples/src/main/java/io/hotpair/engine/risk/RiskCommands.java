@@ -6,7 +6,8 @@ import io.hotpair.engine.risk.sbe.SetLimitsEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes the operations that are specific to the {@link RiskService}. Allocation-free and not thread-safe.
+ * Encodes the operations that are specific to the {@link RiskService}. Allocation-free and not
+ * thread-safe.
  */
 public final class RiskCommands {
   private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -15,9 +16,11 @@ public final class RiskCommands {
 
   /**
    * Encodes an operation that sets an account's limits. Orders that are already open remain open.
+   *
    * @param account a non-negative account id
    * @param maxPosition the maximum long or short position in each symbol
-   * @param maxOpenValue the maximum total value of open orders, in units of 1/10,000 of the currency
+   * @param maxOpenValue the maximum total value of open orders, in units of 1/10,000 of the
+   *     currency
    * @return the encoded length in bytes
    */
   public int setLimits(
@@ -32,6 +35,7 @@ public final class RiskCommands {
 
   /**
    * Encodes a request for an account's limits and exposure. The operation changes no state.
+   *
    * @param account a non-negative account id
    * @param symbolId the symbol whose position and open quantities are reported
    * @return the encoded length in bytes

@@ -29,31 +29,31 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Checks orders against their accounts' limits before they reach the book.
  *
- * <p>Clients send order book operations, with the account as the owner, and the operations of {@link RiskCommands}. The service forwards each permitted order book operation unchanged on the stream {@code orders}, which feeds the matching component. The answer is a {@code RiskReport}, which confirms the forwarding or gives the reject reason. The matching component reports the outcome to the order's owner, and to this service on the stream {@code executions}.
+ * <p>Clients send order book operations, with the account as the owner, and the operations of
+ * {@link RiskCommands}. The service forwards each permitted order book operation unchanged on the
+ * stream {@code orders}, which feeds the matching component. The answer is a {@code RiskReport},
+ * which confirms the forwarding or gives the reject reason. The matching component reports the
+ * outcome to the order's owner, and to this service on the stream {@code executions}.
  *
- * <p>Each account has two limits. The position limit caps the long or short position that would result in a symbol if all open orders on one side were filled. The value limit caps the total value of all open orders. An order is open from when it is forwarded until the matching component reports that nothing remains. While a replace is pending, both the old and the new order count.
+ * <p>Each account has two limits. The position limit caps the long or short position that would
+ * result in a symbol if all open orders on one side were filled. The value limit caps the total
+ * value of all open orders. An order is open from when it is forwarded until the matching component
+ * reports that nothing remains. While a replace is pending, both the old and the new order count.
  *
- * <p>Not thread-safe. The service allocates nothing per operation once its tables have grown to fit the open orders, the accounts and their symbols.
+ * <p>Not thread-safe. The service allocates nothing per operation once its tables have grown to fit
+ * the open orders, the accounts and their symbols.
  */
 public final class RiskService implements ReplicatedService {
-  /**
-   * The position limit of an account whose limits have never been set.
-   */
+  /** The position limit of an account whose limits have never been set. */
   public static final long DEFAULT_MAX_POSITION = 1_000_000;
 
-  /**
-   * The default limit on the value of an account's open orders: 100 million currency units.
-   */
+  /** The default limit on the value of an account's open orders: 100 million currency units. */
   public static final long DEFAULT_MAX_OPEN_VALUE = 1_000_000_000_000L;
 
-  /**
-   * The highest allowed value of either limit.
-   */
+  /** The highest allowed value of either limit. */
   public static final long GREATEST_LIMIT = 1L << 60;
 
-  /**
-   * Identifies the messages of the risk schema.
-   */
+  /** Identifies the messages of the risk schema. */
   static final MessageForm MESSAGES =
       new MessageForm(SetLimitsDecoder.SCHEMA_ID, SetLimitsDecoder.SCHEMA_VERSION)
           .with(SetLimitsDecoder.TEMPLATE_ID, SetLimitsDecoder.BLOCK_LENGTH)
@@ -115,7 +115,8 @@ public final class RiskService implements ReplicatedService {
   }
 
   /**
-   * Handles an execution. An execution from a link gets an empty answer, because links discard answers.
+   * Handles an execution. An execution from a link gets an empty answer, because links discard
+   * answers.
    */
   private int onExecution(ExecutionDecoder execution, long sessionId, MutableDirectBuffer answer) {
     if (context.link(sessionId).isEmpty()) {
@@ -144,8 +145,8 @@ public final class RiskService implements ReplicatedService {
     if (query.account() < 0) {
       return report(answer, 0, Reason.NO_ACCOUNT);
     }
-    Account account = exposures.look(query.account());
-    Holding holding = account.look(query.symbolId());
+    Account account = exposures.peek(query.account());
+    Holding holding = account.peek(query.symbolId());
     exposure
         .wrapAndApplyHeader(answer, 0, answerHeader)
         .account(account.id())

@@ -11,7 +11,8 @@ import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.DirectBuffer;
 
 /**
- * Builds a new state from snapshot frames. It validates the values that could corrupt the data structures, and relies on the digest to detect other errors. Use one instance per snapshot.
+ * Builds a new state from snapshot frames. It validates the values that could corrupt the data
+ * structures, and relies on the digest to detect other errors. Use one instance per snapshot.
  */
 final class RiskSnapshotReader implements SnapshotOutput {
   private final Exposures exposures = new Exposures();
@@ -34,9 +35,7 @@ final class RiskSnapshotReader implements SnapshotOutput {
     }
   }
 
-  /**
-   * Verifies that the snapshot is complete, and returns the restored state.
-   */
+  /** Verifies that the snapshot is complete, and returns the restored state. */
   Exposures finish() {
     frames.end(exposures.digest());
     return exposures;

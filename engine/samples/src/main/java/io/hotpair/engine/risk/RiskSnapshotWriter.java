@@ -12,12 +12,11 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Writes the state as snapshot frames. Equal states produce identical bytes. Use one instance per snapshot.
+ * Writes the state as snapshot frames. Equal states produce identical bytes. Use one instance per
+ * snapshot.
  */
 final class RiskSnapshotWriter {
-  /**
-   * The version of the snapshot format. The reader rejects any other version.
-   */
+  /** The version of the snapshot format. The reader rejects any other version. */
   static final int FORMAT_VERSION = 1;
 
   private final Exposures exposures;

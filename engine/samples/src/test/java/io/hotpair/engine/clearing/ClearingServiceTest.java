@@ -118,7 +118,7 @@ class ClearingServiceTest {
   }
 
   @Test
-  void shouldStateManyPositionsInPages() {
+  void shouldPaginateAStatementWithManyPositions() {
     for (int symbolId = 0; symbolId < 1500; symbolId++) {
       enter(ALICE, symbolId, 1, Side.SELL, 5, 3);
       enter(BOB, symbolId, 2, Side.BUY, 5, 3);

@@ -12,7 +12,7 @@ class ExecutionSourceTest {
   private static final int ACCOUNTS = 8;
 
   @Test
-  void shouldGiveExecutionsAndQuestionsThatClearingUnderstands() {
+  void shouldGenerateValidExecutionsAndQueries() {
     ClearingCodec codec = new ClearingCodec();
     int questions = 0;
     int executions = 0;

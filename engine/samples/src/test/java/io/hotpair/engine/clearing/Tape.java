@@ -18,7 +18,8 @@ import java.util.Map;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A reference model that receives all orders and the matching component's outputs, and sums them naively.
+ * A reference model that receives all orders and the matching component's outputs, and sums them
+ * naively.
  */
 final class Tape implements ReplicatedService {
   record Place(long account, int symbolId) {}

@@ -5,9 +5,7 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.OrderBookSettings;
 import io.hotpair.engine.risk.RiskService;
 
-/**
- * The risk, matching and clearing services, linked as in production.
- */
+/** The risk, matching and clearing services, linked as in production. */
 final class TradingSystem {
   final Component risk = new Component("risk", RiskService::new);
   final Component matching;
@@ -20,9 +18,7 @@ final class TradingSystem {
     matching.feed("executions", clearing);
   }
 
-  /**
-   * Applies the next message from one of the three links, if there is one.
-   */
+  /** Applies the next message from one of the three links, if there is one. */
   boolean take(int link) {
     return switch (link) {
       case 0 -> matching.take(0);
@@ -31,9 +27,7 @@ final class TradingSystem {
     };
   }
 
-  /**
-   * Applies messages until all links are empty.
-   */
+  /** Applies messages until all links are empty. */
   void settle() {
     boolean isMoving = true;
     while (isMoving) {

@@ -30,9 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Sends orders through the risk, matching and clearing services, with random interleavings.
- */
+/** Sends orders through the risk, matching and clearing services, with random interleavings. */
 @Tag("slow")
 class TradingSystemTest {
   private static final int OPERATIONS = 30_000;
@@ -41,9 +39,7 @@ class TradingSystemTest {
   private static final long SMALL_POSITION = 400;
   private static final long SMALL_VALUE = 30_000_000;
 
-  /**
-   * Limits that are low enough for the matching component to reject and cancel some orders.
-   */
+  /** Limits that are low enough for the matching component to reject and cancel some orders. */
   private static final OrderBookSettings SETTINGS = new OrderBookSettings(SYMBOLS, 150, 5, 16);
 
   private static final Set<Reason> EXPECTED =
@@ -182,9 +178,7 @@ class TradingSystemTest {
     }
   }
 
-  /**
-   * Returns the resting quantity by owner, and adds its value to {@code values}.
-   */
+  /** Returns the resting quantity by owner, and adds its value to {@code values}. */
   private Map<Long, Long> open(int symbolId, Side side, Map<Long, Long> values) {
     Map<Long, Long> quantities = new HashMap<>();
     ((OrderBookService) system.matching.service())

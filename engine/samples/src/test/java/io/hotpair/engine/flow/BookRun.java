@@ -12,16 +12,12 @@ import java.util.Map;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Applies a source's operations to the order book service, and counts the outcomes.
- */
+/** Applies a source's operations to the order book service, and counts the outcomes. */
 final class BookRun {
   final Map<RejectReason, Integer> rejected = new EnumMap<>(RejectReason.class);
   final OrderBookService service = new OrderBookService();
 
-  /**
-   * The number of operations, by template id.
-   */
+  /** The number of operations, by template id. */
   final int[] operations = new int[16];
 
   int fills;
@@ -34,9 +30,7 @@ final class BookRun {
   private final OrderReportDecoder report = new OrderReportDecoder();
   private final BytesOperation operation = new BytesOperation();
 
-  /**
-   * Applies up to {@code count} operations. Returns false if the source has ended.
-   */
+  /** Applies up to {@code count} operations. Returns false if the source has ended. */
   boolean run(OperationSource source, long count) {
     for (long i = 0; i < count; i++) {
       int length = source.next(buffer, 0);

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Test helpers for order files and operation sources.
- */
+/** Test helpers for order files and operation sources. */
 final class Flows {
   private static final int OFFSET = 7;
 
@@ -45,9 +43,7 @@ final class Flows {
     }
   }
 
-  /**
-   * Returns all operations of a source as JSON, and closes the source.
-   */
+  /** Returns all operations of a source as JSON, and closes the source. */
   static List<String> describe(OperationSource source) {
     final UnsafeBuffer buffer =
         new UnsafeBuffer(new byte[OFFSET + OperationSource.MAX_OPERATION_LENGTH]);

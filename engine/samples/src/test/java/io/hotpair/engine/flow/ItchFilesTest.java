@@ -97,7 +97,7 @@ class ItchFilesTest {
   }
 
   @Test
-  void shouldNameTheOffsetWhereFileIsCut() {
+  void shouldNameTheOffsetWhereAFileIsTruncated() {
     final byte[] whole = new ItchMessages().deleted(1, 5).deleted(1, 6).toBytes();
     final int second = whole.length / 2;
     for (int cut = second + 1; cut < whole.length; cut++) {
@@ -109,7 +109,7 @@ class ItchFilesTest {
   }
 
   @Test
-  void shouldNameTheOffsetOfWhatItDoesNotKnow() {
+  void shouldNameTheOffsetOfInvalidContent() {
     final ItchMessages unknown = new ItchMessages().deleted(1, 5).raw(0, 3, 'z', 1, 2);
     Flows.refuse(
         Flows.write(directory, unknown.toBytes()),
@@ -130,7 +130,7 @@ class ItchFilesTest {
   }
 
   @Test
-  void shouldNameTheOffsetReachedWhereGzipIsCut() {
+  void shouldNameTheOffsetReachedInATruncatedGzip() {
     final ItchMessages messages = new ItchMessages();
     for (int i = 0; i < 10_000; i++) {
       messages.deleted(i % 185, i * 0x9E3779B97F4AL);

@@ -10,9 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes length-prefixed ITCH 5.0 messages.
- */
+/** Writes length-prefixed ITCH 5.0 messages. */
 final class ItchMessages {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(bytes);

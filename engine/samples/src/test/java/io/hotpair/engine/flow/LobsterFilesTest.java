@@ -99,7 +99,7 @@ class LobsterFilesTest {
   }
 
   @Test
-  void shouldRefuseFileCutInsideItsLastLine() {
+  void shouldRejectAFileTruncatedInsideItsLastLine() {
     final String whole = GOOD + "\n" + GOOD;
     for (int cut = GOOD.length() + 2; cut < whole.length(); cut++) {
       Flows.refuse(Flows.write(directory, bytes(whole.substring(0, cut))), ", line 2: ");

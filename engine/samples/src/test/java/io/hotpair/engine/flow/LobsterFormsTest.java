@@ -22,9 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Tests LOBSTER files as downloaded, and as rewritten by spreadsheets and data frames.
- */
+/** Tests LOBSTER files as downloaded, and as rewritten by spreadsheets and data frames. */
 class LobsterFormsTest {
   private static final String[] ROWS = {
     "34200.004241176,1,501,20,2500000,1",
@@ -131,7 +129,7 @@ class LobsterFormsTest {
   }
 
   @Test
-  void shouldSayWhichFileOfAZipItCannotChoose() throws IOException {
+  void shouldListTheCandidatesInAnAmbiguousZip() throws IOException {
     final byte[] message = Flows.text(ROWS);
     Flows.refuse(
         Flows.write(directory, zip("a_message_1.csv", message, "b_message_1.csv", message)),

@@ -23,7 +23,7 @@ class OrderFilesTest {
   @TempDir Path directory;
 
   @Test
-  void shouldRefuseWhatIsNoOrderFile() {
+  void shouldRejectAFileThatIsNotAnOrderFile() {
     Flows.refuse(directory.resolve("missing.csv"), "no such file", "check its name");
     Flows.refuse(directory, "is a directory");
     Flows.refuse(Flows.write(directory, new byte[0]), "is empty");
@@ -34,7 +34,7 @@ class OrderFilesTest {
   }
 
   @Test
-  void shouldRefuseGzipCutAnywhere() {
+  void shouldRejectAGzipTruncatedAtAnyOffset() {
     final byte[] whole = Flows.gzip(LINES);
     for (int cut = 2; cut < whole.length; cut++) {
       final Path file = Flows.write(directory, Arrays.copyOf(whole, cut));
@@ -43,7 +43,7 @@ class OrderFilesTest {
   }
 
   @Test
-  void shouldNameThePlaceReachedWhereLongGzipIsCut() {
+  void shouldNameTheLocationReachedInALongTruncatedGzip() {
     final String[] lines =
         IntStream.rangeClosed(1, 50_000)
             .mapToObj(i -> i + ",1," + i + "," + (i * 7919L % 1000) + "," + (i * 104729L) + ",1")

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests recorded order flow if the files are available. Generated files of the same shape are always tested.
+ * Tests recorded order flow if the files are available. Generated files of the same shape are
+ * always tested.
  */
 class RealFilesTest {
   private static final int ALL = Integer.MAX_VALUE;

@@ -28,7 +28,7 @@ class RecordedOperationsTest {
   }
 
   @Test
-  void shouldPlayAFileAgainAndAgain() throws IOException {
+  void shouldRepeatAFileEndlessly() throws IOException {
     String longer = "x".repeat(300);
     try (OperationSource source =
         FlowSources.open(FlowKind.RECORDED, Optional.of(write("ab", longer)), 0, 5)) {
@@ -43,7 +43,7 @@ class RecordedOperationsTest {
   }
 
   @Test
-  void shouldSayWhereAFileIsWrongBeforeAnythingIsPlayed() throws IOException {
+  void shouldReportTheLocationOfAnErrorOnOpening() throws IOException {
     Path file = write("ab", "cd");
     byte[] bytes = Files.readAllBytes(file);
     assertRefused(file, java.util.Arrays.copyOf(bytes, 11), "byte offset 6: the file ends within");

@@ -76,7 +76,7 @@ class TradesAsInTheMarketTest {
   }
 
   @Test
-  void shouldHitNobodyForOrdersFromBeforeTheFile() {
+  void shouldSkipExecutionsOfOrdersFromBeforeTheFile() {
     play(Flows.text("1,1,11,10,1000,-1", "2,4,7,10,1000,-1", "3,4,0,10,1000,-1"));
     assertEquals(0, run.fills);
     assertEquals(2, skipped);
@@ -113,7 +113,7 @@ class TradesAsInTheMarketTest {
   }
 
   @Test
-  void shouldTellItsUser() {
+  void shouldWarnAboutAlteredOrSkippedEvents() {
     Path file = Flows.write(directory, Flows.text("1,1,1,9,10,1", "1,1,2,9,10,1", "1,4,2,9,10,1"));
     String told = FlowSources.check(FlowKind.ORDERS, Optional.of(file)).orElseThrow();
     assertEquals(file + ": 3 operations; 1 come", told.substring(0, (file + "").length() + 22));

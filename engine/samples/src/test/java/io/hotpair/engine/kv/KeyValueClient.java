@@ -10,9 +10,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A test client that calls a service directly and decodes its answers.
- */
+/** A test client that calls a service directly and decodes its answers. */
 final class KeyValueClient {
   private static final int OFFSET = 3;
 
@@ -78,9 +76,7 @@ final class KeyValueClient {
     return decoder.status();
   }
 
-  /**
-   * Sends the last operation again as a query.
-   */
+  /** Sends the last operation again as a query. */
   Status ask() {
     answerLength = service.onQuery(operation, OFFSET, operationLength, answer);
     return status();

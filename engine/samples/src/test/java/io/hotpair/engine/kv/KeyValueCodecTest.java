@@ -47,7 +47,7 @@ class KeyValueCodecTest {
   }
 
   @Test
-  void shouldEscapeWhatJsonDoesNotTake() {
+  void shouldEscapeCharactersThatJsonForbids() {
     final byte[] key = {'"', '\\', '\n', 0, 0x7F, (byte) 0xE4, '~'};
     final int length = commands.get(buffer, 5, new UnsafeBuffer(key), 0, key.length);
     assertEquals(

@@ -43,7 +43,7 @@ class KeyValueServiceTest {
   }
 
   @Test
-  void shouldAnswerReadsAsQuestionsAndNothingElse() {
+  void shouldAcceptOnlyReadsAsQueries() {
     client.put(KEY, bytes("a"));
     assertEquals(Status.MALFORMED, client.ask());
     client.get(KEY);
@@ -139,7 +139,7 @@ class KeyValueServiceTest {
   }
 
   @Test
-  void shouldRefuseEveryCutAndEveryExtendedOperation() {
+  void shouldRejectEveryTruncatedOrExtendedOperation() {
     client.put(KEY, bytes("held"));
     final long digest = client.service.digest();
     final MutableDirectBuffer whole = new UnsafeBuffer(new byte[200]);

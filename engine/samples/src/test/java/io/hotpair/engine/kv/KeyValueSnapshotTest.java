@@ -58,7 +58,7 @@ class KeyValueSnapshotTest {
   }
 
   @Test
-  void shouldRefuseFramesThatAreNoWholeSnapshotAndKeepItsState() {
+  void shouldRejectAnIncompleteSnapshotAndKeepItsState() {
     client.put(bytes("a"), bytes("1"));
     client.put(bytes("b"), bytes("2"));
     final KeyValueClient kept = new KeyValueClient(new KeyValueService());

@@ -3,7 +3,7 @@ package io.hotpair.engine.orderbook;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.orderbook.SpeakingBook.Said;
+import io.hotpair.engine.orderbook.PublishingBook.Said;
 import io.hotpair.engine.orderbook.sbe.ExecutionDecoder;
 import io.hotpair.engine.orderbook.sbe.MessageHeaderDecoder;
 import io.hotpair.engine.orderbook.sbe.OwnerEvent;
@@ -15,9 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that a subscriber that reads all outputs can reconstruct the book.
- */
+/** Checks that a subscriber that reads all outputs can reconstruct the book. */
 class BookOutputsFlowTest {
   private static final OrderBookSettings SETTINGS = new OrderBookSettings(3, 10_000, 5, 16);
   private static final int OPERATIONS = 20_000;
@@ -34,12 +32,12 @@ class BookOutputsFlowTest {
   private long filledOfOwners;
 
   @Test
-  void shouldLetAFollowerRebuildTheBookAlsoAcrossASnapshot() {
-    SpeakingBook book = SpeakingBook.ready(SETTINGS);
+  void shouldLetASubscriberRebuildTheBookAcrossASnapshot() {
+    PublishingBook book = PublishingBook.ready(SETTINGS);
     RandomFlow flow = new RandomFlow(5, 3, 300).withOwners();
     for (int i = 0; i < OPERATIONS; i++) {
       if (i == OPERATIONS / 2) {
-        SpeakingBook restored = book.restored(SETTINGS);
+        PublishingBook restored = book.restored(SETTINGS);
         assertEquals(book.state.digest(), restored.state.digest());
         restored.said.addAll(book.said);
         book = restored;

@@ -19,7 +19,7 @@ class BookOutputsTest {
   private static final long BOOK = -2;
   private static final long EXECUTIONS = -3;
 
-  private final SpeakingBook book = SpeakingBook.ready(SETTINGS);
+  private final PublishingBook book = PublishingBook.ready(SETTINGS);
 
   private void limit(long session, long owner, long id, Side side, long price, long quantity) {
     book.apply(
@@ -29,7 +29,7 @@ class BookOutputsTest {
   }
 
   @Test
-  void shouldTellARestingOrdersOwnerEachFillAlsoWhenItsSessionIsOver() {
+  void shouldNotifyARestingOrdersOwnerOfEachFillEvenAfterItsSessionCloses() {
     limit(1, ALICE, 11, Side.SELL, 100, 10);
     book.state.onSessionClose(1, 1);
     limit(2, BOB, 12, Side.BUY, 101, 4);
@@ -45,7 +45,7 @@ class BookOutputsTest {
   }
 
   @Test
-  void shouldSayTradesLevelsAndExecutions() {
+  void shouldPublishTradesLevelsAndExecutions() {
     limit(1, ALICE, 11, Side.SELL, 100, 10);
     limit(2, BOB, 12, Side.BUY, 101, 12);
     assertEquals(
@@ -71,7 +71,7 @@ class BookOutputsTest {
   }
 
   @Test
-  void shouldTellAnOwnerWhatAnotherSessionDoesToItsOrderButNotWhatItsOwnDoes() {
+  void shouldNotifyAnOwnerOnlyOfChangesByOtherSessions() {
     limit(1, ALICE, 11, Side.SELL, 100, 10);
     book.apply(1, book.commands.reduceOrder(book.buffer, 0, 11, 1));
     assertEquals(List.of(), book.take(ALICE));
@@ -90,7 +90,7 @@ class BookOutputsTest {
   }
 
   @Test
-  void shouldTellAnOwnerAllThatComesOfAReplaceByAnotherSession() {
+  void shouldNotifyAnOwnerOfAllEffectsOfAReplaceByAnotherSession() {
     for (int id = 1; id <= 3; id++) {
       limit(2, BOB, id, Side.BUY, 90, 1);
     }
@@ -123,7 +123,7 @@ class BookOutputsTest {
   }
 
   @Test
-  void shouldTellNobodyOfAnOrderWithoutOwner() {
+  void shouldPublishNoOwnerReportForAnOrderWithoutOwner() {
     book.apply(
         1, book.commands.newOrder(book.buffer, 0, 5, 11, Side.SELL, OrderType.LIMIT, 100, 1));
     limit(1, Orders.NO_OWNER, 12, Side.SELL, 100, 1);
@@ -135,8 +135,8 @@ class BookOutputsTest {
   }
 
   @Test
-  void shouldKnowOwnersAndSayAnythingOnlyOnceAllNodesCan() {
-    SpeakingBook old = new SpeakingBook(SETTINGS);
+  void shouldSupportOwnersAndOutputsOnlyOnceAllNodesDo() {
+    PublishingBook old = new PublishingBook(SETTINGS);
     old.state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     old.open();
     old.apply(1, old.commands.newOrder(old.buffer, 0, 5, 1, Side.SELL, OrderType.LIMIT, 100, 1));
@@ -149,7 +149,7 @@ class BookOutputsTest {
   @Test
   void shouldSplitAnExecutionOfMoreFillsThanAnOutputHolds() {
     OrderBookSettings wide = new OrderBookSettings(1, 5000, 4000, 4);
-    SpeakingBook many = SpeakingBook.ready(wide);
+    PublishingBook many = PublishingBook.ready(wide);
     for (int id = 1; id <= 2500; id++) {
       many.apply(
           1, many.commands.newOrder(many.buffer, 0, 0, id, Side.SELL, OrderType.LIMIT, 100, 1));

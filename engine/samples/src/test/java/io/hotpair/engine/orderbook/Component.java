@@ -16,14 +16,13 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An in-memory service whose streams can feed other components. Linked messages are queued until {@link #take} is called, as on a network. It allocates nothing per operation.
+ * An in-memory service whose streams can feed other components. Linked messages are queued until
+ * {@link #take} is called, as on a network. It allocates nothing per operation.
  */
 public final class Component implements ServiceContext, Outputs {
   private static final long FIRST_LINK = 1L << 32;
 
-  /**
-   * The queue of length-prefixed messages from one stream to one component.
-   */
+  /** The queue of length-prefixed messages from one stream to one component. */
   private static final class Link {
     private final String name;
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer(1 << 16);
@@ -47,9 +46,7 @@ public final class Component implements ServiceContext, Outputs {
   private long made;
   private long toOwners;
 
-  /**
-   * Starts a service at its latest version.
-   */
+  /** Starts a service at its latest version. */
   public Component(String name, Supplier<ReplicatedService> services) {
     this.name = name;
     this.services = services;
@@ -67,32 +64,24 @@ public final class Component implements ServiceContext, Outputs {
     return service;
   }
 
-  /**
-   * Returns the number of outputs published.
-   */
+  /** Returns the number of outputs published. */
   public long made() {
     return made;
   }
 
-  /**
-   * Returns the number of outputs published to owners.
-   */
+  /** Returns the number of outputs published to owners. */
   public long toOwners() {
     return toOwners;
   }
 
-  /**
-   * Links one of this component's streams to another component.
-   */
+  /** Links one of this component's streams to another component. */
   public void feed(String stream, Component to) {
     Link link = new Link(name + "." + stream);
     followers.get(streams.indexOf(stream)).add(link);
     to.links.add(link);
   }
 
-  /**
-   * Applies a client's operation, and returns the length of the {@link #answer}.
-   */
+  /** Applies a client's operation, and returns the length of the {@link #answer}. */
   public int apply(long sessionId, DirectBuffer buffer, int length) {
     return service.onOperation(operation.wrap(buffer, 0, length).by(sessionId), answer);
   }
@@ -101,9 +90,7 @@ public final class Component implements ServiceContext, Outputs {
     return answer;
   }
 
-  /**
-   * Applies the next operation from a link, if there is one.
-   */
+  /** Applies the next operation from a link, if there is one. */
   public boolean take(int linkIndex) {
     Link link = links.get(linkIndex);
     if (link.read == link.written) {
@@ -122,7 +109,8 @@ public final class Component implements ServiceContext, Outputs {
   }
 
   /**
-   * Replaces the service with an instance restored from a snapshot, which must write an identical snapshot.
+   * Replaces the service with an instance restored from a snapshot, which must write an identical
+   * snapshot.
    */
   public void restart() {
     Frames frames = Frames.of(service);

@@ -9,18 +9,12 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * An in-memory snapshot.
- */
+/** An in-memory snapshot. */
 public final class Frames implements SnapshotOutput {
-  /**
-   * The bytes of each frame, which tests may modify.
-   */
+  /** The bytes of each frame, which tests may modify. */
   public final List<byte[]> all = new ArrayList<>();
 
-  /**
-   * Takes a snapshot of a service.
-   */
+  /** Takes a snapshot of a service. */
   public static Frames of(ReplicatedService service) {
     Frames frames = new Frames();
     service.writeSnapshot(frames);
@@ -37,9 +31,7 @@ public final class Frames implements SnapshotOutput {
     all.add(bytes);
   }
 
-  /**
-   * Returns an input that delivers each frame once, at a non-zero offset.
-   */
+  /** Returns an input that delivers each frame once, at a non-zero offset. */
   public SnapshotInput input() {
     Iterator<byte[]> left = all.iterator();
     return handler -> {

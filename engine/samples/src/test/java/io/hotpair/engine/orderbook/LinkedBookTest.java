@@ -18,15 +18,11 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests the book's outputs for orders that arrive over a link, which discards answers.
- */
+/** Tests the book's outputs for orders that arrive over a link, which discards answers. */
 class LinkedBookTest {
   private static final long OWNER = 7;
 
-  /**
-   * Forwards clients' operations, and records the messages that it receives.
-   */
+  /** Forwards clients' operations, and records the messages that it receives. */
   private static final class Relay implements ReplicatedService {
     private final List<String> heard = new ArrayList<>();
     private int longest;
@@ -89,7 +85,7 @@ class LinkedBookTest {
   }
 
   @Test
-  void shouldSayRefusedOrdersAndReplacesOnExecutionsAndToTheirOwners() {
+  void shouldPublishRejectedOrdersAndReplacesAsExecutionsAndToTheirOwners() {
     heardAfter(limit(1, Side.SELL, OrderType.LIMIT, 100));
     assertEquals(0, book.toOwners());
     assertEquals(
@@ -113,7 +109,7 @@ class LinkedBookTest {
   }
 
   @Test
-  void shouldSayManyFillsInExecutionsThatFitAnOperation() {
+  void shouldSplitManyFillsIntoExecutionsThatFitAnOperation() {
     for (int id = 1; id <= 100; id++) {
       heardAfter(limit(id, Side.SELL, OrderType.LIMIT, 100));
     }
@@ -134,14 +130,14 @@ class LinkedBookTest {
   }
 
   @Test
-  void shouldSayNothingOfARefusedOrderWhoseClientIsAnswered() {
+  void shouldPublishNothingForAClientsRejectedOrder() {
     book.apply(1, buffer, limit(1, Side.SELL, OrderType.LIMIT, 0));
     assertEquals(false, sender.take(0));
     assertEquals(0, book.toOwners());
   }
 
   @Test
-  void shouldTellTheOwnerWhatNoAnswerTells() {
+  void shouldNotifyTheOwnerBecauseLinksDiscardAnswers() {
     heardAfter(limit(1, Side.SELL, OrderType.LIMIT, 100));
     heardAfter(limit(2, Side.BUY, OrderType.LIMIT, 100));
     assertEquals(2, book.toOwners(), "a fill for each side");

@@ -102,7 +102,8 @@ class MalformedOperationTest {
   }
 
   /**
-   * Halt, resume and query differ only in their template id, so changing that id can yield a valid operation.
+   * Halt, resume and query differ only in their template id, so changing that id can yield a valid
+   * operation.
    */
   private static boolean isAnotherTemplateOfThatLength(byte[] bytes) {
     int template = bytes[2];

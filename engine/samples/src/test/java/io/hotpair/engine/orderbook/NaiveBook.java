@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A slow but obviously correct reference model of the order book. It keeps all orders in one list, in arrival order, and scans the list for every operation.
+ * A slow but obviously correct reference model of the order book. It keeps all orders in one list,
+ * in arrival order, and scans the list for every operation.
  */
 final class NaiveBook implements OrderEntry {
   private static final BigInteger LIMIT = BigInteger.valueOf(Long.MAX_VALUE);
@@ -251,9 +252,7 @@ final class NaiveBook implements OrderEntry {
     return left == 0;
   }
 
-  /**
-   * Returns the resting order that an incoming order would match first, or null.
-   */
+  /** Returns the resting order that an incoming order would match first, or null. */
   private Order bestMaker(int symbolId, Side side, long price, boolean anyPrice) {
     Order best = null;
     for (Order order : orders) {

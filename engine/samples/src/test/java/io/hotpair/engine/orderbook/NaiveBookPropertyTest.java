@@ -16,7 +16,9 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the service with {@link NaiveBook} on random operation streams. Use {@code -Dhotpair.test.seed=N} to repeat a stream, and {@code -Dhotpair.test.streams=N} to set the number of streams.
+ * Compares the service with {@link NaiveBook} on random operation streams. Use {@code
+ * -Dhotpair.test.seed=N} to repeat a stream, and {@code -Dhotpair.test.streams=N} to set the number
+ * of streams.
  */
 class NaiveBookPropertyTest {
   private static final OrderType[] TYPES = {
@@ -32,7 +34,7 @@ class NaiveBookPropertyTest {
   private static final int MOST_STREAMS = 3_000;
 
   @Test
-  void shouldAnswerAsTheNaiveBookWhateverIsAsked() {
+  void shouldAnswerLikeTheNaiveBookOnRandomOperations() {
     long first = Long.getLong("hotpair.test.seed", 1);
     int streams = Integer.getInteger("hotpair.test.streams", 150);
     Set<Enum<?>> seen = new HashSet<>();

@@ -79,7 +79,7 @@ class OrderBookCodecTest {
   }
 
   @Test
-  void shouldDescribeBytesThatAreNoneAsSuchAndNeverThrow() {
+  void shouldDescribeInvalidBytesAsMalformedAndNeverThrow() {
     buffer.putBytes(0, new byte[] {0, 1, (byte) 0xfe});
     assertEquals("{\"malformed\":\"01fe\",\"length\":2}", operation(2));
     SplittableRandom random = new SplittableRandom(3);

@@ -7,9 +7,7 @@ import io.hotpair.engine.orderbook.sbe.ReportStatus;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.util.List;
 
-/**
- * The common test interface of the real service and the reference model.
- */
+/** The common test interface of the real service and the reference model. */
 interface OrderEntry {
   record Fill(long maker, long price, long quantity, long makerRemaining) {}
 
@@ -41,13 +39,9 @@ interface OrderEntry {
 
   Report resume(int symbolId);
 
-  /**
-   * Returns the top of the book. The symbol id must be valid.
-   */
+  /** Returns the top of the book. The symbol id must be valid. */
   Top top(int symbolId);
 
-  /**
-   * Returns all orders by symbol, bids before asks, in price-time priority.
-   */
+  /** Returns all orders by symbol, bids before asks, in price-time priority. */
   List<Resting> contents();
 }

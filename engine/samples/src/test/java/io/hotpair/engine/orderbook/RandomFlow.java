@@ -21,18 +21,14 @@ public final class RandomFlow {
   private int oldest;
   private boolean hasOwners;
 
-  /**
-   * Creates a flow that keeps about {@code liveOrders} orders live.
-   */
+  /** Creates a flow that keeps about {@code liveOrders} orders live. */
   public RandomFlow(long seed, int symbols, int liveOrders) {
     random = new SplittableRandom(seed);
     this.symbols = symbols;
     recentIds = new long[liveOrders];
   }
 
-  /**
-   * Assigns two thirds of the orders to five owners.
-   */
+  /** Assigns two thirds of the orders to five owners. */
   public RandomFlow withOwners() {
     hasOwners = true;
     return this;

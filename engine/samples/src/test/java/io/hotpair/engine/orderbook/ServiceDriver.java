@@ -13,13 +13,9 @@ import java.util.List;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Drives a real service with encoded operations, as a client does.
- */
+/** Drives a real service with encoded operations, as a client does. */
 final class ServiceDriver implements OrderEntry {
-  /**
-   * A non-zero offset, which exposes code that ignores the offset.
-   */
+  /** A non-zero offset, which exposes code that ignores the offset. */
   private static final int OFFSET = 5;
 
   private final OrderCommands commands = new OrderCommands();

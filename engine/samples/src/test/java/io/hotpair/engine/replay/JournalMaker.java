@@ -13,18 +13,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes journals as a primary does. The records' timestamps are one millisecond apart.
- */
+/** Writes journals as a primary does. The records' timestamps are one millisecond apart. */
 public final class JournalMaker implements AutoCloseable {
-  /**
-   * The base timestamp. Record 1 is one step later, at 2026-01-01T00:00:00.001Z.
-   */
+  /** The base timestamp. Record 1 is one step later, at 2026-01-01T00:00:00.001Z. */
   public static final long START_NS = 1_767_225_600_000_000_000L;
 
-  /**
-   * The interval between two records.
-   */
+  /** The interval between two records. */
   public static final long STEP_NS = 1_000_000;
 
   private final ChronicleJournal journal;
@@ -38,16 +32,12 @@ public final class JournalMaker implements AutoCloseable {
     this.journal = journal;
   }
 
-  /**
-   * Opens or creates a journal with small blocks.
-   */
+  /** Opens or creates a journal with small blocks. */
   public static JournalMaker open(Path directory, int nodeId) {
     return open(directory, nodeId, 1 << 20, Long.MAX_VALUE);
   }
 
-  /**
-   * Opens or creates a journal.
-   */
+  /** Opens or creates a journal. */
   public static JournalMaker open(
       Path directory, int nodeId, int blockBytes, long segmentMaxRecords) {
     ChronicleJournal.Context context =
@@ -66,16 +56,12 @@ public final class JournalMaker implements AutoCloseable {
     return journal;
   }
 
-  /**
-   * Starts the next epoch.
-   */
+  /** Starts the next epoch. */
   public JournalMaker epoch() {
     return epochAfter(journal.epochs().lastEpoch());
   }
 
-  /**
-   * Starts the next epoch with a record that names the given previous epoch.
-   */
+  /** Starts the next epoch with a record that names the given previous epoch. */
   public JournalMaker epochAfter(long previousEpoch) {
     EpochStartEncoder start = new EpochStartEncoder().wrap(payload, 0);
     long epoch = journal.epochs().lastEpoch() + 1;
@@ -88,9 +74,7 @@ public final class JournalMaker implements AutoCloseable {
     return append(RecordKind.EPOCH_START, epoch, 0, 0, payload, start.encodedLength());
   }
 
-  /**
-   * Appends a record that changes the rules version.
-   */
+  /** Appends a record that changes the rules version. */
   public JournalMaker rules(int hotpair, int service) {
     RulesEncoder rules = new RulesEncoder().wrap(payload, 0);
     rules.hotpair(hotpair).service(service).formerHotpair(1).formerService(1);
@@ -120,9 +104,7 @@ public final class JournalMaker implements AutoCloseable {
     return append(RecordKind.OPERATION, sessionId, clientSequence, bytes, length);
   }
 
-  /**
-   * Appends a query.
-   */
+  /** Appends a query. */
   public JournalMaker query(long sessionId, long number, byte[] question) {
     new QueryEncoder().wrap(payload, 0).atLeast(0).isAgain((short) 0);
     payload.putBytes(QueryEncoder.BLOCK_LENGTH, question);

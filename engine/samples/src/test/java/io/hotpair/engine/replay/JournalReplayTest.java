@@ -31,9 +31,7 @@ class JournalReplayTest {
   private final OrderCommands commands = new OrderCommands();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
 
-  /**
-   * Records the outcome of each operation.
-   */
+  /** Records the outcome of each operation. */
   private static final class Notes implements ReplayListener {
     private final List<String> lines = new ArrayList<>();
 
@@ -136,7 +134,7 @@ class JournalReplayTest {
   }
 
   @Test
-  void shouldTellOnlyOfOperationsFromTheSequenceAskedFor() {
+  void shouldReportOperationsOnlyFromTheRequestedSequence() {
     List<Long> told = new ArrayList<>();
     JournalReplay.Context context =
         context(generated(100))

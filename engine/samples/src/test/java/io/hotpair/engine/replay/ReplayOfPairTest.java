@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Replays the journals of a real pair.
- */
+/** Replays the journals of a real pair. */
 @Tag("slow")
 class ReplayOfPairTest {
   private static final int COUNT = 5_000;
@@ -31,9 +29,7 @@ class ReplayOfPairTest {
 
   @TempDir Path directory;
 
-  /**
-   * Records a client's answers in operation order.
-   */
+  /** Records a client's answers in operation order. */
   private static final class Answers implements AnswerListener {
     private final List<Integer> hashes = new ArrayList<>();
 

@@ -5,14 +5,14 @@ import io.hotpair.engine.orderbook.OrderBookService;
 import io.hotpair.engine.orderbook.sbe.Side;
 import java.nio.file.Path;
 
-/**
- * Shows how to inspect a past state of an order book from code.
- */
+/** Shows how to inspect a past state of an order book from code. */
 public final class ReplaySample {
   private ReplaySample() {}
 
   /**
-   * Returns readable text with the operations' answers and a symbol's best bid after a given record.
+   * Returns readable text with the operations' answers and a symbol's best bid after a given
+   * record.
+   *
    * @param directory the directory of a node, which may be running
    * @param sequence the sequence number of the last record to replay
    */

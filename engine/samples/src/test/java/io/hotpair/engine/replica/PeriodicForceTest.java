@@ -49,7 +49,7 @@ class PeriodicForceTest {
   }
 
   @Test
-  void shouldForceOnceSoManyRecordsWereAppended() throws IOException {
+  void shouldFsyncAfterTheConfiguredNumberOfRecords() throws IOException {
     PeriodicForce force = started(10, 0);
     append(1, 9);
     nowNs += 1_000 * INTERVAL_NS;
@@ -66,7 +66,7 @@ class PeriodicForceTest {
   }
 
   @Test
-  void shouldForceWhatWasAppendedTheIntervalAgo() throws IOException {
+  void shouldFsyncAfterTheConfiguredInterval() throws IOException {
     PeriodicForce force = started(0, INTERVAL_NS);
     nowNs += 10 * INTERVAL_NS;
     assertEquals(0, force.doWork(), "there is nothing to force");
@@ -82,7 +82,7 @@ class PeriodicForceTest {
   }
 
   @Test
-  void shouldForceRecordsThatTookThePlaceOfForcedOnes() throws IOException {
+  void shouldFsyncRecordsThatReplaceFsyncedRecords() throws IOException {
     PeriodicForce force = started(0, INTERVAL_NS);
     append(1, 10);
     force.doWork();
@@ -98,7 +98,7 @@ class PeriodicForceTest {
   }
 
   @Test
-  void shouldRefuseForcesInTheBackgroundWhereEveryRecordIsForced() {
+  void shouldRejectPeriodicFsyncIfEveryRecordIsFsynced() {
     for (Setting setting : List.of(Setting.FORCE_RECORDS, Setting.FORCE_INTERVAL_US)) {
       ReplicaContext context =
           new ReplicaContext()
@@ -125,9 +125,7 @@ class PeriodicForceTest {
     }
   }
 
-  /**
-   * Returns the fsynced position of the newest segment.
-   */
+  /** Returns the fsynced position of the newest segment. */
   private long forced() throws IOException {
     try (Stream<Path> files = Files.list(directory.resolve("segments"))) {
       Path newest =

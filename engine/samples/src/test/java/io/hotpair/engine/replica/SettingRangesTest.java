@@ -15,16 +15,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks that a node accepts exactly the ranges that the manual documents.
- */
+/** Checks that a node accepts exactly the ranges that the manual documents. */
 class SettingRangesTest {
   private static final Pattern RANGE = Pattern.compile("\\b([0-9]+) to ([0-9]+)\\b");
 
   @TempDir private Path directory;
 
   @Test
-  void shouldTakeEachDocumentedRangeAndNothingBeyond() {
+  void shouldAcceptExactlyTheDocumentedRanges() {
 
     for (Setting setting :
         List.of(Setting.OPERATION_MAX_LENGTH, Setting.MTU, Setting.CLIENTS_MAX)) {
@@ -57,11 +55,9 @@ class SettingRangesTest {
     assertEquals(0, directory.toFile().list().length, "it leaves no trace");
   }
 
-  /**
-   * The ring is off-heap, and its number of slots adapts to the available memory.
-   */
+  /** The ring is off-heap, and its number of slots adapts to the available memory. */
   @Test
-  void shouldTakeTheLongestOperationsWithoutAnotherSetting() {
+  void shouldAcceptTheLongestOperationsWithoutAnotherSetting() {
     conclude(
         Settings.defaults()
             .with(Setting.DIR, directory)

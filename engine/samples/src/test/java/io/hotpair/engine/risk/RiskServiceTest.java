@@ -53,9 +53,7 @@ class RiskServiceTest {
     return "{\"status\":\"REFUSED\",\"reason\":\"" + reason + "\",\"id\":" + id + "}";
   }
 
-  /**
-   * Asserts an account's open value, position, open buys and open sells.
-   */
+  /** Asserts an account's open value, position, open buys and open sells. */
   private void assertExposure(long account, long value, long position, long buys, long sells) {
     String json = ask(commands.queryExposure(buffer, 0, account, SYMBOL));
     assertEquals(
@@ -95,7 +93,7 @@ class RiskServiceTest {
   }
 
   @Test
-  void shouldRefuseWhatCouldLeadBeyondALimit() {
+  void shouldRejectOrdersThatCouldExceedALimit() {
     assertEquals("{\"status\":\"ACCEPTED\"}", ask(commands.setLimits(buffer, 0, ALICE, 100, 5000)));
     limit(ALICE, 1, Side.BUY, 10, 60);
     assertEquals(refused("POSITION_LIMIT", 2), limit(ALICE, 2, Side.BUY, 10, 41));
@@ -113,7 +111,7 @@ class RiskServiceTest {
   }
 
   @Test
-  void shouldCountAnOrderAndItsReplacementUntilItIsKnownWhichItIs() {
+  void shouldCountAnOrderAndItsReplacementWhileTheReplaceIsPending() {
     limit(ALICE, 1, Side.BUY, 10, 60);
     assertEquals(
         String.format(Locale.ROOT, ACCEPTED, 1), ask(orders.replaceOrder(buffer, 0, 1, 2, 11, 50)));
@@ -177,7 +175,7 @@ class RiskServiceTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoOrderOfAnAccount() {
+  void shouldRejectOperationsThatAreNotValidOrdersOfAnAccount() {
     assertEquals(
         refused("NO_ACCOUNT", 0).replace(",\"id\":0", ""),
         ask(orders.newOrder(buffer, 0, SYMBOL, 1, Side.BUY, OrderType.LIMIT, 10, 1)));
@@ -196,7 +194,7 @@ class RiskServiceTest {
   }
 
   @Test
-  void shouldStayRightWithTheGreatestNumbers() {
+  void shouldHandleMaximumValues() {
     long most = 1L << 60;
     ask(commands.setLimits(buffer, 0, ALICE, most, most));
     assertEquals(
@@ -208,10 +206,11 @@ class RiskServiceTest {
   }
 
   /**
-   * A huge position from orders that bypassed the risk check must not let a later order exceed the limit.
+   * A huge position from orders that bypassed the risk check must not let a later order exceed the
+   * limit.
    */
   @Test
-  void shouldBookWhatDidNotComeThroughIt() {
+  void shouldBookOrdersThatBypassedTheRiskCheck() {
     for (int i = 0; i < 4; i++) {
       long id = 10 + i;
       int length =

@@ -95,7 +95,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldKeepASnapshotThatCameWholeAndGiveItOut() throws IOException {
+  void shouldStoreAndServeACompletelyReceivedSnapshot() throws IOException {
     SnapshotDepot.Served snapshot = served(150, 0);
     assertEquals(200, snapshot.sequence());
     try (FileSnapshotDepot to = depot(store, service())) {
@@ -113,7 +113,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldGoOnWhereItWasWhenTheNodeIsRestartedThoughANewerSnapshotIsThere() {
+  void shouldResumeATransferAfterARestartEvenIfANewerSnapshotExists() {
     SnapshotDepot.Served snapshot = served(50, 100);
     assertEquals(100, snapshot.sequence());
     try (FileSnapshotDepot to = depot(store, service())) {
@@ -130,7 +130,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldVerifyWhatCameWholeBeforeTheNodeWasRestarted() {
+  void shouldVerifyASnapshotThatWasCompletelyReceivedBeforeARestart() {
     SnapshotDepot.Served snapshot = served(50, 0);
     try (FileSnapshotDepot to = depot(store, service())) {
       send(snapshot, to, snapshot.length());
@@ -142,7 +142,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldBeginAnewWhenWhatCameIsDamaged() throws IOException {
+  void shouldRestartTheTransferIfTheSnapshotIsCorrupt() throws IOException {
     SnapshotDepot.Served snapshot = served(50, 0);
     try (FileSnapshotDepot to = depot(store, service())) {
       send(snapshot, to, 250);
@@ -168,7 +168,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldSayOnceWhyWhatCameCannotBeKeptAndBeginAnew() throws IOException {
+  void shouldReportAStorageFailureOnceAndRestartTheTransfer() throws IOException {
     SnapshotDepot.Served snapshot = served(50, 0);
     Path inTheWay = store.path(snapshot.sequence(), snapshot.epoch());
     try (FileSnapshotDepot to = depot(store, service())) {
@@ -188,7 +188,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldIgnorePiecesThatDoNotContinueWhatIsThere() {
+  void shouldIgnoreNonContiguousChunks() {
     SnapshotDepot.Served snapshot = served(50, 0);
     try (FileSnapshotDepot to = depot(store, service())) {
       to.onPiece(
@@ -220,7 +220,7 @@ class FileSnapshotDepotTest {
   }
 
   @Test
-  void shouldStopWhenThePrimaryCarriesAnotherService() {
+  void shouldStopWhenThePrimaryRunsAnotherService() {
     SnapshotDepot.Served snapshot = served(50, 0);
     try (FileSnapshotDepot to = depot(store, "another")) {
       send(snapshot, to, snapshot.length());

@@ -14,9 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Kills real processes while they take snapshots and prune the journal.
- */
+/** Kills real processes while they take snapshots and prune the journal. */
 class SnapshotCrashIT {
   private static final int KILLS = 6;
 

@@ -22,9 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests failures of background snapshots, in simulated time.
- */
+/** Tests failures of background snapshots, in simulated time. */
 class SnapshotFailureTest implements SnapshotEvents {
   private static final int INTERVAL_RECORDS = 100;
 
@@ -41,9 +39,7 @@ class SnapshotFailureTest implements SnapshotEvents {
   private int instances;
   private boolean isRetentionBroken;
 
-  /**
-   * The service step in which {@link #failure} is thrown.
-   */
+  /** The service step in which {@link #failure} is thrown. */
   private String failingStep = "";
 
   private Runnable failure;

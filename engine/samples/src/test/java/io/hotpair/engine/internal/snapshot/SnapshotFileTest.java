@@ -186,7 +186,7 @@ class SnapshotFileTest {
   }
 
   @Test
-  void shouldKeepTheNewestSnapshotsAndTheJournalBehindTheOldestOfThem() throws IOException {
+  void shouldKeepTheNewestSnapshotsAndTheJournalAfterTheOldestOfThem() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       node.append(6000);
       long[] held = {Long.MAX_VALUE};

@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 import org.agrona.concurrent.SystemNanoClock;
 
-/**
- * A node's directory with a journal of generated operations, and the means to snapshot it.
- */
+/** A node's directory with a journal of generated operations, and the means to snapshot it. */
 final class SnapshotFixture implements AutoCloseable, JournalSource {
   static final int WINDOW = 64;
   private static final int SEGMENT_RECORDS = 1000;
@@ -69,7 +67,8 @@ final class SnapshotFixture implements AutoCloseable, JournalSource {
   }
 
   /**
-   * Returns the state at a sequence number, replayed from a snapshot or, if that is null, from the start.
+   * Returns the state at a sequence number, replayed from a snapshot or, if that is null, from the
+   * start.
    */
   ShadowState replay(SnapshotFile base, long toSequence) {
     ShadowState state = new ShadowState(services().get(), WINDOW);

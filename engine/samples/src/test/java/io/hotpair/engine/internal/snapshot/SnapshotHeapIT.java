@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests a second service instance that outgrows the heap, in a JVM that exits on any OutOfMemoryError.
+ * Tests a second service instance that outgrows the heap, in a JVM that exits on any
+ * OutOfMemoryError.
  */
 class SnapshotHeapIT {
   @TempDir private Path directory;
@@ -54,9 +55,7 @@ class SnapshotHeapIT {
     }
   }
 
-  /**
-   * Retains 64 KiB for each operation.
-   */
+  /** Retains 64 KiB for each operation. */
   static final class Hog implements ReplicatedService {
     private final List<byte[]> state = new ArrayList<>();
 

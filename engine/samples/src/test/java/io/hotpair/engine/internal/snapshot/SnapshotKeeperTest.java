@@ -15,28 +15,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests snapshot pacing. Each clock reading advances by one slice, so a pause's length reveals the CPU share.
+ * Tests snapshot pacing. Each clock reading advances by one slice, so a pause's length reveals the
+ * CPU share.
  */
 @Tag("slow")
 class SnapshotKeeperTest {
   private static final long SLICE_NS = 100_000;
   private static final int PERCENT = 25;
 
-  /**
-   * The pause for the full share, which is a quarter of a core.
-   */
+  /** The pause for the full share, which is a quarter of a core. */
   private static final long REST_NS = 3 * SLICE_NS;
 
-  /**
-   * The pause for a tenth of a core.
-   */
+  /** The pause for a tenth of a core. */
   private static final long LONG_REST_NS = 9 * SLICE_NS;
 
   private static final int REPLAY_RECORDS = 1000;
 
-  /**
-   * More operations than are replayed in one batch.
-   */
+  /** More operations than are replayed in one batch. */
   private static final int OPERATIONS = 70_000;
 
   @TempDir private Path directory;
@@ -76,7 +71,7 @@ class SnapshotKeeperTest {
   }
 
   @Test
-  void shouldTakeItsTimeWhereOnlyAStartWouldBeLonger() {
+  void shouldUseAReducedShareIfOnlyRestartTimeIsAffected() {
     node.append(OPERATIONS - 10);
     keeper.work();
     assertEquals(Set.of(LONG_REST_NS), rests);
@@ -84,27 +79,28 @@ class SnapshotKeeperTest {
   }
 
   @Test
-  void shouldHaveItsWholeShareOnceTheNextOneIsDueAsWell() {
+  void shouldUseTheFullShareOnceTheNextSnapshotIsDueToo() {
     node.append(OPERATIONS - 10);
     keeper.work();
     rests.clear();
     node.append(OPERATIONS);
     keeper.work();
-    assertWholeShare();
+    assertFullShare();
     assertEquals(1, node.store.list().size());
   }
 
   @Test
-  void shouldHaveItsWholeShareWhereOneIsDueForTheJournalsSake() {
+  void shouldUseTheFullShareIfTheJournalRequiresASnapshot() {
     node.append(OPERATIONS);
     keeper.work();
-    assertWholeShare();
+    assertFullShare();
   }
 
   /**
-   * Asserts that the full share was used. Other pauses are allowed, because the first slice may have started long ago.
+   * Asserts that the full share was used. Other pauses are allowed, because the first slice may
+   * have started long ago.
    */
-  private void assertWholeShare() {
+  private void assertFullShare() {
     assertTrue(rests.contains(REST_NS) && !rests.contains(LONG_REST_NS), rests::toString);
   }
 }

@@ -16,9 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests replays that start from a snapshot instead of record 1.
- */
+/** Tests replays that start from a snapshot instead of record 1. */
 class SnapshotReplayTest {
   @TempDir Path directory;
 
@@ -81,7 +79,7 @@ class SnapshotReplayTest {
   }
 
   @Test
-  void shouldPassOverADamagedSnapshotAndOneThatIsTooNew() throws IOException {
+  void shouldSkipCorruptAndTooNewSnapshots() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.ORDERS)) {
       node.append(2_000);
       node.snapshotter().take(500);

@@ -3,9 +3,7 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.engine.flow.FlowKind;
 import java.nio.file.Path;
 
-/**
- * A process that endlessly appends, takes snapshots and prunes, and prints its progress.
- */
+/** A process that endlessly appends, takes snapshots and prunes, and prints its progress. */
 final class SnapshottingProcess {
   private static final int STEP = 400;
 

@@ -16,13 +16,9 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Runs an order book as a node does, and captures all of its outputs.
- */
-final class SpeakingBook implements AnswerOutput {
-  /**
-   * One output. {@code stream} is an owner id, or the negated number of a public stream.
-   */
+/** Runs an order book as a node does, and captures all of its outputs. */
+final class PublishingBook implements AnswerOutput {
+  /** One output. {@code stream} is an owner id, or the negated number of a public stream. */
   record Said(long stream, long number, UnsafeBuffer bytes) {
     String json() {
       StringBuilder json = new StringBuilder();
@@ -39,16 +35,14 @@ final class SpeakingBook implements AnswerOutput {
   String answer;
   private final BytesOperation operation = new BytesOperation();
 
-  SpeakingBook(OrderBookSettings settings) {
+  PublishingBook(OrderBookSettings settings) {
     service = new OrderBookService(settings);
     state = new ReplicatedState(service, this, 8);
   }
 
-  /**
-   * Creates a book at its latest version, with sessions 1 to 3 open.
-   */
-  static SpeakingBook ready(OrderBookSettings settings) {
-    SpeakingBook book = new SpeakingBook(settings);
+  /** Creates a book at its latest version, with sessions 1 to 3 open. */
+  static PublishingBook ready(OrderBookSettings settings) {
+    PublishingBook book = new PublishingBook(settings);
     book.state.onRules(new RuleVersions(ReplicatedState.RULES, book.service.rulesVersion()));
     book.open();
     return book;
@@ -60,31 +54,25 @@ final class SpeakingBook implements AnswerOutput {
     }
   }
 
-  /**
-   * Applies the operation in the buffer.
-   */
+  /** Applies the operation in the buffer. */
   void apply(long session, int length) {
     operation.wrap(buffer, 0, length).by(session);
     state.at(1, operation.sequence(), operation.timestampNs());
     state.onOperation(operation);
   }
 
-  /**
-   * Returns a stream's outputs since the last call.
-   */
+  /** Returns a stream's outputs since the last call. */
   List<String> take(long stream) {
     List<String> taken = new ArrayList<>();
     said.removeIf(one -> one.stream == stream && taken.add(one.json()));
     return taken;
   }
 
-  /**
-   * Returns a copy that is restored from a snapshot.
-   */
-  SpeakingBook restored(OrderBookSettings settings) {
+  /** Returns a copy that is restored from a snapshot. */
+  PublishingBook restored(OrderBookSettings settings) {
     Frames frames = new Frames();
     state.writeSnapshot(frames);
-    SpeakingBook restored = new SpeakingBook(settings);
+    PublishingBook restored = new PublishingBook(settings);
     restored.state.readSnapshot(frames.input());
     restored.operation.wrap(buffer, 0, 0);
     while (restored.operation.sequence() < operation.sequence()) {

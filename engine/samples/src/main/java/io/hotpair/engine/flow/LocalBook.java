@@ -11,9 +11,11 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.collections.LongArrayList;
 
 /**
- * A local order book that applies a file's operations, so that the encoder can predict the effect of the next operation. It allocates only when the number of resting orders reaches a new maximum. Not thread-safe.
+ * A local order book that applies a file's operations, so that the encoder can predict the effect
+ * of the next operation. It allocates only when the number of resting orders reaches a new maximum.
+ * Not thread-safe.
  */
-final class PlayedBook {
+final class LocalBook {
   private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
 
   private final OrderBookService service = new OrderBookService();
@@ -29,9 +31,7 @@ final class PlayedBook {
     return view;
   }
 
-  /**
-   * Collects all resting orders and all halted symbols.
-   */
+  /** Collects all resting orders and all halted symbols. */
   void collect(LongArrayList orders, IntArrayList halted) {
     for (int symbolId = 0; symbolId < view.symbolsEnd(); symbolId++) {
       for (final Side side : SIDES) {

@@ -20,16 +20,12 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * A working directory with the files and servers that the manual's commands need.
- */
-final class ManualPlace implements AutoCloseable {
+/** A working directory with the files and servers that the manual's commands need. */
+final class ManualWorkspace implements AutoCloseable {
   private static final long TIMEOUT_S = 300;
   private static final long PAUSE_MS = 50;
 
-  /**
-   * A long failure-detection timeout for shared machines. This test does not measure failovers.
-   */
+  /** A long failure-detection timeout for shared machines. This test does not measure failovers. */
   private static final String PATIENT = "hotpair.patience.floor.us = 100000\n";
 
   private final Path home;
@@ -37,7 +33,7 @@ final class ManualPlace implements AutoCloseable {
   private final List<Process> servers = new ArrayList<>();
   private CommandProcess inTurn;
 
-  ManualPlace(Path home, Path directory) throws IOException {
+  ManualWorkspace(Path home, Path directory) throws IOException {
     this.home = home;
     this.directory = directory;
     String classes = System.getProperty("java.class.path");
@@ -50,7 +46,7 @@ final class ManualPlace implements AutoCloseable {
         Stream.of(classes.split(File.pathSeparator))
             .filter(entry -> !entry.endsWith("test-classes"))
             .collect(Collectors.joining(File.pathSeparator)));
-    writeScript("in-turn", "main=" + CommandsInTurn.class.getName() + "\n", classes);
+    writeScript("in-turn", "main=" + CommandLoop.class.getName() + "\n", classes);
     int base = FreePorts.findBase(5);
     String pair = PATIENT + "hotpair.port.base = " + (base + 400) + "\nhotpair.dir = ";
     for (String name : List.of("watchdog", "client")) {
@@ -69,9 +65,7 @@ final class ManualPlace implements AutoCloseable {
     Files.writeString(directory.resolve(name), content);
   }
 
-  /**
-   * Writes a script like {@code ./hotpair} that runs the classes under test.
-   */
+  /** Writes a script like {@code ./hotpair} that runs the classes under test. */
   private void writeScript(String name, String main, String classPath) throws IOException {
     String java =
         """
@@ -84,9 +78,7 @@ final class ManualPlace implements AutoCloseable {
     assertTrue(directory.resolve(name).toFile().setExecutable(true));
   }
 
-  /**
-   * Returns the settings file from docs/system.md, with all hosts replaced by loopback.
-   */
+  /** Returns the settings file from docs/system.md, with all hosts replaced by loopback. */
   private String system() throws IOException {
     String page = Files.readString(home.resolve("docs/system.md"));
     String file = page.split("```properties\n")[1].split("```")[0];
@@ -114,9 +106,7 @@ final class ManualPlace implements AutoCloseable {
     return bash.redirectErrorStream(true);
   }
 
-  /**
-   * Runs a command to completion. Returns its output if it failed, otherwise an empty string.
-   */
+  /** Runs a command to completion. Returns its output if it failed, otherwise an empty string. */
   private String failure(String command) throws IOException, InterruptedException {
     if (command.startsWith("./hotpair ") && !command.startsWith("./hotpair drill")) {
       if (inTurn == null || !inTurn.isAlive()) {
@@ -136,17 +126,13 @@ final class ManualPlace implements AutoCloseable {
         : "exit code " + process.exitValue() + ": " + Files.readString(output);
   }
 
-  /**
-   * Runs a command, which must succeed.
-   */
+  /** Runs a command, which must succeed. */
   void run(String command) throws IOException, InterruptedException {
     String failure = failure(command);
     assertTrue(failure.isEmpty(), () -> command + "\n" + failure);
   }
 
-  /**
-   * Runs a command that needs a running pair, and retries while the pair is starting.
-   */
+  /** Runs a command that needs a running pair, and retries while the pair is starting. */
   void ask(String command) throws IOException, InterruptedException {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
     String failure = failure(command);
@@ -159,9 +145,7 @@ final class ManualPlace implements AutoCloseable {
     }
   }
 
-  /**
-   * Starts a server command, and waits until it prints that it is ready.
-   */
+  /** Starts a server command, and waits until it prints that it is ready. */
   void serve(String command) throws IOException, InterruptedException {
     Path output = Files.createTempFile(directory, "server", "");
     Process process = bash(command).redirectOutput(output.toFile()).start();
@@ -175,9 +159,7 @@ final class ManualPlace implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a command's arguments, as split by the shell.
-   */
+  /** Returns a command's arguments, as split by the shell. */
   String[] words(String command) throws IOException, InterruptedException {
     String said = "said() { printf '%s\\t' \"$@\"; }; " + command.replace("./hotpair", "said");
     Process process = bash(said).start();
@@ -186,9 +168,7 @@ final class ManualPlace implements AutoCloseable {
     return words.strip().split("\t", -1);
   }
 
-  /**
-   * Kills all servers.
-   */
+  /** Kills all servers. */
   void endServers() {
     for (Process server : servers) {
       server.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -33,13 +33,14 @@ import io.hotpair.engine.orderbook.sbe.Side;
 import io.hotpair.engine.service.Operation;
 
 /**
- * Handles orders as service versions 1 and 2 did. Existing journals are replayed with this class, so its behavior must not change.
+ * Handles orders as service versions 1 and 2 did. Existing journals are replayed with this class,
+ * so its behavior must not change.
  */
-final class FormerOrderRules implements OrderRules {
+final class LegacyOrderRules implements OrderRules {
   private final FixOrders orders;
   private final ExecutionReports reports;
 
-  FormerOrderRules(FixOrders orders, ExecutionReports reports) {
+  LegacyOrderRules(FixOrders orders, ExecutionReports reports) {
     this.orders = orders;
     this.reports = reports;
   }
@@ -50,8 +51,8 @@ final class FormerOrderRules implements OrderRules {
     String clOrdId = Fields.required(message, ClOrdID).toString();
     Side side = side(message);
     OrderType type = type(message);
-    long symbolId = Fields.whole(message, Symbol);
-    long quantity = Fields.whole(message, OrderQty);
+    long symbolId = Fields.integer(message, Symbol);
+    long quantity = Fields.integer(message, OrderQty);
     long price = type == OrderType.MARKET ? 0 : Fields.decimal(message, Price);
     FixOrder order =
         new FixOrder(
@@ -103,7 +104,7 @@ final class FormerOrderRules implements OrderRules {
     Fields.required(message, TransactTime);
     String id = Fields.required(message, ClOrdID).toString();
     String originalId = Fields.required(message, OrigClOrdID).toString();
-    long quantity = Fields.whole(message, OrderQty);
+    long quantity = Fields.integer(message, OrderQty);
     long price = Fields.decimal(message, Price);
     FixOrder order = session.orders.get(originalId);
     String problem = null;

@@ -12,19 +12,22 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * Collects the results of runs, and prints them as they arrive. A run may abort, for example if a node does not rejoin after a kill. Its results so far are then kept, and the other runs continue. Not thread-safe.
+ * Collects the results of runs, and prints them as they arrive. A run may abort, for example if a
+ * node does not rejoin after a kill. Its results so far are then kept, and the other runs continue.
+ * Not thread-safe.
  */
-public final class Findings {
+public final class ResultCollector {
   private final PrintStream out;
   private final List<RunResult> results = new ArrayList<>();
   private final List<String> troubles = new ArrayList<>();
 
-  public Findings(PrintStream out) {
+  public ResultCollector(PrintStream out) {
     this.out = out;
   }
 
   /**
-   * Runs the systems in turn. The order is reversed in every other round, so that drift on the machine affects all systems equally.
+   * Runs the systems in turn. The order is reversed in every other round, so that drift on the
+   * machine affects all systems equally.
    */
   public void gather(Rig rig, List<BenchSystem> systems, int runs) {
     List<BenchSystem> order = new ArrayList<>(systems);
@@ -36,16 +39,12 @@ public final class Findings {
     }
   }
 
-  /**
-   * Stores a result without printing it.
-   */
+  /** Stores a result without printing it. */
   public void keep(RunResult result) {
     results.add(result);
   }
 
-  /**
-   * Stores a result and prints it.
-   */
+  /** Stores a result and prints it. */
   public void add(RunResult result) {
     keep(result);
     StringJoiner figures = new StringJoiner(",");
@@ -58,9 +57,7 @@ public final class Findings {
     out.flush();
   }
 
-  /**
-   * Executes a run. If the run aborts, the error is recorded and its results so far are kept.
-   */
+  /** Executes a run. If the run aborts, the error is recorded and its results so far are kept. */
   public void attempt(String name, Runnable run) {
     try {
       run.run();
@@ -71,16 +68,12 @@ public final class Findings {
     }
   }
 
-  /**
-   * Returns the results of all runs, including partial results of aborted runs.
-   */
+  /** Returns the results of all runs, including partial results of aborted runs. */
   public List<RunResult> results() {
     return results;
   }
 
-  /**
-   * Throws an exception that lists the aborted runs and their errors, if there are any.
-   */
+  /** Throws an exception that lists the aborted runs and their errors, if there are any. */
   public void requireComplete() {
     if (!troubles.isEmpty()) {
       throw new CommandException(String.join("; ", troubles));

@@ -6,12 +6,11 @@ import io.hotpair.engine.service.ServiceContext;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Counts operations, and publishes each operation to an owner and on a stream. Comparing this service with its superclass shows the cost of two outputs.
+ * Counts operations, and publishes each operation to an owner and on a stream. Comparing this
+ * service with its superclass shows the cost of two outputs.
  */
-public final class SpeakingService extends CountingService {
-  /**
-   * The owner id of the client that offers the operations.
-   */
+public final class PublishingService extends CountingService {
+  /** The owner id of the client that offers the operations. */
   static final long OWNER = 1;
 
   private Outputs outputs;

@@ -5,29 +5,23 @@ import io.hotpair.engine.client.HotpairClient;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * A client that has at most one operation in flight.
- */
-final class AskingClient implements AnswerListener, AutoCloseable {
+/** A client that has at most one operation in flight. */
+final class SingleRequestClient implements AnswerListener, AutoCloseable {
   private final HotpairClient client;
   private DirectBuffer answer;
   private String lost;
 
-  AskingClient(TestPair pair) {
+  SingleRequestClient(TestPair pair) {
     client = pair.connect(this);
   }
 
-  /**
-   * Offers an operation. Returns false if the caller must retry.
-   */
+  /** Offers an operation. Returns false if the caller must retry. */
   boolean offer(DirectBuffer operation) {
     answer = null;
     return client.offer(operation, 0, operation.capacity()) > 0;
   }
 
-  /**
-   * Polls the client. Returns the answer to the last operation, or null if it has not arrived.
-   */
+  /** Polls the client. Returns the answer to the last operation, or null if it has not arrived. */
   DirectBuffer poll() {
     client.poll();
     if (lost != null) {

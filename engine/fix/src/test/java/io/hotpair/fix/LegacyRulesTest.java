@@ -10,9 +10,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that service version 2 still produces identical bytes, so that old journals replay correctly.
+ * Checks that service version 2 still produces identical bytes, so that old journals replay
+ * correctly.
  */
-class FormerRulesTest {
+class LegacyRulesTest {
   private static final String[] ORDERS = {
     "38=%d|40=2|44=10.25|",
     "38=%d|40=2|44=10.5|59=1|",
@@ -31,7 +32,7 @@ class FormerRulesTest {
     "7=1|16=0|", "16=0|", "36=2|", "36=%d|", "123=Y|36=%d|", "112=ping|", ""
   };
 
-  private ServedSessions served = ServedSessions.ready(2);
+  private FixServiceDriver served = FixServiceDriver.ready(2);
   private final Random random = new Random(46);
   private final UnsafeBuffer command = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);
   private final OrderCommands commands = new OrderCommands();
@@ -59,9 +60,7 @@ class FormerRulesTest {
     served.offer(kind, 0, 0, header + number + one("|108=30|", "|108=0|", "|", "|108=9|141=Y|"));
   }
 
-  /**
-   * Changes a recent order from a non-FIX client.
-   */
+  /** Changes a recent order from a non-FIX client. */
   private void operate() {
     long id = lastOrder - random.nextInt(10);
     boolean isCancel = random.nextBoolean();
@@ -73,7 +72,7 @@ class FormerRulesTest {
   }
 
   @Test
-  void shouldSayWhatItSaid() {
+  void shouldProduceTheSameBytesAsVersion2() {
     LogonAnswer[] sessions = {
       served.logOn("ALICE", Kind.LOGON, 1), served.logOn("AUDIT", Kind.DROP_COPY_LOGON, 1)
     };

@@ -6,13 +6,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 
-class SleeperTest {
+class StallDetectorTest {
   private final CachedNanoClock clock = new CachedNanoClock();
   private boolean isCounting;
-  private final Sleeper sleeper = new Sleeper(() -> isCounting, clock);
+  private final StallDetector sleeper = new StallDetector(() -> isCounting, clock);
 
   @Test
-  void shouldAddUpLongStandstillsWhileTheLoadCounts() {
+  void shouldSumLongStallsDuringTheMeasurement() {
     wakeLateBy(500);
     isCounting = true;
     wakeLateBy(200); // The GC before the measurement must not count.
@@ -20,11 +20,11 @@ class SleeperTest {
     wakeLateBy(100);
     wakeLateBy(40);
 
-    assertEquals(TimeUnit.MILLISECONDS.toNanos(140), sleeper.stoodStillNs());
+    assertEquals(TimeUnit.MILLISECONDS.toNanos(140), sleeper.stalledNs());
   }
 
   private void wakeLateBy(long ms) {
-    clock.advance(Sleeper.SLEEP_NS + TimeUnit.MILLISECONDS.toNanos(ms));
+    clock.advance(StallDetector.SLEEP_NS + TimeUnit.MILLISECONDS.toNanos(ms));
     sleeper.doWork();
   }
 }

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class FindingsTest {
+class ResultCollectorTest {
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-  private final Findings findings =
-      new Findings(new PrintStream(said, true, StandardCharsets.UTF_8));
+  private final ResultCollector findings =
+      new ResultCollector(new PrintStream(said, true, StandardCharsets.UTF_8));
 
   @Test
   void shouldAlternateSoThatNoSystemAlwaysComesFirst() {
@@ -38,7 +38,7 @@ class FindingsTest {
   }
 
   @Test
-  void shouldKeepWhatWasFoundBeforeARunEndedEarlyAndTheRunsAfterIt() {
+  void shouldKeepPartialResultsAndContinueAfterAnAbortedRun() {
     findings.attempt(
         "peer run 1",
         () -> {
@@ -54,7 +54,7 @@ class FindingsTest {
   }
 
   @Test
-  void shouldNotSwallowAFaultOfItsOwn() {
+  void shouldNotSwallowAnUnexpectedException() {
     assertThrows(
         IllegalStateException.class,
         () ->

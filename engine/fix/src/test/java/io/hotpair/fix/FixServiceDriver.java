@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Runs the FIX service as a node does, and captures its outgoing messages with | as the delimiter.
  */
-final class ServedSessions implements AnswerOutput {
+final class FixServiceDriver implements AnswerOutput {
   /** Trading days end at 22:00 UTC. */
   static final long DAY_END_S = TimeUnit.HOURS.toSeconds(22);
 
@@ -33,64 +33,48 @@ final class ServedSessions implements AnswerOutput {
   private long sequence;
   private long startNs;
 
-  /**
-   * Creates a service at its latest version, with an open client session.
-   */
-  static ServedSessions ready() {
+  /** Creates a service at its latest version, with an open client session. */
+  static FixServiceDriver ready() {
     return ready(new FixService().rulesVersion());
   }
 
-  /**
-   * Creates a service at the given version, with an open client session.
-   */
-  static ServedSessions ready(int rules) {
-    ServedSessions served = new ServedSessions();
+  /** Creates a service at the given version, with an open client session. */
+  static FixServiceDriver ready(int rules) {
+    FixServiceDriver served = new FixServiceDriver();
     served.state.onRules(new RuleVersions(ReplicatedState.RULES, rules));
     served.state.onSessionOpen(1, 0, "", 0);
     return served;
   }
 
-  /**
-   * Logs a counterparty on. Returns the answer, or null if there is none.
-   */
+  /** Logs a counterparty on. Returns the answer, or null if there is none. */
   LogonAnswer logOn(String compId, Kind kind, long number) {
     return logOn(compId, kind, number, "98=0|108=30|");
   }
 
-  /**
-   * Logs a counterparty on with the given body fields.
-   */
+  /** Logs a counterparty on with the given body fields. */
   LogonAnswer logOn(String compId, Kind kind, long number, String rest) {
     answer = null;
     offer(kind, 0, DAY_END_S, "35=A|49=" + compId + "|34=" + number + "|52=x|" + rest);
     return answer;
   }
 
-  /**
-   * Advances replicated time.
-   */
+  /** Advances replicated time. */
   void sleep(long ns) {
     startNs += ns;
   }
 
-  /**
-   * Sends a message from a counterparty, given its MsgType, MsgSeqNum and body fields.
-   */
+  /** Sends a message from a counterparty, given its MsgType, MsgSeqNum and body fields. */
   void say(LogonAnswer session, String compId, char type, long number, String rest) {
     String header = "35=" + type + "|49=" + compId + "|56=HOTPAIR|34=" + number + "|52=x|";
     offer(Kind.MESSAGE, session.owner(), session.connection(), header + rest);
   }
 
-  /**
-   * Returns the service's state for a session.
-   */
+  /** Returns the service's state for a session. */
   FixSession known(LogonAnswer session) {
     return service.session(session.owner());
   }
 
-  /**
-   * Returns the MsgSeqNum expected in the counterparty's next message.
-   */
+  /** Returns the MsgSeqNum expected in the counterparty's next message. */
   long next(LogonAnswer session) {
     return known(session).next;
   }
@@ -120,9 +104,7 @@ final class ServedSessions implements AnswerOutput {
     return taken;
   }
 
-  /**
-   * Returns a hash of the bytes of the service's snapshot.
-   */
+  /** Returns a hash of the bytes of the service's snapshot. */
   int snapshotHash() {
     int[] hash = {0};
     service.writeSnapshot(
@@ -134,10 +116,8 @@ final class ServedSessions implements AnswerOutput {
     return hash[0];
   }
 
-  /**
-   * Returns a copy that is restored from a snapshot.
-   */
-  ServedSessions restored() {
+  /** Returns a copy that is restored from a snapshot. */
+  FixServiceDriver restored() {
     ArrayDeque<byte[]> frames = new ArrayDeque<>();
     state.writeSnapshot(
         (buffer, offset, length) -> {
@@ -145,7 +125,7 @@ final class ServedSessions implements AnswerOutput {
           buffer.getBytes(offset, frame);
           frames.add(frame);
         });
-    ServedSessions restored = new ServedSessions();
+    FixServiceDriver restored = new FixServiceDriver();
     restored.state.readSnapshot(
         handler -> {
           byte[] frame = frames.poll();

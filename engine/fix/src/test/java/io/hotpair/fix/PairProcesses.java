@@ -17,12 +17,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Runs two nodes and a gateway as killable processes, and a watchdog in the test's process.
- */
-final class ProcessesOfPair implements AutoCloseable {
+/** Runs two nodes and a gateway as killable processes, and a watchdog in the test's process. */
+final class PairProcesses implements AutoCloseable {
   /**
-   * A very long timeout, so that a slow node is never removed. A killed node is still detected at once through its liveness connection.
+   * A very long timeout, so that a slow node is never removed. A killed node is still detected at
+   * once through its liveness connection.
    */
   private static final long FAILURE_TIMEOUT_MS = 60_000;
 
@@ -39,7 +38,7 @@ final class ProcessesOfPair implements AutoCloseable {
   private Process gateway;
   private String gatewayName;
 
-  ProcessesOfPair(Path directory, String... gatewayProperties) throws IOException {
+  PairProcesses(Path directory, String... gatewayProperties) throws IOException {
     this.directory = directory;
     this.gatewayProperties = List.of(gatewayProperties);
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -58,7 +57,7 @@ final class ProcessesOfPair implements AutoCloseable {
       startNode(0);
       startNode(1);
       startGateway();
-      awaitWhole();
+      awaitFullyRedundant();
     } catch (IOException | AssertionError e) {
       close();
       throw e;
@@ -107,10 +106,8 @@ final class ProcessesOfPair implements AutoCloseable {
     gateway = start(gatewayName, FixGateway.class, properties.toArray(String[]::new));
   }
 
-  /**
-   * Returns whether the gateway has logged the text to standard error.
-   */
-  boolean hasSaid(String text) {
+  /** Returns whether the gateway has logged the text to standard error. */
+  boolean hasLogged(String text) {
     try {
       return Files.readString(directory.resolve(gatewayName + ".log")).contains(text);
     } catch (IOException e) {
@@ -131,10 +128,8 @@ final class ProcessesOfPair implements AutoCloseable {
     return role(0).equals("fix node: PRIMARY") ? 0 : 1;
   }
 
-  /**
-   * Waits until there is a primary and a hot standby.
-   */
-  void awaitWhole() {
+  /** Waits until there is a primary and a hot standby. */
+  void awaitFullyRedundant() {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(180);
     while (!role(primary()).endsWith("PRIMARY") || !role(1 - primary()).endsWith("HOT")) {
       assertTrue(System.nanoTime() < deadlineNs, () -> "roles: " + role(0) + ", " + role(1));
@@ -148,7 +143,7 @@ final class ProcessesOfPair implements AutoCloseable {
   }
 
   void killPrimary() throws IOException, InterruptedException {
-    awaitWhole();
+    awaitFullyRedundant();
     int id = primary();
     kill(nodes[id]);
     startNode(id);
