@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 final class BackupCommands {
   private BackupCommands() {}
 
-  /** What a backup costs the clients. */
   @Command(
       name = "backup",
       description =
@@ -35,7 +34,6 @@ final class BackupCommands {
     }
   }
 
-  /** What a large state costs. */
   @Command(
       name = "state",
       description =

@@ -12,10 +12,10 @@ import java.util.Map;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Measures the latency with {@code hotpair backup --follow} running beside the primary, or without
- * it. It also reports how much the backup had copied: a backup that starves disturbs nothing.
+ * Measures latency with and without {@code hotpair backup --follow} on the primary's host. It also
+ * reports how much the backup has copied, because a starved backup would appear to cost nothing.
  *
- * @param backedUp the one of the systems that gets the backup.
+ * @param backedUp the system that runs with the backup
  */
 public record BackupRig(LoadOptions options, long rate, BenchSystem backedUp) implements Rig {
   private static final long TIMEOUT_S = 300;

@@ -26,12 +26,14 @@ import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
 
 /**
- * Measures a snapshot, a backup, a restore and the return of an emptied node, one after the other,
- * with a large state and under load. Memory is the peak anonymous resident memory of the process
- * that does the work, which leaves out the page cache.
+ * Measures a snapshot, a backup, a restore and the rejoin of an emptied node, with a large state
+ * and under load. The reported memory is the peak anonymous resident memory of the process that
+ * does the work. It excludes the page cache.
  */
 public record LargeStateRig(LoadOptions options, long stateMib, long rate) implements Rig {
-  /** Snapshots only on request, and a journal that is pruned behind the first one. */
+  /**
+   * Settings that take snapshots only on request, and prune the journal after the first snapshot.
+   */
   public static final Map<String, String> SETTINGS =
       Map.of(
           Setting.SERVICE.key(), LargeStateService.class.getName(),
@@ -177,7 +179,7 @@ public record LargeStateRig(LoadOptions options, long stateMib, long rate) imple
       List<String> status = Files.readAllLines(Path.of("/proc/" + process.pid() + "/status"));
       return ResourceUse.number(status, "RssAnon:") / KIB_PER_MIB;
     } catch (IOException | CommandException e) {
-      return 0; // it has just ended
+      return 0; // The process has just exited.
     }
   }
 }

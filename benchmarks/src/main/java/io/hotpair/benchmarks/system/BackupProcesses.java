@@ -26,7 +26,10 @@ public final class BackupProcesses extends HotpairProcesses {
     directory = scratch.directory();
   }
 
-  /** A fixed heap spares the nodes the full collections by which it would grow. */
+  /**
+   * Returns a process's command line. A fixed heap size avoids the full GCs that heap growth
+   * causes.
+   */
   private static List<String> command(Site site, String name, boolean isFirst, long heapMib) {
     List<String> command = site.command(name, isFirst);
     return heapMib == 0 || name.equals(Site.WATCHDOG)
@@ -34,7 +37,7 @@ public final class BackupProcesses extends HotpairProcesses {
         : withOptions(command, List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"));
   }
 
-  /** Of two values for one JVM option, the later one counts. */
+  /** Adds JVM options after the existing options, so that the new values take precedence. */
   private static List<String> withOptions(List<String> command, List<String> options) {
     List<String> changed = new ArrayList<>(command);
     changed.addAll(changed.indexOf("-cp"), options);

@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A Hotpair cluster with what the benchmarks of backup and restore need.
+ * A Hotpair cluster for the backup and restore benchmarks.
  *
- * @param heapMib of each node; 0 for the usual heap.
+ * @param heapMib each node's heap size, or 0 for the default
  */
 public record BackupSystem(HotpairSystem hotpair, long heapMib) implements BenchSystem {
   @Override

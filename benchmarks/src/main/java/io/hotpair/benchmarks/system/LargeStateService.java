@@ -12,8 +12,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A service whose state grows quickly to a size that the operations name. Each operation adds some
- * pages of pseudo-random bytes until that size is reached, and afterwards changes one page.
+ * A service whose state quickly grows to the size that its operations specify. Each operation adds
+ * pages of pseudo-random bytes until that size is reached. Each later operation changes one page.
  */
 public final class LargeStateService implements ReplicatedService {
   private static final int PAGE_BYTES = 4096;

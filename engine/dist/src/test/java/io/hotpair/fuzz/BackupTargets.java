@@ -27,7 +27,10 @@ import java.util.zip.CRC32C;
 import java.util.zip.GZIPOutputStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The files of a backup. The checksums are made to fit, so that the input reaches the parsers. */
+/**
+ * Fuzz targets for the files of a backup. The inputs get correct checksums, so that they reach the
+ * parsers.
+ */
 final class BackupTargets {
   private static final Path DIRECTORY = Path.of("backup");
   private static final int TRAILER_LENGTH = "checksum 12345678\n".length();
