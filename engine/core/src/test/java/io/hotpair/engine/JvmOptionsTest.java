@@ -44,8 +44,7 @@ class JvmOptionsTest {
 
   /** Follows the instructions in the error message literally. */
   @Test
-  void shouldTellAProgramThatWasStartedWithoutThemHowToHaveThem()
-      throws IOException, InterruptedException {
+  void shouldExplainHowToAddMissingJvmOptions() throws IOException, InterruptedException {
     String refusal = run(JAVA, "-cp", CLASS_PATH, Program.class.getName());
     Matcher way =
         Pattern.compile("java (-cp .* >java-options)\\. .*: java (@\\S+)").matcher(refusal);

@@ -49,7 +49,7 @@ class AuctionServiceTest implements AnswerListener {
   }
 
   @Test
-  void shouldTellWhoIsOutbidAndAnnouncePrices() {
+  void shouldNotifyOutbidBiddersAndPublishPrices() {
     List<Long> outbidBy = new ArrayList<>();
     List<Long> prices = new ArrayList<>();
     Path position = directory.resolve("position");

@@ -264,7 +264,7 @@ final class AsyncSession {
       Response response = new Response(clientSequence, sequence, buffer, offset, length);
       operations.onResponse(response);
       if (name != null) {
-        history.onResponse(response, connection.terms().window());
+        history.onResponse(response, connection.config().window());
       }
     }
 

@@ -175,11 +175,11 @@ public final class ClientContext {
   }
 
   /** Returns the observer that receives this client's queries, or null if none is configured. */
-  AskedObserver observer(ClientTransport transport, int longestQuestion) {
+  ObserverQueries observer(ClientTransport transport, int maxQueryLength) {
     return observerId == NO_OBSERVER
         ? null
-        : new AskedObserver(
-            observerId, transport.toObserver(observerId, longestQuestion), sendAgainAfterNs);
+        : new ObserverQueries(
+            observerId, transport.toObserver(observerId, maxQueryLength), sendAgainAfterNs);
   }
 
   /** Returns the subscription to the owner's outputs, or null if no owner is configured. */
@@ -188,7 +188,7 @@ public final class ClientContext {
       return null;
     }
     String pair = clusterName(settings);
-    ListenerTaker taker = new ListenerTaker(outputListener, deliveries);
+    OutputListenerAdapter taker = new OutputListenerAdapter(outputListener, deliveries);
     Following following =
         new Following(sessionId, owner, "", pair, lastNumber, lastEpoch, taker, transport);
     taker.existing(following.merge()::existing);

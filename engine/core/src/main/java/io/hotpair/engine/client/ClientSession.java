@@ -37,7 +37,7 @@ final class ClientSession {
   private static final long OPEN_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   /** How long a reported stall stays valid. The cluster repeats the report every second. */
-  private static final long STANDSTILL_NS = TimeUnit.SECONDS.toNanos(3);
+  private static final long STALL_REPORT_TTL_NS = TimeUnit.SECONDS.toNanos(3);
 
   private enum State {
     OPENING,
@@ -62,7 +62,7 @@ final class ClientSession {
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
   private final SessionRequests requests;
-  private PairTerms terms = PairTerms.UNKNOWN;
+  private SessionConfig config = SessionConfig.UNKNOWN;
   private Following outputs;
   private NameExchange naming;
   private NamedSession namedSession;
@@ -74,7 +74,7 @@ final class ClientSession {
   private long nextKeepAliveNs;
   private long lastAnswerNs;
   private String standstill;
-  private long standstillToldNs;
+  private long stallReportedNs;
 
   ClientSession(
       ClientContext context, Host host, MediaDriverLauncher driver, Deliveries deliveries) {
@@ -122,7 +122,7 @@ final class ClientSession {
   }
 
   private int receive() {
-    int work = deliveries.redeliver(POLL_LIMIT) + turnDriver();
+    int work = deliveries.redeliver(POLL_LIMIT) + invokeDriver();
     if (deliveries.isClear()) {
       return work + transport.poll(POLL_LIMIT);
     }
@@ -150,7 +150,7 @@ final class ClientSession {
     }
   }
 
-  private int turnDriver() {
+  private int invokeDriver() {
     try {
       return driver.invokeInARow();
     } catch (TransportException e) {
@@ -161,7 +161,7 @@ final class ClientSession {
 
   private void open(long nowNs) {
     if (finder.isDone(nowNs)) {
-      conclude();
+      finishDiscovery();
       return;
     }
     if (nowNs - openUntilNs >= 0) {
@@ -199,13 +199,13 @@ final class ClientSession {
    * Completes discovery. Later messages carry the cluster's id. Earlier messages reach every
    * cluster on the network.
    */
-  private void conclude() {
+  private void finishDiscovery() {
     if (finder.isAmbiguous()) {
-      leaveAll();
+      abandonAmbiguousSession();
     } else {
       cluster.set(finder.clusterId());
-      transport.carryOperations(terms.maxOperationLength());
-      requests.start(sessionId, terms);
+      transport.carryOperations(config.maxOperationLength());
+      requests.start(sessionId, config);
       outputs = context.following(sessionId, transport, deliveries);
       standstill = null; // forget a stall that was reported before the session opened
       if (context.sessionName == null) {
@@ -215,7 +215,7 @@ final class ClientSession {
             new NameExchange(
                 context.sessionName,
                 sessionId,
-                terms,
+                config,
                 transport.ingress(),
                 this::sendOpen,
                 new NameEvents());
@@ -224,12 +224,12 @@ final class ClientSession {
     }
   }
 
-  private void leaveAll() {
+  private void abandonAmbiguousSession() {
     transport.ingress().sessionClose(sessionId);
     lose(finder.ambiguity());
   }
 
-  private void onOpened(DirectBuffer told, int offset, int length) {
+  private void onOpened(DirectBuffer payload, int offset, int length) {
     if (!requests.hasOperationsInFlight()) {
       silence.reset();
     }
@@ -238,19 +238,19 @@ final class ClientSession {
     }
     finder.onOpened(transport.answeringCluster(), transport.answeringSource(), lastAnswerNs);
     if (state == State.OPENING) {
-      terms = PairTerms.read(told, offset, length);
+      config = SessionConfig.read(payload, offset, length);
       openUntilNs = lastAnswerNs + timeoutNs;
     } else if (state != State.OVER && finder.isAmbiguous()) {
-      leaveAll(); // a second cluster responded late
+      abandonAmbiguousSession(); // a second cluster responded late
     } else if (state == State.NAMING) {
-      naming.onTerms(PairTerms.read(told, offset, length));
+      naming.onConfig(SessionConfig.read(payload, offset, length));
     }
   }
 
   private void keepAlive(long nowNs) {
     requests.acknowledge(false, nowNs);
     if (nowNs - nextKeepAliveNs >= 0) {
-      nextKeepAliveNs = nowNs + terms.keepAliveIntervalNs();
+      nextKeepAliveNs = nowNs + config.keepAliveIntervalNs();
       transport.ingress().keepAlive(sessionId);
       if (!requests.hasOperationsInFlight() && silence.isProbeDue()) {
         transport.ingress().offer(sessionId, IngressHandler.PROBE, noPayload, 0, 0);
@@ -298,7 +298,7 @@ final class ClientSession {
       case QUERY_REFUSED -> requests.onQueryRefused(clientSequence, payload, offset, length);
       case TAKES_NOTHING -> {
         standstill = payload.getStringWithoutLengthUtf8(offset, length);
-        standstillToldNs = lastAnswerNs;
+        stallReportedNs = lastAnswerNs;
       }
       case SESSION_OPENED -> {
         if (length >= 2 * Integer.BYTES) {
@@ -337,7 +337,7 @@ final class ClientSession {
       if (state != State.OVER) {
         state = State.OVER;
         transport.ingress().sessionClose(sessionId);
-        turnDriver();
+        invokeDriver();
       }
     } finally {
       CloseHelper.quietClose(transport);
@@ -345,8 +345,9 @@ final class ClientSession {
   }
 
   String standstill() {
-    boolean isTold = standstill != null && clock.nanoTime() - standstillToldNs < STANDSTILL_NS;
-    if (isTold) {
+    boolean isReported =
+        standstill != null && clock.nanoTime() - stallReportedNs < STALL_REPORT_TTL_NS;
+    if (isReported) {
       return standstill;
     }
     return switch (state) {
@@ -381,8 +382,8 @@ final class ClientSession {
     return silence.ns();
   }
 
-  PairTerms terms() {
-    return terms;
+  SessionConfig config() {
+    return config;
   }
 
   @Nullable NamedSession namedSession() {

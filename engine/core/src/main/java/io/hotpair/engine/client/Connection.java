@@ -19,7 +19,7 @@ interface Connection extends AutoCloseable {
   long query(DirectBuffer query, boolean isLinearizable);
 
   /** Returns the cluster's limits, which are known once the session is open. */
-  PairTerms terms();
+  SessionConfig config();
 
   /** See {@link HotpairClient#silenceNs}. */
   long silenceNs();

@@ -35,7 +35,7 @@ final class Deliveries {
   }
 
   /** A listener call, with a copy of its arguments. The output is null for other kinds. */
-  private record Call(Kind kind, KeptOutput output, Runnable invocation) {}
+  private record Call(Kind kind, OutputCopy output, Runnable invocation) {}
 
   /** No listener is called once the client is closed, even if a listener closed it. */
   Deliveries(BooleanSupplier isClosed) {
@@ -76,7 +76,7 @@ final class Deliveries {
     counts.merge(kind, 1, Integer::sum);
   }
 
-  void keep(KeptOutput copy, OutputListener listener) {
+  void keep(OutputCopy copy, OutputListener listener) {
     waiting.addLast(new Call(Kind.OUTPUT, copy, () -> listener.onOutput(copy)));
     counts.merge(Kind.OUTPUT, 1, Integer::sum);
   }
@@ -114,7 +114,7 @@ final class Deliveries {
   }
 
   /** Returns the oldest output that the listener has not accepted, or null. */
-  KeptOutput firstOutput() {
+  OutputCopy firstOutput() {
     if (count(Kind.OUTPUT) > 0) {
       for (Call call : waiting) {
         if (call.output() != null) {

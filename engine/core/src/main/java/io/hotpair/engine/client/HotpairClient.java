@@ -227,8 +227,8 @@ public final class HotpairClient implements AutoCloseable {
     return session.silenceNs();
   }
 
-  PairTerms terms() {
-    return session.terms();
+  SessionConfig config() {
+    return session.config();
   }
 
   MediaDriverLauncher driver() {

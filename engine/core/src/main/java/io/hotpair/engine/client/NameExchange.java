@@ -24,7 +24,7 @@ final class NameExchange {
   private final NameClaim claim;
   private final long sessionId;
   private final IngressPublisher ingress;
-  private final Runnable askForTerms;
+  private final Runnable requestConfig;
 
   /** The actual resend interval, which is short enough for the requests to act as keep-alives. */
   private final long intervalNs;
@@ -34,26 +34,26 @@ final class NameExchange {
   private long sentNs;
 
   /**
-   * {@code askForTerms} makes the nodes resend the cluster configuration, which arrives in {@link
-   * #onTerms}.
+   * {@code requestConfig} makes the nodes resend the cluster configuration, which arrives in {@link
+   * #onConfig}.
    */
   NameExchange(
       SessionName name,
       long sessionId,
-      PairTerms terms,
+      SessionConfig config,
       IngressPublisher ingress,
-      Runnable askForTerms,
+      Runnable requestConfig,
       NamedSessionListener listener) {
-    claim = new NameClaim(name, sessionId, terms.window(), listener);
+    claim = new NameClaim(name, sessionId, config.window(), listener);
     this.sessionId = sessionId;
     this.ingress = ingress;
-    this.askForTerms = askForTerms;
-    intervalNs = Math.min(REPEAT_NS, terms.keepAliveIntervalNs());
-    onTerms(terms);
+    this.requestConfig = requestConfig;
+    intervalNs = Math.min(REPEAT_NS, config.keepAliveIntervalNs());
+    onConfig(config);
   }
 
-  void onTerms(PairTerms terms) {
-    areNamesSupported |= terms.rules() >= ReplicatedState.SESSIONS_HAVE_NAMES;
+  void onConfig(SessionConfig config) {
+    areNamesSupported |= config.rules() >= ReplicatedState.SESSIONS_HAVE_NAMES;
   }
 
   void onTime(long nowNs) {
@@ -64,7 +64,7 @@ final class NameExchange {
     sentNs = nowNs;
     NameRequest request = claim.request();
     if (!areNamesSupported) {
-      askForTerms.run();
+      requestConfig.run();
     } else if (request != null) {
       ingress.sessionName(sessionId, request.encode());
     }

@@ -45,8 +45,8 @@ final class NetworkConnection implements Connection {
   }
 
   @Override
-  public PairTerms terms() {
-    return client.terms();
+  public SessionConfig config() {
+    return client.config();
   }
 
   @Override

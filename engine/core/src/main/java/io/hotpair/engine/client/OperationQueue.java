@@ -95,7 +95,7 @@ final class OperationQueue {
   /** Withdraws, records or sends the first waiting operation. Returns false if it has to wait. */
   private boolean advanceFirst(Connection connection, long nowNs) {
     Request operation = waiting.getFirst();
-    int maxLength = connection.terms().maxOperationLength();
+    int maxLength = connection.config().maxOperationLength();
     if (operation.isAbandoned(nowNs)) {
       waiting.removeFirst().fail(completer, timeout());
     } else if (operation.payload.length > maxLength) {

@@ -150,10 +150,10 @@ final class Outbox {
       return true;
     }
     policy.onProgress(nowNs);
-    handOver(sequence, nodeId, payload, offset, length, isRefused);
+    deliver(sequence, nodeId, payload, offset, length, isRefused);
     while (!isEmpty() && entry(oldest).isAnswered) {
       Entry kept = entry(oldest);
-      handOver(kept.sequence, kept.nodeId, kept.answer, 0, kept.answerLength, kept.isRefused);
+      deliver(kept.sequence, kept.nodeId, kept.answer, 0, kept.answerLength, kept.isRefused);
     }
     return true;
   }
@@ -162,7 +162,7 @@ final class Outbox {
    * Removes the oldest operation before calling the listener, because the listener may offer
    * another operation.
    */
-  private void handOver(
+  private void deliver(
       long sequence, int nodeId, DirectBuffer buffer, int offset, int length, boolean isRefused) {
     long clientSequence = oldest++;
     if (isRefused) {

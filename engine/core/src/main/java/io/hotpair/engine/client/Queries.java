@@ -11,15 +11,15 @@ final class Queries {
   /** The maximum number of unanswered queries. Must be a power of two. */
   static final int WINDOW = 256;
 
-  private final Question[] questions = new Question[WINDOW];
-  private final Asker asker;
-  private final long againAfterNs;
+  private final PendingQuery[] pending = new PendingQuery[WINDOW];
+  private final Sender sender;
+  private final long resendAfterNs;
   private long last;
   private int open;
 
   /** Sends queries to the network. */
   @FunctionalInterface
-  interface Asker {
+  interface Sender {
     /**
      * Sends a query. If {@code isAgain} is true, the query is a resend, which a node may already
      * have answered.
@@ -27,50 +27,50 @@ final class Queries {
     void ask(long number, boolean isSequenced, boolean isAgain, DirectBuffer buffer, int length);
   }
 
-  private static final class Question {
+  private static final class PendingQuery {
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private long number;
     private int length;
-    private long askedNs;
+    private long sentNs;
     private boolean isSequenced;
   }
 
-  Queries(long againAfterNs, Asker asker) {
-    this.againAfterNs = againAfterNs;
-    this.asker = asker;
+  Queries(long resendAfterNs, Sender sender) {
+    this.resendAfterNs = resendAfterNs;
+    this.sender = sender;
     for (int i = 0; i < WINDOW; i++) {
-      questions[i] = new Question();
+      pending[i] = new PendingQuery();
     }
   }
 
   /** Sends a query, and returns its number, or 0 if too many queries are unanswered. */
   long ask(DirectBuffer buffer, int offset, int length, boolean isSequenced, long nowNs) {
-    Question question = questions[(int) (last + 1) & (WINDOW - 1)];
-    if (question.number != 0) {
+    PendingQuery query = pending[(int) (last + 1) & (WINDOW - 1)];
+    if (query.number != 0) {
       return 0;
     }
     last++;
     open++;
-    question.number = last;
-    question.length = length;
-    question.askedNs = nowNs;
-    question.isSequenced = isSequenced;
-    question.buffer.putBytes(0, buffer, offset, length);
-    ask(question, false);
+    query.number = last;
+    query.length = length;
+    query.sentNs = nowNs;
+    query.isSequenced = isSequenced;
+    query.buffer.putBytes(0, buffer, offset, length);
+    ask(query, false);
     return last;
   }
 
-  private void ask(Question question, boolean isAgain) {
-    asker.ask(question.number, question.isSequenced, isAgain, question.buffer, question.length);
+  private void ask(PendingQuery query, boolean isAgain) {
+    sender.ask(query.number, query.isSequenced, isAgain, query.buffer, query.length);
   }
 
   /** Handles an answer, and returns whether it is the first answer to the query. */
   boolean onAnswer(long number) {
-    Question question = questions[(int) number & (WINDOW - 1)];
-    if (number == 0 || question.number != number) {
+    PendingQuery query = pending[(int) number & (WINDOW - 1)];
+    if (number == 0 || query.number != number) {
       return false;
     }
-    question.number = 0;
+    query.number = 0;
     open--;
     return true;
   }
@@ -80,10 +80,10 @@ final class Queries {
     if (open == 0) {
       return;
     }
-    for (Question question : questions) {
-      if (question.number != 0 && nowNs - question.askedNs > againAfterNs) {
-        question.askedNs = nowNs;
-        ask(question, true);
+    for (PendingQuery query : pending) {
+      if (query.number != 0 && nowNs - query.sentNs > resendAfterNs) {
+        query.sentNs = nowNs;
+        ask(query, true);
       }
     }
   }

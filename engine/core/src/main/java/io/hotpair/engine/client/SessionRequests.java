@@ -37,7 +37,7 @@ final class SessionRequests {
   private final boolean isOneAnswerEnough;
   private final Queries queries;
   private Outbox outbox;
-  private AskedObserver observer;
+  private ObserverQueries observer;
   private AnsweredPolicy answered = new AnsweredPolicy(0);
   private long sessionId;
   private int maxOperationLength;
@@ -61,11 +61,11 @@ final class SessionRequests {
   }
 
   /** Prepares for requests, once the session's id and the cluster configuration are known. */
-  void start(long sessionId, PairTerms terms) {
+  void start(long sessionId, SessionConfig config) {
     this.sessionId = sessionId;
-    maxOperationLength = terms.maxOperationLength();
-    outbox = newOutbox(terms.window());
-    answered = new AnsweredPolicy(isOneAnswerEnough ? terms.secondAnswerNs() : 0);
+    maxOperationLength = config.maxOperationLength();
+    outbox = newOutbox(config.window());
+    answered = new AnsweredPolicy(isOneAnswerEnough ? config.secondAnswerNs() : 0);
     observer = context.observer(transport, maxOperationLength);
   }
 

@@ -50,7 +50,7 @@ public final class StreamFollower implements AutoCloseable {
   private final PairFinder finder = new PairFinder();
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final long followerId;
-  private final ListenerTaker taker;
+  private final OutputListenerAdapter taker;
   private final ClientDriver usedDriver;
   private final MediaDriverLauncher driver;
   private final ClientTransport transport;
@@ -66,7 +66,7 @@ public final class StreamFollower implements AutoCloseable {
   private String standstill;
 
   private StreamFollower(FollowerContext context) {
-    taker = new ListenerTaker(context.listener, deliveries);
+    taker = new OutputListenerAdapter(context.listener, deliveries);
     String what = context.stream.isEmpty() ? "owner-" + context.owner : context.stream;
     positionFile =
         context.positionFile == null ? null : new PositionFile(context.positionFile, what);
@@ -241,13 +241,13 @@ public final class StreamFollower implements AutoCloseable {
 
   /** Returns the number of the last delivered output, or 0 if there is none. */
   public long number() {
-    KeptOutput next = deliveries.firstOutput();
+    OutputCopy next = deliveries.firstOutput();
     return next == null ? merge.number() : next.number() - 1;
   }
 
   /** Returns the epoch of the last delivered output, or 0 if it is unknown. */
   public long epoch() {
-    KeptOutput next = deliveries.firstOutput();
+    OutputCopy next = deliveries.firstOutput();
     return next == null ? merge.epoch() : next.previousEpoch();
   }
 

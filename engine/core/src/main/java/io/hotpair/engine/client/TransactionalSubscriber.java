@@ -233,7 +233,7 @@ public final class TransactionalSubscriber implements AutoCloseable {
   private final class Listener implements OutputListener {
     @Override
     public void onOutput(Output output) {
-      received.add(KeptOutput.of(output, 0, false));
+      received.add(OutputCopy.of(output, 0, false));
       receivedBytes += output.length();
     }
 

@@ -25,7 +25,7 @@ final class SystemFile {
   private static final Pattern COUNT = Pattern.compile("[0-9]{1,4}");
 
   /** The settings that apply to a whole process, and so cannot differ between its components. */
-  private static final Set<Setting> OF_A_PROCESS =
+  private static final Set<Setting> PROCESS_WIDE =
       EnumSet.of(
           Setting.THREADS,
           Setting.IDLE,
@@ -109,7 +109,7 @@ final class SystemFile {
     } else if (key.startsWith(COMPONENT) && hotpair > COMPONENT.length()) {
       Setting setting = setting(key.substring(hotpair + 1));
       require(
-          !OF_A_PROCESS.contains(setting),
+          !PROCESS_WIDE.contains(setting),
           key,
           "",
           "must be the same for all components of a host");

@@ -70,7 +70,7 @@ final class WrittenValue {
               : quoted.group(1).replace("\"\"", "\"");
     } else {
       refuseForeignForms();
-      value = isPath() && text.startsWith("~") ? atHome() : text;
+      value = isPath() && text.startsWith("~") ? expandHome() : text;
     }
     if (value.isEmpty() && !setting.defaultValue().isEmpty()) {
       throw refuse(
@@ -102,7 +102,7 @@ final class WrittenValue {
     }
   }
 
-  private String atHome() {
+  private String expandHome() {
     String home = System.getProperty("user.home", "");
     if (!text.equals("~") && !text.startsWith("~/")) {
       throw refuse(

@@ -35,7 +35,7 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 public final class EventLog implements AutoCloseable {
   private static final int CAPACITY = 8_192;
   private static final String NOTICE = "eventLog";
-  private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final Path file;
   private final String source;
@@ -46,7 +46,7 @@ public final class EventLog implements AutoCloseable {
   private final StringBuilder text = new StringBuilder();
   private final Notices notices = new Notices();
   private final Thread writer;
-  private final Thread teller;
+  private final Thread noticeThread;
   private volatile boolean isClosing;
 
   /** Set after the last notice was published, because notices are events, too. */
@@ -67,9 +67,9 @@ public final class EventLog implements AutoCloseable {
     writer.setDaemon(true);
     // Notices have their own thread, because a notice may be about the disk on which the writer is
     // blocked.
-    teller =
-        new Thread(() -> CallbackThreads.runMarked(this::tellUntilClosed), "notices-" + source);
-    teller.setDaemon(true);
+    noticeThread =
+        new Thread(() -> CallbackThreads.runMarked(this::publishUntilClosed), "notices-" + source);
+    noticeThread.setDaemon(true);
     notices.listen(this::logNotice);
   }
 
@@ -91,7 +91,7 @@ public final class EventLog implements AutoCloseable {
               StandardOpenOption.READ,
               StandardOpenOption.WRITE);
       EventLog log = new EventLog(absolute, source, channel);
-      log.teller.start();
+      log.noticeThread.start();
       log.writer.start();
       return log;
     } catch (IOException e) {
@@ -139,14 +139,14 @@ public final class EventLog implements AutoCloseable {
         new Event(System.nanoTime(), Instant.now(), isOver ? "noticeOver" : "notice", keyValues));
   }
 
-  private void tellUntilClosed() {
+  private void publishUntilClosed() {
     boolean isLast;
     do {
       isLast = isClosing;
       notices.tell(System.nanoTime());
       Thread.interrupted(); // a flag that a listener left set would make this loop spin
       if (!isLast) {
-        LockSupport.parkNanos(this, LOOK_NS);
+        LockSupport.parkNanos(this, POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
@@ -156,7 +156,7 @@ public final class EventLog implements AutoCloseable {
     do {
       isLast = isComplete;
       if (drain() == 0 && !isLast) {
-        LockSupport.parkNanos(this, LOOK_NS);
+        LockSupport.parkNanos(this, POLL_INTERVAL_NS);
       }
     } while (!isLast);
   }
@@ -251,7 +251,7 @@ public final class EventLog implements AutoCloseable {
   @Override
   public void close() {
     isClosing = true;
-    awaitEnd(teller);
+    awaitEnd(noticeThread);
     isComplete = true;
     awaitEnd(writer);
     try {

@@ -46,7 +46,7 @@ public final class Notices {
   private static final class Condition {
     private final Notice notice;
     private final long dueNs;
-    private boolean isTold;
+    private boolean isPublished;
     private boolean isIncident;
     private long expiresNs;
 
@@ -147,7 +147,7 @@ public final class Notices {
   /** Clears the notice with this key. Does nothing if there is no such notice. */
   public synchronized void clear(String key) {
     Condition condition = conditions.remove(key);
-    if (condition != null && condition.isTold) {
+    if (condition != null && condition.isPublished) {
       ended.add(condition.notice);
     }
   }
@@ -155,7 +155,7 @@ public final class Notices {
   /** Returns the notices that have been published and not yet cleared, oldest first. */
   public synchronized List<Notice> current() {
     return conditions.values().stream()
-        .filter(condition -> condition.isTold)
+        .filter(condition -> condition.isPublished)
         .map(condition -> condition.notice)
         .toList();
   }
@@ -204,7 +204,7 @@ public final class Notices {
   private void clearExpired(long nowNs) {
     for (Iterator<Condition> each = conditions.values().iterator(); each.hasNext(); ) {
       Condition condition = each.next();
-      if (condition.isIncident && condition.isTold && nowNs - condition.expiresNs >= 0) {
+      if (condition.isIncident && condition.isPublished && nowNs - condition.expiresNs >= 0) {
         each.remove();
         ended.add(condition.notice);
       }
@@ -214,8 +214,8 @@ public final class Notices {
   private List<Notice> takeDue(long nowNs) {
     List<Notice> due = new ArrayList<>();
     for (Condition condition : conditions.values()) {
-      if (!condition.isTold && nowNs - condition.dueNs >= 0) {
-        condition.isTold = true;
+      if (!condition.isPublished && nowNs - condition.dueNs >= 0) {
+        condition.isPublished = true;
         due.add(condition.notice);
       }
     }

@@ -26,7 +26,7 @@ final class ApplyAgent implements Agent {
       // Do not suggest skipping the operation if the cause is a lack of memory or a disk fault.
       boolean isOfHost = e instanceof OutOfMemoryError || e instanceof InternalError;
       if (node.replicated().failedAt() > 0 && !isOfHost) {
-        tell(node.replicated().failedAt(), e);
+        reportFailedOperation(node.replicated().failedAt(), e);
       }
       if (node.replicated().isInDoubt()) {
         // Stop for any exception type. An AeronException from the service must not be mistaken for
@@ -37,7 +37,7 @@ final class ApplyAgent implements Agent {
     }
   }
 
-  private void tell(long sequence, Throwable e) {
+  private void reportFailedOperation(long sequence, Throwable e) {
     log.event("operationFailed", "sequence", sequence, "why", e.toString());
     log.notices()
         .raise(

@@ -94,7 +94,7 @@ final class NodeSnapshots implements AutoCloseable {
   /**
    * Enables snapshots, if the service has a factory. Call this before the snapshot thread starts.
    */
-  void takeOf(Node node) {
+  void enableFor(Node node) {
     if (context.serviceFactory == null) {
       return;
     }

@@ -254,7 +254,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Simulates a killed process. The replica sends nothing more, and takes no final snapshot. */
-  void fallSilent() {
+  void simulateCrash() {
     failure.silence();
     stopServing();
   }

@@ -67,7 +67,7 @@ final class ReplicaAgent implements Agent {
   private final RepairTrigger repair;
   private final RoleNotices notices;
   private final FailureLatch failure;
-  private boolean isHearingClients = true;
+  private boolean isReceivingClients = true;
   private long nextCountNs;
 
   ReplicaAgent(
@@ -118,12 +118,12 @@ final class ReplicaAgent implements Agent {
     work += transport.pollRecords(TURN_LIMIT);
     long turnNs = System.nanoTime();
     work += node.onDuty(turnNs);
-    hearClientsWhenNear(turnNs);
+    updateClientReception(turnNs);
     chooseWhatWakes(turnNs);
-    int heard = node.pollIngress(clients, TURN_LIMIT);
-    work += heard;
+    int received = node.pollIngress(clients, TURN_LIMIT);
+    work += received;
     long nowNs = System.nanoTime();
-    if (heard > 0) {
+    if (received > 0) {
       driver.onBusy(nowNs); // a client that sent a query usually sends another soon
     }
     work += node.onDuty(nowNs);
@@ -153,11 +153,11 @@ final class ReplicaAgent implements Agent {
     return !node.sharedRole().isAnswering() || node.heldFrom() != Long.MAX_VALUE;
   }
 
-  private void hearClientsWhenNear(long nowNs) {
-    boolean isToHear = adapters.isReceivingClients(nowNs);
-    if (isToHear != isHearingClients) {
-      isHearingClients = isToHear;
-      transport.hearClients(isToHear);
+  private void updateClientReception(long nowNs) {
+    boolean shouldReceive = adapters.isReceivingClients(nowNs);
+    if (shouldReceive != isReceivingClients) {
+      isReceivingClients = shouldReceive;
+      transport.hearClients(shouldReceive);
     }
   }
 
@@ -196,7 +196,7 @@ final class ReplicaAgent implements Agent {
         node.applied(),
         protocol.watchdogSilentNs(nowNs));
     if (!registration.isTurnedAway()) { // a refused node has already reported the reason
-      notices.look(
+      notices.update(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),
           primarySilentNs(protocol, nowNs),

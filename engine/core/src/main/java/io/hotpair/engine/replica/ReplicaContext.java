@@ -33,7 +33,7 @@ public final class ReplicaContext {
   private NoticeListener noticeListener;
   RoleListener roleListener;
   Consumer<Throwable> failureHandler = ReplicaContext::reportToStandardError;
-  final List<FollowedLink.Source> links = new ArrayList<>();
+  final List<LinkSubscriber.Source> links = new ArrayList<>();
   final List<String> feeding = new ArrayList<>();
 
   /** The resources shared with other replicas, or null if this replica is alone in its process. */
@@ -115,7 +115,7 @@ public final class ReplicaContext {
    * @param source the client settings for the source component.
    */
   public ReplicaContext link(String component, String stream, Settings source) {
-    links.add(new FollowedLink.Source(component, stream, source));
+    links.add(new LinkSubscriber.Source(component, stream, source));
     return this;
   }
 

@@ -19,7 +19,7 @@ import org.agrona.BitUtil;
 /** A replica's settings, which are read and validated once, before anything is started. */
 final class ReplicaSettings {
   private static final int PENDING_CAPACITY = 1 << 21;
-  private static final long SEND_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long SEND_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
    * Limits each stage of a duty cycle to a fraction of the heartbeat interval, because the
@@ -76,7 +76,7 @@ final class ReplicaSettings {
     all = settings;
     this.host = host;
     pipeline = readPipeline();
-    if (ringBytes() > roomBesideHeap()) {
+    if (ringBytes() > maxDirectMemory()) {
       throw refuseRing();
     }
     snapshots = SnapshotSettings.of(settings);
@@ -108,7 +108,7 @@ final class ReplicaSettings {
         all.getDuration(Setting.SESSION_TIMEOUT_MS).toNanos(),
         all.getEnum(Setting.DURABILITY, Durability.class),
         new PipelineSettings.Waits(
-            SEND_PATIENCE_NS,
+            SEND_TIMEOUT_NS,
             all.getDuration(Setting.ACK_HOLD_US).toNanos(),
             all.getDuration(Setting.SECOND_ANSWER_US).toNanos(),
             Math.min(LONGEST_STAGE_NS, HeartbeatInterval.ofNs(all) / STAGES_IN_HEARTBEAT)));
@@ -121,7 +121,7 @@ final class ReplicaSettings {
   private int readRingSize(int maxLength) {
     int slots = all.getInt(Setting.RING_SIZE);
     if (!all.isGiven(Setting.RING_SIZE)) {
-      while (slots > LEAST_SLOTS && (long) slots * maxLength > roomBesideHeap() / 2) {
+      while (slots > LEAST_SLOTS && (long) slots * maxLength > maxDirectMemory() / 2) {
         slots /= 2;
       }
     }
@@ -152,7 +152,7 @@ final class ReplicaSettings {
             + " slots of this length need "
             + needed
             + " MiB off the heap, but this JVM may use only "
-            + (roomBesideHeap() >> 20)
+            + (maxDirectMemory() >> 20)
             + " MiB. Lower one of the two settings, or start Java with -XX:MaxDirectMemorySize="
             + (needed + REST_MIB)
             + "m");
@@ -181,7 +181,7 @@ final class ReplicaSettings {
     return (long) pipeline.ringSize() * pipeline.terms().operationMaxLength();
   }
 
-  private static long roomBesideHeap() {
+  private static long maxDirectMemory() {
     HotSpotDiagnosticMXBean options =
         ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
     long given =

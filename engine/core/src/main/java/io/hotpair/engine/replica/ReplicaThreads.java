@@ -160,7 +160,7 @@ final class ReplicaThreads implements AutoCloseable {
    * Starts the liveness connections, which let the watchdogs detect at once that this process has
    * exited.
    */
-  void holdLifelines(ClusterId cluster, SharedRole sharedRole) {
+  void startLivenessConnections(ClusterId cluster, SharedRole sharedRole) {
     for (InetSocketAddress watchdog : settings.host.lifelines()) {
       String notice = "lifeline." + watchdog.getHostString() + ":" + watchdog.getPort();
       Lifeline lifeline =
@@ -178,7 +178,7 @@ final class ReplicaThreads implements AutoCloseable {
   }
 
   /** Starts the tasks that pre-touch the journal's pages and flush its records to the disk. */
-  void keepJournal(ChronicleJournal journal) {
+  void startJournalTasks(ChronicleJournal journal) {
     if (settings.pipeline.durability() == Durability.FORCED) {
       return; // appending waits for the disk anyway
     }

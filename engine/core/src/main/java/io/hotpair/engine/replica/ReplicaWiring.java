@@ -214,10 +214,10 @@ final class ReplicaWiring {
     output.open(transport, node.protocol());
     node.sharedRole().limitClients(driver::lackForClients);
     if (!settings.isObserver) {
-      for (FollowedLink.Source link : context.links) {
+      for (LinkSubscriber.Source link : context.links) {
         node.linkTo(
             link.component() + "." + link.stream(),
-            openOnDriver(() -> new FollowedLink(link, settings.clusterName, driver.aeron())));
+            openOnDriver(() -> new LinkSubscriber(link, settings.clusterName, driver.aeron())));
       }
     }
     return transport;
@@ -233,7 +233,7 @@ final class ReplicaWiring {
       Upkeep upkeep,
       NodeCounters counters) {
     if (!settings.isObserver) {
-      threads.holdLifelines(cluster, node.sharedRole());
+      threads.startLivenessConnections(cluster, node.sharedRole());
     }
     threads.repeat(
         "hotpair-membership",
@@ -244,7 +244,7 @@ final class ReplicaWiring {
         },
         ReplicaThreads.UPKEEP_IDLE_NS);
     threads.repeatIsolated("hotpair-upkeep", upkeep::doWork, ReplicaThreads.UPKEEP_IDLE_NS);
-    snapshots.takeOf(node);
+    snapshots.enableFor(node);
     threads.repeat("hotpair-snapshots", snapshots::doWork, ReplicaThreads.BACKGROUND_IDLE_NS);
     threads.startIsolated(outputs, ReplicaThreads.BACKGROUND_IDLE_NS);
     if (roles != null) {
@@ -252,12 +252,12 @@ final class ReplicaWiring {
     }
     if (!context.isInTest && !settings.isObserver) {
       Path stage = settings.directory.resolve("rehearsal");
-      Agent rehearsal = new RehearsalAgent(stage, epochClock, node.sharedRole(), log);
+      Agent rehearsal = new WarmUpAgent(stage, epochClock, node.sharedRole(), log);
       threads.startInBackground(rehearsal, ReplicaThreads.UPKEEP_IDLE_NS);
     } else {
       node.sharedRole().onWarm();
     }
-    threads.keepJournal(journal);
+    threads.startJournalTasks(journal);
     Agent probe = new DiskProbe(settings.directory, counters.diskWaitsSinceNs(), log.notices());
     threads.startIsolated(probe, DiskProbe.IDLE_NS);
   }

@@ -29,10 +29,10 @@ final class RoleAgent implements Agent {
   /** Unbounded, because view changes are rare. */
   private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
 
-  private NodeRole told = NodeRole.RECOVERING;
-  private long toldApplied = -1;
+  private NodeRole reported = NodeRole.RECOVERING;
+  private long reportedApplied = -1;
   private long nextProgressNs;
-  private boolean isDivergenceTold;
+  private boolean isDivergenceReported;
 
   private record Change(NodeRole role, View view) {}
 
@@ -60,9 +60,9 @@ final class RoleAgent implements Agent {
 
   @Override
   public int doWork() {
-    tellChanges();
-    if (told == NodeRole.CATCHING_UP) {
-      tellProgress();
+    reportChanges();
+    if (reported == NodeRole.CATCHING_UP) {
+      reportProgress();
     }
     failure.check();
     return 0;
@@ -71,48 +71,48 @@ final class RoleAgent implements Agent {
   /** Reports that the replica has no role any more, because it has failed or is closing. */
   @Override
   public void onClose() {
-    tellChanges();
-    tellRole(new Change(NodeRole.RECOVERING, View.NONE));
+    reportChanges();
+    reportRole(new Change(NodeRole.RECOVERING, View.NONE));
   }
 
-  private void tellChanges() {
+  private void reportChanges() {
     for (Change change = changes.poll(); change != null; change = changes.poll()) {
-      tellRole(change);
-      tellView(change);
+      reportRole(change);
+      reportView(change);
     }
     long divergedAt = failure.divergedAt();
-    if (divergedAt > 0 && !isDivergenceTold) {
-      isDivergenceTold = true;
-      tell(() -> listener.onDiverged(divergedAt));
+    if (divergedAt > 0 && !isDivergenceReported) {
+      isDivergenceReported = true;
+      callListener(() -> listener.onDiverged(divergedAt));
     }
   }
 
-  private void tellRole(Change change) {
-    if (change.role() == told) {
+  private void reportRole(Change change) {
+    if (change.role() == reported) {
       return;
     }
-    boolean wasMember = told == NodeRole.HOT || told == NodeRole.PRIMARY;
-    told = change.role();
-    toldApplied = -1;
+    boolean wasMember = reported == NodeRole.HOT || reported == NodeRole.PRIMARY;
+    reported = change.role();
+    reportedApplied = -1;
     nextProgressNs = clock.nanoTime();
-    if (wasMember && told == NodeRole.CATCHING_UP) {
-      tell(() -> listener.onDropped(change.view()));
+    if (wasMember && reported == NodeRole.CATCHING_UP) {
+      callListener(() -> listener.onDropped(change.view()));
     }
-    tell(() -> listener.onRoleChange(change.role().told(), change.view()));
+    callListener(() -> listener.onRoleChange(change.role().told(), change.view()));
   }
 
-  private void tellView(Change change) {
-    tell(() -> listener.onViewChange(change.role().told(), change.view()));
+  private void reportView(Change change) {
+    callListener(() -> listener.onViewChange(change.role().told(), change.view()));
   }
 
-  private void tellProgress() {
+  private void reportProgress() {
     long done = applied.getAsLong();
     long of = heldByPrimary.getAsLong();
     long nowNs = clock.nanoTime();
-    if (of > 0 && done != toldApplied && nowNs - nextProgressNs >= 0) {
-      toldApplied = done;
+    if (of > 0 && done != reportedApplied && nowNs - nextProgressNs >= 0) {
+      reportedApplied = done;
       nextProgressNs = nowNs + PROGRESS_INTERVAL_NS;
-      tell(() -> listener.onCatchingUp(done, Math.max(done, of)));
+      callListener(() -> listener.onCatchingUp(done, Math.max(done, of)));
     }
   }
 
@@ -120,7 +120,7 @@ final class RoleAgent implements Agent {
    * Calls the listener. An exception from the application raises a notice and does not stop the
    * replica.
    */
-  private void tell(Runnable call) {
+  private void callListener(Runnable call) {
     try {
       call.run();
     } catch (Throwable e) {

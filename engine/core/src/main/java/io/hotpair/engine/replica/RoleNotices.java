@@ -13,7 +13,7 @@ import java.util.List;
  */
 final class RoleNotices {
   private static final String WATCHDOG = "watchdog";
-  private static final String PLACE = "place";
+  private static final String ROLE = "place";
 
   private final Notices notices;
   private final List<String> watchdogHosts;
@@ -33,7 +33,7 @@ final class RoleNotices {
    *
    * @param primarySilentNs how long the primary has been silent, or 0 if no other node is primary.
    */
-  void look(
+  void update(
       NodeRole role, long watchdogSilentNs, long primarySilentNs, long appliedTo, long nowNs) {
     if (applied < 0) {
       startedNs = nowNs;
@@ -42,12 +42,12 @@ final class RoleNotices {
       applied = appliedTo;
       movedNs = nowNs;
     }
-    lookForWatchdog(Math.min(watchdogSilentNs, nowNs - startedNs) >= Notices.SETTLING_NS);
-    boolean isStanding = nowNs - movedNs >= Notices.SETTLING_NS;
-    lookForPlace(isStanding && !isWatchdogMissed ? whatIsMissing(role, primarySilentNs) : null);
+    updateWatchdogNotice(Math.min(watchdogSilentNs, nowNs - startedNs) >= Notices.SETTLING_NS);
+    boolean isStalled = nowNs - movedNs >= Notices.SETTLING_NS;
+    updateRoleNotice(isStalled && !isWatchdogMissed ? whatIsMissing(role, primarySilentNs) : null);
   }
 
-  private void lookForWatchdog(boolean isMissed) {
+  private void updateWatchdogNotice(boolean isMissed) {
     if (isMissed == isWatchdogMissed) {
       return;
     }
@@ -73,17 +73,17 @@ final class RoleNotices {
     return primarySilentNs >= Notices.SETTLING_NS ? NoticeCode.PRIMARY_UNREACHABLE : null;
   }
 
-  private void lookForPlace(NoticeCode nowMissing) {
+  private void updateRoleNotice(NoticeCode nowMissing) {
     if (nowMissing == missing) {
       return;
     }
     missing = nowMissing;
     if (missing == null) {
-      notices.clear(PLACE);
+      notices.clear(ROLE);
     } else {
       notices.raise(
           missing,
-          PLACE,
+          ROLE,
           missing.meaning() + " " + missing.impact() + " " + missing.action().replace('`', '\''));
     }
   }

@@ -21,7 +21,7 @@ public final class TestReplica implements AutoCloseable {
   private final Replica replica;
 
   /** Closing this ends the pause. Null while the replica is not paused. */
-  private AutoCloseable standing;
+  private AutoCloseable activePause;
 
   /**
    * Starts a replica, as {@link Replica#launch} does. Requires {@code hotpair.threads = shared}.
@@ -53,15 +53,15 @@ public final class TestReplica implements AutoCloseable {
    * it.
    */
   public void kill() {
-    replica.fallSilent();
+    replica.simulateCrash();
   }
 
   /** Pauses the replica's duty thread until {@link #resume} is called. */
   public void pause() {
-    if (standing == null) {
+    if (activePause == null) {
       CountDownLatch end = new CountDownLatch(1);
-      AutoCloseable turns = host.process().start(new Standstill(end), error -> {});
-      standing =
+      AutoCloseable turns = host.process().start(new PauseAgent(end), error -> {});
+      activePause =
           () -> {
             end.countDown();
             turns.close();
@@ -71,13 +71,13 @@ public final class TestReplica implements AutoCloseable {
 
   /** Returns whether the replica's duty thread is paused. */
   public boolean isPaused() {
-    return standing != null;
+    return activePause != null;
   }
 
   /** Resumes the duty thread. Does nothing if the thread is not paused. */
   public void resume() {
-    CloseHelper.close(standing);
-    standing = null;
+    CloseHelper.close(activePause);
+    activePause = null;
   }
 
   /**
@@ -104,7 +104,7 @@ public final class TestReplica implements AutoCloseable {
   }
 
   /** Blocks the thread that runs it, as a garbage collection pause or a stalled host would. */
-  private record Standstill(CountDownLatch end) implements Agent {
+  private record PauseAgent(CountDownLatch end) implements Agent {
     @Override
     public int doWork() throws InterruptedException {
       end.await();

@@ -50,11 +50,11 @@ final class Upkeep {
     } catch (IOException e) {
       throw new IllegalStateException("cannot find the disk of " + directory + ": " + e, e);
     }
-    lookAtDisk();
+    checkDiskSpace();
   }
 
   int doWork() {
-    lookAtDisk();
+    checkDiskSpace();
     health.maintain(journal, StorageHealth.Task.JOURNAL_PREALLOCATION);
     rulesRequests.serve(this::raiseRules, log);
     return 0;
@@ -64,7 +64,7 @@ final class Upkeep {
    * Pauses intake while the disk is nearly full, so that operations in flight can still be
    * committed.
    */
-  private void lookAtDisk() {
+  private void checkDiskSpace() {
     try {
       freeBytes = disk.getUsableSpace();
     } catch (IOException e) {

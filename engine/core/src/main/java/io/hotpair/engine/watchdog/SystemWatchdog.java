@@ -18,7 +18,7 @@ public final class SystemWatchdog implements AutoCloseable {
   private final SharedWatch watch;
   private final Map<String, Watchdog> watchdogs = new ConcurrentHashMap<>();
   private final CloseOnce closer = new CloseOnce(this::release);
-  private boolean isTroubleTold;
+  private boolean isErrorPrinted;
 
   private SystemWatchdog(SystemSettings system, PlacementPolicy policy) {
     GuardedPolicy guarded = new GuardedPolicy(policy, this::onPolicyError);
@@ -50,8 +50,8 @@ public final class SystemWatchdog implements AutoCloseable {
 
   /** Prints only the first error, because later errors usually repeat it. */
   private synchronized void printFirst(Throwable error) {
-    if (!isTroubleTold) {
-      isTroubleTold = true;
+    if (!isErrorPrinted) {
+      isErrorPrinted = true;
       System.err.println(
           "hotpair: " + error.getMessage() + "; the watchdog keeps monitoring the components");
     }

@@ -47,7 +47,7 @@ class EarlyAnswersTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldHandOverEarlyAnswersInTheOrderOfTheirOperations() {
+  void shouldDeliverEarlyAnswersInOperationOrder() {
     offer();
     offer();
     offer();

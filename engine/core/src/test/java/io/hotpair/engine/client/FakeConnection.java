@@ -105,8 +105,8 @@ final class FakeConnection implements Connection {
   }
 
   @Override
-  public PairTerms terms() {
-    return PairTerms.read(
+  public SessionConfig config() {
+    return SessionConfig.read(
         new UnsafeBuffer(new byte[] {WINDOW, 0, 0, 0, MAX_LENGTH, 0, 0, 0}), 0, 2 * Integer.BYTES);
   }
 

@@ -90,7 +90,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldSendNothingAgainThatIsOnlyLate() {
+  void shouldNotResendOperationsThatAreOnlyLate() {
     int lateness = 0;
     while (lateness < SILENCE_TURNS + SILENCE_TURNS / 2) {
       run(2, lateness++);
@@ -101,7 +101,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldBeLevelAfterOneSilenceWhenAnOperationWasLostUnderLoad() {
+  void shouldCatchUpAfterOneTimeoutWhenAnOperationWasLostUnderLoad() {
     toLose = 1000;
     run(1000 + SILENCE_TURNS, 0);
     assertEquals(999, handedOver);
@@ -115,7 +115,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldGoOnSendingAgainWhereItStoppedForLackOfRoom() {
+  void shouldResumeResendingAfterBackPressure() {
     toLose = 1;
     run(1000, 0);
     hasRoom = false;
@@ -129,7 +129,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldSendEachAgainOnlyOnceThoughTheAnswersToThoseAreLateToo() {
+  void shouldResendOnlyOnceEvenIfTheNewAnswersAreLate() {
     toLose = 1;
     run(1000, 0);
     hasRoom = false;
@@ -140,7 +140,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldGiveAnOperationItsWholeTimeAfterAPause() {
+  void shouldGiveAnOperationItsFullTimeoutAfterAPause() {
     run(10, 0);
     answer(answers.remove());
     assertTrue(outbox.isEmpty());
@@ -155,7 +155,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldNotGoFurtherAheadOfTheOldestOperationThanAllNodesCanFollow() {
+  void shouldLimitTheBytesSentAfterTheOldestUnansweredOperation() {
     assertTrue(offer());
     position += REACH;
     assertTrue(offer());
@@ -171,7 +171,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldNotSendAgainWhatWasAnsweredEarly() {
+  void shouldNotResendAnOperationThatWasAnsweredEarly() {
     run(10, WINDOW);
     for (long early = 2; early <= 9; early++) {
       assertTrue(answer(early));
@@ -182,7 +182,7 @@ class OutboxTest implements Outbox.Sender, AnswerListener {
   }
 
   @Test
-  void shouldTakeNoSecondAnswer() {
+  void shouldIgnoreADuplicateAnswer() {
     assertTrue(offer());
     assertTrue(answer(1));
     assertFalse(answer(1));

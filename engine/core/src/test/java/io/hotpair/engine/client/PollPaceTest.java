@@ -11,14 +11,14 @@ class PollPaceTest {
   private final PollPace pace = new PollPace(START_NS);
 
   @Test
-  void shouldLookAtOnceWhileFewOperationsAreUnanswered() {
+  void shouldPollAtOnceWhileFewOperationsAreUnanswered() {
     for (int i = 0; i < 3; i++) {
       assertTrue(pace.isDue(PollPace.MANY - 1, START_NS));
     }
   }
 
   @Test
-  void shouldLookAtIntervalsWhileManyAreUnanswered() {
+  void shouldPollAtIntervalsWhileManyAreUnanswered() {
     assertTrue(pace.isDue(PollPace.MANY, START_NS), "the first time");
     long nextNs = START_NS + PollPace.INTERVAL_NS; // the clock may overflow
     assertFalse(pace.isDue(PollPace.MANY, START_NS));
@@ -28,7 +28,7 @@ class PollPaceTest {
   }
 
   @Test
-  void shouldLookAtOnceAgainWhenAnswersHaveCome() {
+  void shouldPollAtOnceAgainAfterAnswersArrive() {
     assertTrue(pace.isDue(PollPace.MANY, START_NS));
     assertFalse(pace.isDue(PollPace.MANY, START_NS + 1));
     assertTrue(pace.isDue(PollPace.MANY - 1, START_NS + 1));

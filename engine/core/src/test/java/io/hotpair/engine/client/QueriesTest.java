@@ -30,7 +30,7 @@ class QueriesTest {
   }
 
   @Test
-  void shouldAskAgainOnlyWhatHasNoAnswerInTime() {
+  void shouldResendOnlyOverdueQueries() {
     assertEquals(1, ask(7, 0));
     assertEquals(2, ask(SEQUENCED, 50));
     assertTrue(queries.onAnswer(1));
@@ -43,7 +43,7 @@ class QueriesTest {
   }
 
   @Test
-  void shouldTakeNoMoreThanItCanKeep() {
+  void shouldLimitTheUnansweredQueries() {
     for (int i = 1; i <= Queries.WINDOW; i++) {
       assertEquals(i, ask(i, 0));
     }

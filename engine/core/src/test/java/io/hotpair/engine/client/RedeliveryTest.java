@@ -24,7 +24,8 @@ class RedeliveryTest {
   private final Deliveries deliveries = new Deliveries(() -> isClosed);
   private final Listener listener = new Listener();
   private final AnswerListener answers = new RedeliveredAnswers(listener, deliveries);
-  private final OutputMerge merge = new OutputMerge(0, 0, new ListenerTaker(listener, deliveries));
+  private final OutputMerge merge =
+      new OutputMerge(0, 0, new OutputListenerAdapter(listener, deliveries));
 
   private void assertPollThrows() {
     assertSame(failure, assertThrows(AssertionError.class, deliveries::throwFailure));

@@ -40,8 +40,8 @@ class TwoPairsTest implements AnswerListener {
           .with(Setting.CHANNEL, "multicast")
           .with(Setting.OPERATION_MAX_LENGTH, CLIENT_LENGTH)
           .with(Setting.PORT_BASE, PortSearch.findBase(1).orElseThrow());
-  private final PlayedNode red = new PlayedNode("red", 0x5ED);
-  private final PlayedNode blue = new PlayedNode("blue", 0xB10E);
+  private final FakeNode red = new FakeNode("red", 0x5ED);
+  private final FakeNode blue = new FakeNode("blue", 0xB10E);
   private final List<String> lost = new ArrayList<>();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[CLIENT_LENGTH]);
   private int answers;
@@ -68,7 +68,7 @@ class TwoPairsTest implements AnswerListener {
   }
 
   @Test
-  void shouldGoToThePairThatItNamesAndTakeItsTerms() {
+  void shouldConnectToTheNamedClusterAndUseItsConfiguration() {
     try (HotpairClient client = connect(settings.with(Setting.CLUSTER, "blue"))) {
       await(client, client::isOpen);
 
@@ -136,9 +136,9 @@ class TwoPairsTest implements AnswerListener {
    * A fake node. It opens a session for any client that does not name another cluster, and answers
    * operations.
    */
-  private final class PlayedNode implements IngressHandler, AutoCloseable {
+  private final class FakeNode implements IngressHandler, AutoCloseable {
     private final String name;
-    private final UnsafeBuffer terms = new UnsafeBuffer(new byte[2 * Integer.BYTES]);
+    private final UnsafeBuffer config = new UnsafeBuffer(new byte[2 * Integer.BYTES]);
     private final List<String> names = new ArrayList<>();
     private final MediaDriverLauncher driver;
     private final NodeTransport transport;
@@ -148,10 +148,10 @@ class TwoPairsTest implements AnswerListener {
     private boolean isLate;
     private long openedId;
 
-    PlayedNode(String name, long clusterId) {
+    FakeNode(String name, long clusterId) {
       this.name = name;
-      terms.putInt(0, 16);
-      terms.putInt(Integer.BYTES, PAIR_LENGTH);
+      config.putInt(0, 16);
+      config.putInt(Integer.BYTES, PAIR_LENGTH);
       driver =
           MediaDriverLauncher.launch(
               new MediaDriverContext()
@@ -196,7 +196,7 @@ class TwoPairsTest implements AnswerListener {
     }
 
     boolean tellOpened() {
-      publisher.publish(AnswerStatus.SESSION_OPENED, openedId, 0, 0, terms, 0, terms.capacity());
+      publisher.publish(AnswerStatus.SESSION_OPENED, openedId, 0, 0, config, 0, config.capacity());
       return true;
     }
 

@@ -44,7 +44,7 @@ class WaitingPairTest {
   }
 
   @Test
-  void shouldSayForWhomThePairWaitsAndServeOnceThatOneIsThere() {
+  void shouldNameTheMissingNodeAndServeOnceItStarts() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.start(0);
       try (HotpairClient client = connect(pair.settings(0))) {
@@ -63,7 +63,7 @@ class WaitingPairTest {
   }
 
   @Test
-  void shouldTellFollowersToo() {
+  void shouldReportTheStallToSubscribers() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.start(0);
       FollowerContext context =
@@ -83,7 +83,7 @@ class WaitingPairTest {
   }
 
   @Test
-  void shouldSayThatThePairHasAnotherName() {
+  void shouldReportAWrongClusterName() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.startAll();
       Settings others = pair.settings(0).with(Setting.CLUSTER, "others");

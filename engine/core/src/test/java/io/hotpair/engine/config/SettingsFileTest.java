@@ -41,7 +41,7 @@ class SettingsFileTest {
         "//data//n1|//data//n1",
         "/data/b\u00f6rse|/data/b\u00f6rse",
       })
-  void shouldReadTheDirectoryThatIsMeant(String text, String meant) throws IOException {
+  void shouldParseTheIntendedDirectory(String text, String meant) throws IOException {
     assertEquals(meant, load("hotpair.dir = " + text).get(Setting.DIR));
     assertEquals(
         meant, Settings.defaults().withWritten("hotpair.dir", text).get(Setting.DIR), "--set");
@@ -79,7 +79,7 @@ class SettingsFileTest {
         "$HOME/n1|variables are not expanded|$HOME/n1",
         "/data/${NODE}|variables are not expanded|/data/${NODE}",
       })
-  void shouldNameWhatItDoesNotUnderstandAndTheWayOut(String text, String why, String quoted)
+  void shouldRejectUnsupportedSyntaxAndGiveTheRemedy(String text, String why, String quoted)
       throws IOException {
     String refused = refuse("hotpair.dir = " + text, why, "hotpair.dir");
     assertTrue(refused.endsWith(", write \"" + quoted + '"'), refused);
@@ -93,12 +93,12 @@ class SettingsFileTest {
   }
 
   @Test
-  void shouldSayWhereABackslashWasEaten() throws IOException {
+  void shouldReportAnUnescapedBackslash() throws IOException {
     refuse("hotpair.dir = /data\\new", "control character", "backslash twice");
   }
 
   @Test
-  void shouldNotStartBesideADirectoryOfThatVeryName() throws IOException {
+  void shouldRefuseIfADirectoryWithTheLiteralNameExists() throws IOException {
     Path namesake = Path.of("'" + directory.getFileName() + "'");
     Files.createDirectory(namesake);
     try {
@@ -136,7 +136,7 @@ class SettingsFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/data/n1", "~", " a # b ", "\"x\"", "'", "a\"b", "C:\\new", "\u2028"})
-  void shouldReadTheSameAgainWhenStored(String name) throws IOException {
+  void shouldRoundTripThroughAFile(String name) throws IOException {
     Path file = directory.resolve("stored.properties");
     Settings settings = Settings.defaults().with(Setting.DIR, name).with(Setting.MTU, 8192);
     assertEquals(name, settings.get(Setting.DIR));

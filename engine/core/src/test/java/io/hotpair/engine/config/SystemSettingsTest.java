@@ -35,7 +35,7 @@ class SystemSettingsTest {
   }
 
   @Test
-  void shouldGiveEachComponentTheSettingsOfAPairOfItsOwn() throws IOException {
+  void shouldGiveEachComponentItsOwnClusterSettings() throws IOException {
     SystemSettings system = load(TRADING);
     Settings matching = system.replica("matching", "c");
     assertEquals("trading.matching", matching.get(Setting.CLUSTER));
@@ -57,7 +57,7 @@ class SystemSettingsTest {
   }
 
   @Test
-  void shouldKnowWhoRunsWhereAndFeedsWhom() throws IOException {
+  void shouldListReplicaHostsAndLinks() throws IOException {
     SystemSettings system = load(TRADING);
     assertEquals(List.of("risk", "matching"), system.componentsOn("a"));
     assertEquals(List.of("risk"), system.componentsOn("b"));
@@ -89,7 +89,7 @@ class SystemSettingsTest {
         "system.name|system.nmae|unknown key 'system.nmae'",
         "a=10.0.0.1, b=10.0.0.2, c=10.0.0.3|a=10.0.0.1|must be 2 to 32 hosts",
       })
-  void shouldSayInOneLineWhatIsWrong(String right, String wrong, String said) {
+  void shouldReportAnErrorInOneLine(String right, String wrong, String said) {
     assertTrue(TRADING.contains(right));
     SettingsException refusal =
         assertThrows(SettingsException.class, () -> load(TRADING.replace(right, wrong)));

@@ -93,7 +93,7 @@ class EventLogTest {
   }
 
   @Test
-  void shouldGoOnAndSayWhatIsLostWhereTheDiskIsFull() throws Exception {
+  void shouldKeepRunningAndReportLostEventsWhenTheDiskIsFull() throws Exception {
     Path file = Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full"));
     BlockingQueue<String> told = new LinkedBlockingQueue<>();
     try (EventLog log = EventLog.open(file, "node-0")) {
@@ -132,7 +132,7 @@ class EventLogTest {
   }
 
   @Test
-  void shouldLoseNoEventOfManyThreadsWithoutSayingSo() throws Exception {
+  void shouldWriteOrCountEveryEventFromManyThreads() throws Exception {
     Path file = directory.resolve("events.jsonl");
     int each = 5_000;
     try (EventLog log = EventLog.open(file, "node-0")) {
@@ -164,7 +164,7 @@ class EventLogTest {
   }
 
   @Test
-  void shouldNotJoinALineThatAKilledProcessLeftHalf() throws IOException {
+  void shouldStartANewLineAfterATornLine() throws IOException {
     Path file = directory.resolve("events.jsonl");
     Files.writeString(file, "{\"atNs\":1}\n{\"atN");
     try (EventLog log = EventLog.open(file, "node-0")) {

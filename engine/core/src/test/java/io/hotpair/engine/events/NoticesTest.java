@@ -30,7 +30,7 @@ class NoticesTest {
   }
 
   @Test
-  void shouldTellAConditionOnceHoweverOftenItIsRaised() {
+  void shouldPublishARepeatedlyRaisedNoticeOnce() {
     notices.raise("disk", "the disk is full");
     notices.raise("disk", "the disk is full");
     assertEquals(List.of("the disk is full"), tell(0));
@@ -64,7 +64,7 @@ class NoticesTest {
   }
 
   @Test
-  void shouldTellItAgainWhenItComesBack() {
+  void shouldPublishANoticeAgainWhenItRecurs() {
     notices.raise("disk", "the disk is full");
     tell(0);
     notices.clear("disk");
@@ -75,7 +75,7 @@ class NoticesTest {
   }
 
   @Test
-  void shouldTellWhatIsNewOfACondition() {
+  void shouldPublishAChangedText() {
     notices.raise("decision", "nodes 0 and 1 are missing");
     tell(0);
     notices.raise("decision", "node 1 is missing");
@@ -84,7 +84,7 @@ class NoticesTest {
   }
 
   @Test
-  void shouldSayNothingOfWhatSettlesByItself() {
+  void shouldNotPublishATransientCondition() {
     notices.raise("node.1", "node 1 is missing", Notices.SETTLING_NS);
     assertEquals(List.of(), tell(0));
     assertEquals(List.of(), notices.current());
@@ -101,7 +101,7 @@ class NoticesTest {
   }
 
   @Test
-  void shouldBeLinesOfTheEventLog(@TempDir Path directory) throws IOException {
+  void shouldWriteNoticesToTheEventLog(@TempDir Path directory) throws IOException {
     Path file = directory.resolve("events.jsonl");
     try (EventLog log = EventLog.open(file, "node-0")) {
       log.notices().raise(NoticeCode.DISK_LOW, "disk", "the disk is full");

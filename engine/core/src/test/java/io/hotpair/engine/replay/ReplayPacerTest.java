@@ -54,7 +54,7 @@ class ReplayPacerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "fast", "2", "x", "x0", "x-1", "xNaN", "xInfinity", "x1e10"})
-  void shouldRefuseWhatIsNoSpeed(String text) {
+  void shouldRejectAnInvalidSpeed(String text) {
     assertThrows(IllegalArgumentException.class, () -> ReplaySpeed.parse(text));
   }
 }

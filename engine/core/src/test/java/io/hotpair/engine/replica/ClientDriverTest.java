@@ -26,7 +26,7 @@ class ClientDriverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"multicast", "unicast"})
-  void shouldServeItsLastClientAfterItWasClosedAndEndWithThat(String channel) {
+  void shouldKeepRunningUntilItsLastClientIsClosed(String channel) {
     try (PairHarness pair = new PairHarness(directory, channel, 2, TallyService::new).startAll()) {
       Settings settings = pair.settings(0).with(Setting.AERON_DIR, memory);
       TallyLoad load = new TallyLoad();

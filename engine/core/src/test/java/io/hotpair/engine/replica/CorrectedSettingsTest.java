@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Starts a node with settings that the cluster refuses, and then with corrected settings. */
 @Tag("slow")
 class CorrectedSettingsTest {
-  private static final long PATIENCE_NS = 500_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 500_000_000;
 
   @TempDir private Path directory;
 
@@ -29,18 +29,23 @@ class CorrectedSettingsTest {
     }
   }
 
-  private PairHarness wholePair() {
+  private PairHarness redundantPair() {
     PairHarness pair =
         new PairHarness(
-                directory, "multicast", 2, TallyService::new, PATIENCE_NS, UnaryOperator.identity())
+                directory,
+                "multicast",
+                2,
+                TallyService::new,
+                FAILURE_TIMEOUT_NS,
+                UnaryOperator.identity())
             .startAll();
     PairHarness.await("both nodes in their places", pair::isWhole);
     return pair;
   }
 
   @Test
-  void shouldLetAHostInOnceItHasItsOwnId() {
-    try (PairHarness pair = wholePair()) {
+  void shouldRegisterANodeOnceItHasAUniqueId() {
+    try (PairHarness pair = redundantPair()) {
       pair.stop(1);
       Path second = directory.resolve("second");
       pair.start(1, own -> own.with(Setting.NODE_ID, 0).with(Setting.DIR, second));
@@ -55,8 +60,8 @@ class CorrectedSettingsTest {
 
   /** Changes a cluster-wide setting, first on one node and then on both. */
   @Test
-  void shouldRefuseANodeByTheSettingThatDiffersAndTakeTheNewOneFromAll() {
-    try (PairHarness pair = wholePair()) {
+  void shouldRefuseADifferingSettingUntilAllNodesHaveIt() {
+    try (PairHarness pair = redundantPair()) {
       UnaryOperator<Settings> changes = settings -> settings.with(Setting.DIGEST_INTERVAL, 100);
       pair.stop(1);
       pair.start(1, changes);

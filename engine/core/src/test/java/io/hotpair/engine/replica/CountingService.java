@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  * client with the count, or with -1 once a value has arrived out of order.
  */
 final class CountingService implements ReplicatedService {
-  static final String SOURCE = "crier." + CrierService.STREAM;
+  static final String SOURCE = "crier." + PublishingService.STREAM;
   private ServiceContext context;
   private long count;
 

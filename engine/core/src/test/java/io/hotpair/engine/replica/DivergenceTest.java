@@ -44,7 +44,7 @@ class DivergenceTest {
   private final List<AutoCloseable> opened = new ArrayList<>();
 
   @RepeatedTest(4)
-  void shouldDropTheHotNodeAndKeepEvidenceOnBothWhenTheServiceReadsAClock() throws IOException {
+  void shouldDropTheStandbyAndLogEvidenceOnBothNodesWhenTheServiceReadsAClock() throws IOException {
     try (PairHarness pair =
         new PairHarness(directory, "unicast", 2, () -> new ClockReadingService(CLOCK_READ_AT))) {
       Replica[] replicas = {launch(pair, 0), launch(pair, 1)};

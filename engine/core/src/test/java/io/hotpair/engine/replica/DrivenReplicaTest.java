@@ -38,7 +38,7 @@ class DrivenReplicaTest {
   }
 
   @Test
-  void shouldServeAsAReplicaWithThreadsOfItsOwnDoes() throws InterruptedException {
+  void shouldServeLikeAReplicaWithItsOwnThreads() throws InterruptedException {
     TallyLoad load = new TallyLoad();
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new);
         Replica driven = Replica.launch(context(pair).drivenByCaller())) {
@@ -67,7 +67,7 @@ class DrivenReplicaTest {
   }
 
   @Test
-  void shouldSayWhenItCannotBeDriven() {
+  void shouldReportWhenItCannotBeDriven() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       ReplicaContext dedicated = context(pair).drivenByCaller().set(Setting.THREADS, "dedicated");
       SettingsException refusal =

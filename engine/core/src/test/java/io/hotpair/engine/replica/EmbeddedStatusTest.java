@@ -65,7 +65,7 @@ class EmbeddedStatusTest {
   }
 
   @Test
-  void shouldNeverShowWhoIsGoneAsServing() {
+  void shouldNeverShowAStoppedProcessAsServing() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.startAll();
       PairHarness.await("the pair is whole", () -> watchdog().troubles().isEmpty());
@@ -85,7 +85,7 @@ class EmbeddedStatusTest {
   }
 
   @Test
-  void shouldSayThatAProcessStandsStill() {
+  void shouldReportAStalledProcess() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new);
         Replica driven =
             Replica.launch(

@@ -32,7 +32,7 @@ class HearingClientsTest {
   }
 
   @Test
-  void shouldHearClientsOnlyWhileItIsAMember() {
+  void shouldReceiveClientTrafficOnlyAsAMember() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.start(1);
       PairHarness.await("a node without a place is deaf", () -> !isHearing(pair, 1));

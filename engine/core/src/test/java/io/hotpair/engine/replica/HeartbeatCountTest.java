@@ -50,7 +50,7 @@ class HeartbeatCountTest implements ControlHandler {
   }
 
   @Test
-  void shouldCountItsHeartbeatsAndSayWhichOfThePeersItHeard() {
+  void shouldNumberItsHeartbeatsAndReportThoseReceivedFromItsPeer() {
     MediaDriverContext context =
         new MediaDriverContext()
             .name("heartbeat-count")

@@ -90,7 +90,7 @@ class LeftOutOperationTest implements AnswerListener {
   }
 
   @Test
-  void shouldServeOnBehindItOnceEveryNodeLeavesItOut() {
+  void shouldResumeOnceEveryNodeSkipsTheOperation() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, Fragile::new).startAll();
         HotpairClient client = pair.connect(this)) {
       client.awaitOpen(20_000);

@@ -42,7 +42,7 @@ class LinkedComponentsTest {
     Host(String name) {
       ReplicaHost host = ReplicaHost.launch(system.common(), 2);
       resources.push(host);
-      launch(host, new CrierService(), system.replica("crier", name), false);
+      launch(host, new PublishingService(), system.replica("crier", name), false);
       launch(host, new CountingService(), system.replica("counter", name), true);
     }
 
@@ -50,9 +50,9 @@ class LinkedComponentsTest {
         ReplicaHost host, ReplicatedService service, Settings settings, boolean isLinked) {
       ReplicaContext context = new ReplicaContext().settings(settings).service(service).host(host);
       if (isLinked) {
-        context.link("crier", CrierService.STREAM, system.component("crier"));
+        context.link("crier", PublishingService.STREAM, system.component("crier"));
       } else {
-        context.feeds(CrierService.STREAM, system.component("counter"));
+        context.feeds(PublishingService.STREAM, system.component("counter"));
       }
       resources.push(Replica.launch(context));
     }

@@ -22,7 +22,7 @@ class LongAnswerTest implements AnswerListener {
   private final List<String> heard = new ArrayList<>();
 
   @Test
-  void shouldTellTheClientAndGoOnWhereAnAnswerIsTooLong() {
+  void shouldNotifyTheClientAndKeepServingWhenAnAnswerIsTooLong() {
     int longest = ReplicatedService.MAX_ANSWER_LENGTH;
     assertEquals(Topology.MAX_PAYLOAD_LENGTH, longest);
     try (PairHarness pair =

@@ -25,7 +25,7 @@ class LongOperationTest {
    * Also covers a restarted node that must catch up, and a client whose own length limit is lower.
    */
   @Test
-  void shouldCarryOperationsOfTheGreatestLength() {
+  void shouldReplicateOperationsOfTheMaximumLength() {
     try (PairHarness pair =
         new PairHarness(
             directory,

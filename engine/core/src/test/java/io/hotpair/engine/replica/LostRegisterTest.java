@@ -24,8 +24,8 @@ class LostRegisterTest {
   }
 
   @Test
-  void shouldReplaceThePrimaryWithTheWatchdogThatStoodBy() {
-    assertGoesOnAfter(PairHarness::succeedWatchdog);
+  void shouldFailOverAfterTheStandbyWatchdogTakesOver() {
+    assertGoesOnAfter(PairHarness::failOverWatchdog);
   }
 
   private void assertGoesOnAfter(Consumer<PairHarness> event) {

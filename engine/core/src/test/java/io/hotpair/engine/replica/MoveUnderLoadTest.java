@@ -19,7 +19,7 @@ class MoveUnderLoadTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldLoseNothingWhenThePrimaryMoves() throws IOException {
+  void shouldLoseNothingInASwitchover() throws IOException {
     TallyLoad load = new TallyLoad();
     try (PairHarness pair =
             new PairHarness(directory, "multicast", 2, TallyService::new).startAll();

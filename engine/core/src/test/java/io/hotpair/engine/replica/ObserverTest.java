@@ -24,7 +24,7 @@ class ObserverTest implements AnswerListener {
   private static final int ROUNDS = 50;
 
   /** Long enough that a busy machine does not cause a view change. */
-  private static final long PATIENCE_NS = 1_000_000_000L;
+  private static final long FAILURE_TIMEOUT_NS = 1_000_000_000L;
 
   @TempDir private Path directory;
   private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Long.BYTES]);
@@ -81,7 +81,7 @@ class ObserverTest implements AnswerListener {
 
   @ParameterizedTest
   @ValueSource(strings = {"multicast", "unicast"})
-  void shouldAnswerQuestionsAndDieWithoutAnybodyNoticing(String channel) {
+  void shouldAnswerQueriesAndFailWithoutAffectingTheCluster(String channel) {
     try (PairHarness pair = harness(channel).startAll();
         HotpairClient client = pair.connect(this, context -> context.askObserver(OBSERVER))) {
       client.awaitOpen(20_000);
@@ -113,7 +113,7 @@ class ObserverTest implements AnswerListener {
         channel,
         2,
         QueriedCounter::new,
-        PATIENCE_NS,
+        FAILURE_TIMEOUT_NS,
         settings ->
             settings
                 .with(Setting.OBSERVERS, OBSERVER + "=127.0.0.1")

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OtherHistoryTest {
   private static final int COUNT = 3_000;
-  private static final long PATIENCE_NS = 500_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 500_000_000;
   private static final int FORCED = 0;
   private static final int LATE = 1;
 
@@ -62,10 +62,15 @@ class OtherHistoryTest {
   }
 
   @Test
-  void shouldBeginAnewAndKeepWhatItHad() throws IOException {
+  void shouldReinitializeAndKeepItsOldFiles() throws IOException {
     try (PairHarness pair =
         new PairHarness(
-                directory, "multicast", 2, TallyService::new, PATIENCE_NS, OtherHistoryTest::often)
+                directory,
+                "multicast",
+                2,
+                TallyService::new,
+                FAILURE_TIMEOUT_NS,
+                OtherHistoryTest::often)
             .startAll()) {
       PairHarness.await("both nodes in their places", pair::isWhole);
       pair.stop(FORCED);

@@ -80,17 +80,17 @@ class OutputsTest implements AnswerListener {
   }
 
   @Test
-  void shouldReachOwnerAndFollowerOnceThroughAFailover() {
+  void shouldReachOwnerAndSubscriberOnceThroughAFailover() {
     Taker told = new Taker(0);
     Taker heard = new Taker(0);
     try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, CrierService::new).startAll();
+            new PairHarness(directory, "multicast", 2, PublishingService::new).startAll();
         HotpairClient owner = pair.connect(this, context -> context.owner(OWNER, told));
         HotpairClient other = pair.connect(this);
         StreamFollower follower =
             StreamFollower.follow(
                 new FollowerContext()
-                    .streamName(CrierService.STREAM)
+                    .streamName(PublishingService.STREAM)
                     .settings(pair.settings(0))
                     .listener(heard))) {
       owner.awaitOpen(10_000);
@@ -107,14 +107,14 @@ class OutputsTest implements AnswerListener {
   }
 
   @Test
-  void shouldReachAFollowerWithTheLongestDatagramsThatMayBeSet() {
+  void shouldReachASubscriberWithTheMaximumMtu() {
     Taker heard = new Taker(0);
     try (PairHarness pair =
             new PairHarness(
                     directory,
                     "multicast",
                     2,
-                    CrierService::new,
+                    PublishingService::new,
                     500_000_000,
                     settings -> settings.with(Setting.MTU, 65_504))
                 .startAll();
@@ -122,7 +122,7 @@ class OutputsTest implements AnswerListener {
         StreamFollower follower =
             StreamFollower.follow(
                 new FollowerContext()
-                    .streamName(CrierService.STREAM)
+                    .streamName(PublishingService.STREAM)
                     .settings(pair.settings(0))
                     .listener(heard))) {
       client.awaitOpen(10_000);
@@ -135,7 +135,7 @@ class OutputsTest implements AnswerListener {
   void shouldKeepWhatAnOwnerMissesUntilItComesBack() {
     Taker first = new Taker(0);
     try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, CrierService::new).startAll();
+            new PairHarness(directory, "multicast", 2, PublishingService::new).startAll();
         HotpairClient other = pair.connect(this)) {
       other.awaitOpen(10_000);
       try (HotpairClient owner = pair.connect(this, context -> context.owner(OWNER, first))) {
@@ -159,10 +159,10 @@ class OutputsTest implements AnswerListener {
   }
 
   @Test
-  void shouldGiveSomeAgainAndGoOnWhereItWas() {
+  void shouldRedeliverOutputsAndResumeFromItsPosition() {
     List<Long> heard = new ArrayList<>();
     try (PairHarness pair =
-            new PairHarness(directory, "multicast", 2, CrierService::new).startAll();
+            new PairHarness(directory, "multicast", 2, PublishingService::new).startAll();
         HotpairClient other = pair.connect(this);
         StreamFollower follower =
             StreamFollower.follow(
@@ -196,12 +196,12 @@ class OutputsTest implements AnswerListener {
   }
 
   @Test
-  void shouldSayWhyNothingComes() {
+  void shouldReportWhyNoOutputsArrive() {
     Taker nobody = new Taker(0);
     Taker first = new Taker(0);
     Taker second = new Taker(0);
     try (PairHarness pair =
-        new PairHarness(directory, "multicast", 2, CrierService::new).startAll()) {
+        new PairHarness(directory, "multicast", 2, PublishingService::new).startAll()) {
       PairHarness.await("both are members", pair::isWhole);
       try (StreamFollower follower =
           StreamFollower.follow(

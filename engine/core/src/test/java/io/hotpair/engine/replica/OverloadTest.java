@@ -21,12 +21,12 @@ class OverloadTest {
   /** Half of the time that the last operation waits for its answer. */
   private static final long SEND_AGAIN_NS = COUNT * OPERATION_NS / 2;
 
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long FAILURE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
   @TempDir Path directory;
 
   @Test
-  void shouldNotBeSentAgainWhatIsOnlyLate() {
+  void shouldNotCauseResendsWhenAnswersAreOnlyLate() {
     TallyLoad load = new TallyLoad();
     try (PairHarness pair =
             new PairHarness(
@@ -34,7 +34,7 @@ class OverloadTest {
                     "multicast",
                     2,
                     OverloadTest::slowService,
-                    PATIENCE_NS,
+                    FAILURE_TIMEOUT_NS,
                     UnaryOperator.identity())
                 .startAll();
         HotpairClient client =

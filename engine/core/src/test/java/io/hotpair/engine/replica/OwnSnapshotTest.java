@@ -20,7 +20,7 @@ class OwnSnapshotTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldStartFromItsSnapshotAndWhatTheJournalHasBehindIt() throws IOException {
+  void shouldStartFromItsSnapshotAndReplayTheLaterRecords() throws IOException {
     TallyLoad load = new TallyLoad();
     try (PairHarness pair =
             PairHarness.ofPruningNodes(directory, UnaryOperator.identity()).startAll();

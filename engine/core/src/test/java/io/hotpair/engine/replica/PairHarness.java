@@ -42,7 +42,7 @@ public final class PairHarness implements AutoCloseable {
   private static final long TIMEOUT_NS = 120_000_000_000L;
 
   /** The failure-detection timeout: long enough that a busy machine causes no false suspicion. */
-  private static final long PATIENCE_NS = 1_000_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 1_000_000_000;
 
   private static final long IDLE_NS = 100_000;
 
@@ -56,7 +56,7 @@ public final class PairHarness implements AutoCloseable {
 
   public PairHarness(
       Path directory, String channel, int nodes, Supplier<ReplicatedService> services) {
-    this(directory, channel, nodes, services, PATIENCE_NS, UnaryOperator.identity());
+    this(directory, channel, nodes, services, FAILURE_TIMEOUT_NS, UnaryOperator.identity());
   }
 
   public PairHarness(
@@ -108,7 +108,7 @@ public final class PairHarness implements AutoCloseable {
   }
 
   /** Starts a standby watchdog, and then stops the active watchdog. */
-  void succeedWatchdog() {
+  void failOverWatchdog() {
     RunningWatchdog next = launchWatchdog(directory.resolve("other"), false);
     await("it knows the pair", () -> next.view().equals(watchdog.view()));
     watchdog.close();
@@ -127,7 +127,7 @@ public final class PairHarness implements AutoCloseable {
         "multicast",
         2,
         TallyService::new,
-        PATIENCE_NS,
+        FAILURE_TIMEOUT_NS,
         settings -> changes.apply(withShortJournals(settings)));
   }
 

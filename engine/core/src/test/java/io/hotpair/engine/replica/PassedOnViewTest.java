@@ -18,7 +18,7 @@ class PassedOnViewTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldMoveThePrimaryToANodeThatHearsOfItFromItsPeerOnly() {
+  void shouldSwitchOverToANodeThatReceivesTheViewOnlyFromItsPeer() {
     TallyLoad load = new TallyLoad();
     // The timeout is so long that the watchdog cannot be what ends the stall.
     long patienceNs = TimeUnit.SECONDS.toNanos(30);

@@ -63,7 +63,7 @@ class QueryTest implements AnswerListener {
   }
 
   @Test
-  void shouldSayWhyThereIsNoAnswerAndGoOn() {
+  void shouldReportARefusedQueryAndKeepServing() {
     try (PairHarness pair =
             new PairHarness(directory, "multicast", 2, QueriedCounter::new).startAll();
         HotpairClient client = pair.connect(this)) {

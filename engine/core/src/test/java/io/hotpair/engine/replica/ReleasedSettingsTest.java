@@ -34,7 +34,7 @@ class ReleasedSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"released-defaults", "released-others"})
-  void shouldTakeAllAndTellOnceOfEachThatHasNoEffect(String name) throws Exception {
+  void shouldAcceptAllAndWarnOnceAboutEachRetiredSetting(String name) throws Exception {
     Settings settings = load(name);
     WatchdogSettings.read(settings);
     ReplicaContext context =
@@ -57,7 +57,7 @@ class ReleasedSettingsTest {
   }
 
   @Test
-  void shouldHaveNothingToSayOfSettingsInEffect() throws Exception {
+  void shouldNotWarnAboutCurrentSettings() throws Exception {
     assertEquals(0, load("released-others").inEffect().warnings().size());
   }
 }

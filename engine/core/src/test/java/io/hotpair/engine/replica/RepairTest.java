@@ -55,7 +55,7 @@ class RepairTest {
                 directory,
                 "multicast",
                 2,
-                CrierService::new,
+                PublishingService::new,
                 1_000_000_000,
                 settings ->
                     settings
@@ -202,7 +202,7 @@ class RepairTest {
   private void followUntil(String what, BooleanSupplier condition) {
     FollowerContext context =
         new FollowerContext()
-            .streamName(CrierService.STREAM)
+            .streamName(PublishingService.STREAM)
             .settings(pair.settings(0))
             .listener(this::onOutput);
     try (StreamFollower follower = StreamFollower.follow(context)) {

@@ -46,7 +46,7 @@ class RoleAgentTest {
   }
 
   @Test
-  void shouldTellEveryChangeOfRoleInOrder() {
+  void shouldReportEveryRoleChangeInOrder() {
     change(1, NodeRole.CATCHING_UP);
     change(2, NodeRole.HOT);
     change(3, NodeRole.HOT);
@@ -68,7 +68,7 @@ class RoleAgentTest {
   }
 
   @Test
-  void shouldTellAMemberThatItWasDropped() {
+  void shouldReportThatAMemberWasDropped() {
     change(1, NodeRole.CATCHING_UP);
     change(2, NodeRole.HOT);
     change(3, NodeRole.CATCHING_UP);
@@ -77,7 +77,7 @@ class RoleAgentTest {
   }
 
   @Test
-  void shouldTellHowFarCatchingUpIsWhileItGetsOn() {
+  void shouldReportCatchUpProgress() {
     applied = 5;
     agent.doWork();
     change(1, NodeRole.CATCHING_UP);
@@ -97,7 +97,7 @@ class RoleAgentTest {
   }
 
   @Test
-  void shouldTellADivergenceOnceAndEnd() {
+  void shouldReportADivergenceOnceAndEnd() {
     change(1, NodeRole.HOT);
     failure.onError(new DivergenceException(0, 1, 77));
     assertThrows(AgentTerminationException.class, agent::doWork);
@@ -105,7 +105,7 @@ class RoleAgentTest {
   }
 
   @Test
-  void shouldGoOnWhenTheListenerThrows() throws IOException {
+  void shouldContinueWhenTheListenerThrows() throws IOException {
     isThrowing = true;
     change(1, NodeRole.HOT);
     change(2, NodeRole.PRIMARY);

@@ -18,15 +18,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RoleListenerTest {
   /** Long enough that a busy machine does not get a node dropped. */
-  private static final long PATIENCE_NS = 1_000_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 1_000_000_000;
 
   @TempDir private Path directory;
 
   @Test
-  void shouldTellTheEmbeddingProgramOfEachPlaceOfItsReplica() {
+  void shouldReportEachRoleToTheApplication() {
     try (PairHarness pair =
         new PairHarness(
-            directory, "multicast", 2, TallyService::new, PATIENCE_NS, UnaryOperator.identity())) {
+            directory,
+            "multicast",
+            2,
+            TallyService::new,
+            FAILURE_TIMEOUT_NS,
+            UnaryOperator.identity())) {
       Recorder[] told = {new Recorder(), new Recorder()};
       pair.start(0, told[0]);
       pair.start(1, told[1]);

@@ -25,7 +25,7 @@ class RoleNoticesTest {
   /** Returns the notices after a period in which nothing was applied. */
   private List<Notice> afterAWhile(NodeRole role, long watchdogSilentNs, long primarySilentNs) {
     for (int i = 0; i < 2; i++) {
-      place.look(role, watchdogSilentNs, primarySilentNs, 7, nowNs);
+      place.update(role, watchdogSilentNs, primarySilentNs, 7, nowNs);
       nowNs += LONG_NS;
     }
     notices.tell(System.nanoTime());
@@ -38,14 +38,14 @@ class RoleNoticesTest {
   }
 
   @Test
-  void shouldNoteAWatchdogThatIsNotHeardUntilItIs() {
+  void shouldRaiseANoticeWhileTheWatchdogIsSilent() {
     assertOne(afterAWhile(NodeRole.PRIMARY, Long.MAX_VALUE, 0), "watchdog", "10.0.0.3 or 10.0.0.4");
     assertOne(afterAWhile(NodeRole.PRIMARY, LONG_NS, 0), "watchdog", "no failover");
     assertEquals(List.of(), afterAWhile(NodeRole.PRIMARY, 1, 0));
   }
 
   @Test
-  void shouldNoteWhatKeepsANodeFromItsPlace() {
+  void shouldReportWhatKeepsANodeFromItsRole() {
     assertOne(
         afterAWhile(NodeRole.RECOVERING, 1, 0),
         "place",
@@ -58,11 +58,11 @@ class RoleNoticesTest {
   }
 
   @Test
-  void shouldNoteNothingWhileAPlaceIsYetToCome() {
-    place.look(NodeRole.RECOVERING, Long.MAX_VALUE, 0, 7, nowNs);
+  void shouldRaiseNoNoticeWhileARoleIsStillExpected() {
+    place.update(NodeRole.RECOVERING, Long.MAX_VALUE, 0, 7, nowNs);
     for (int applied = 8; applied < 20; applied++) {
       nowNs += Notices.SETTLING_NS / 2;
-      place.look(NodeRole.RECOVERING, 1, 0, applied, nowNs);
+      place.update(NodeRole.RECOVERING, 1, 0, applied, nowNs);
     }
     notices.tell(System.nanoTime());
     assertEquals(List.of(), notices.current());

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Upgrades a cluster's nodes to a build with a newer service version, and rolls them back. */
 @Tag("slow")
 class RulesUpgradeTest {
-  private static final long PATIENCE_NS = 500_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 500_000_000;
 
   @TempDir private Path directory;
   private final TallyLoad load = new TallyLoad();
@@ -62,7 +62,7 @@ class RulesUpgradeTest {
 
   private PairHarness startPair() {
     return new PairHarness(
-            directory, "multicast", 2, Built::new, PATIENCE_NS, UnaryOperator.identity())
+            directory, "multicast", 2, Built::new, FAILURE_TIMEOUT_NS, UnaryOperator.identity())
         .startAll();
   }
 
@@ -84,7 +84,7 @@ class RulesUpgradeTest {
   }
 
   @Test
-  void shouldLetTheOlderBuildBackUntilBothNodesHaveTheNewerOne() {
+  void shouldAllowARollbackUntilBothNodesAreUpgraded() {
     try (PairHarness pair = startPair();
         HotpairClient client = pair.connect(load)) {
       PairHarness.await("both nodes in their places", client, pair::isWhole);
@@ -99,7 +99,7 @@ class RulesUpgradeTest {
   }
 
   @Test
-  void shouldGoOnWithoutANodeThatAnOperatorGivesUp() {
+  void shouldUpgradeWithoutANodeThatAnOperatorDeclaresLost() {
     try (PairHarness pair = startPair();
         HotpairClient client = pair.connect(load)) {
       PairHarness.await("both nodes in their places", client, pair::isWhole);

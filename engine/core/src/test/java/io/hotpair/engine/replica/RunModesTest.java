@@ -53,7 +53,7 @@ class RunModesTest {
 
   @ParameterizedTest
   @MethodSource("modes")
-  void shouldCarryOnAndTakeANodeBackInEveryMode(String threads, String idle, String channel)
+  void shouldFailOverAndRejoinInEveryMode(String threads, String idle, String channel)
       throws IOException {
     TallyLoad load = new TallyLoad();
     try (PairHarness pair =

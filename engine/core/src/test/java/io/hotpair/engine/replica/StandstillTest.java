@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A primary whose intake is paused reports the reason to its clients. */
 @Tag("slow")
 class StandstillTest implements AnswerListener {
-  private static final long PATIENCE_NS = 50_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 50_000_000;
 
   @TempDir private Path directory;
 
@@ -32,14 +32,14 @@ class StandstillTest implements AnswerListener {
   }
 
   @Test
-  void shouldTellAClientThatAsksForASessionOfTheDisk() {
+  void shouldReportALowDiskToAClientThatOpensASession() {
     try (PairHarness pair =
             new PairHarness(
                     directory,
                     "unicast",
                     1,
                     TallyService::new,
-                    PATIENCE_NS,
+                    FAILURE_TIMEOUT_NS,
                     settings -> settings.with(Setting.DISK_LOW_BYTES, Long.MAX_VALUE >> 2))
                 .startAll();
         HotpairClient client = pair.connect(this)) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class TwoPairsOnOneNetworkTest implements AnswerListener {
-  private static final long PATIENCE_NS = 50_000_000;
+  private static final long FAILURE_TIMEOUT_NS = 50_000_000;
 
   private final int portBase = PortSearch.findBase(1).orElseThrow();
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[8]);
@@ -36,7 +36,7 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
   @TempDir private Path directory;
 
   @Test
-  void shouldKeepToTheirOwnNodesAndClients() throws IOException {
+  void shouldStayIsolatedFromEachOther() throws IOException {
     try (PairHarness first = pair("first").startAll()) {
       PairHarness.await("the first is whole", first::isWhole);
       try (HotpairClient client = first.connect(this)) {
@@ -73,7 +73,7 @@ class TwoPairsOnOneNetworkTest implements AnswerListener {
         "multicast",
         2,
         TallyService::new,
-        PATIENCE_NS,
+        FAILURE_TIMEOUT_NS,
         settings -> settings.with(Setting.PORT_BASE, portBase));
   }
 

@@ -33,7 +33,7 @@ class EmbeddedWatchdogTest {
 
   @Test
   @Tag("slow")
-  void shouldSayHowToCreateAMissingRegisterAndThenDoIt() throws Exception {
+  void shouldExplainHowToCreateAMissingRegisterAndThenCreateIt() throws Exception {
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
     WatchdogContext context = new WatchdogContext().settings(settings());
     try (Watchdog watchdog = Watchdog.launch(context.failureHandler(failure::complete))) {
@@ -89,7 +89,7 @@ class EmbeddedWatchdogTest {
   }
 
   @Test
-  void shouldTellWhoEmbedsItWhatIsDegraded() throws Exception {
+  void shouldPassNoticesToTheApplication() throws Exception {
     CompletableFuture<String> told = new CompletableFuture<>();
     InetAddress address = InetAddress.getByName("127.0.0.1");
     try (ServerSocket taken = new ServerSocket(portBase + LIFELINES, 1, address);

@@ -21,13 +21,13 @@ class GuardedPolicyTest {
   }
 
   @Test
-  void shouldDoWhatThePolicySays() {
+  void shouldUseThePolicysChoice() {
     assertSame(BUSY, choose((component, candidates) -> new Candidate("a", 0, 2)));
     assertEquals(List.of(), troubles);
   }
 
   @Test
-  void shouldCarryOnWithTheUsualChoiceWhereThePolicyFails() {
+  void shouldFallBackOnTheDefaultPolicyWhenThePolicyFails() {
     assertSame(
         IDLE,
         choose(

@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
 /**
  * Subscribes to another component's stream over the network, through the node's own media driver.
  */
-final class FollowedLink implements LinkStream, AutoCloseable {
+final class LinkSubscriber implements LinkStream, AutoCloseable {
   private final Source source;
   private final long followerId;
   private final PairFinder finder = new PairFinder();
@@ -36,7 +36,7 @@ final class FollowedLink implements LinkStream, AutoCloseable {
   record Source(String component, String stream, Settings settings) {}
 
   /** Call this constructor only where the Aeron client may be used. */
-  FollowedLink(Source source, String taker, Aeron aeron) {
+  LinkSubscriber(Source source, String taker, Aeron aeron) {
     this.source = source;
     followerId = LinkHolds.newFollowerId(LinkHolds.nameOf(source.stream(), taker));
     transport =

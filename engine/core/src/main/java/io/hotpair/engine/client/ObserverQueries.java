@@ -10,21 +10,21 @@ import org.agrona.DirectBuffer;
  * time. Otherwise the queries go to the nodes, and an occasional copy probes the observer. Not
  * thread-safe.
  */
-final class AskedObserver {
+final class ObserverQueries {
   private static final long TRIAL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final int observerId;
-  private final IngressPublisher way;
-  private final long patienceNs;
+  private final IngressPublisher publisher;
+  private final long timeoutNs;
   private boolean isAnswering;
   private boolean isTried;
   private long triedNs;
 
   /** The timeout is the delay after which the client resends a query. */
-  AskedObserver(int observerId, IngressPublisher way, long patienceNs) {
+  ObserverQueries(int observerId, IngressPublisher publisher, long timeoutNs) {
     this.observerId = observerId;
-    this.way = way;
-    this.patienceNs = patienceNs;
+    this.publisher = publisher;
+    this.timeoutNs = timeoutNs;
   }
 
   /**
@@ -50,13 +50,14 @@ final class AskedObserver {
       isTried = true;
       triedNs = nowNs;
     }
-    boolean isSent = way.query(sessionId, number, atLeast, true, buffer, length) == SendResult.SENT;
+    boolean isSent =
+        publisher.query(sessionId, number, atLeast, true, buffer, length) == SendResult.SENT;
     isAnswering &= isSent;
     return isAnswering;
   }
 
   /** Handles an answer to a query from a node or the observer. The answer may be a duplicate. */
   void onAnswer(int nodeId, long nowNs) {
-    isAnswering |= nodeId == observerId && nowNs - triedNs < patienceNs;
+    isAnswering |= nodeId == observerId && nowNs - triedNs < timeoutNs;
   }
 }

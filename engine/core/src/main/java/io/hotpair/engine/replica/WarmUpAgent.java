@@ -38,7 +38,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * <p>The warm-up starts only after the node has its role, because clients may be waiting for that.
  * If the warm-up fails, the node keeps serving.
  */
-final class RehearsalAgent implements Agent {
+final class WarmUpAgent implements Agent {
   private static final int CPU_PERCENT = 25;
 
   private final Path directory;
@@ -49,7 +49,7 @@ final class RehearsalAgent implements Agent {
   private final HostClocks clocks = new HostClocks(Topology.WATCHDOG_ID);
 
   /** The agent owns the directory, and deletes it when the warm-up ends. */
-  RehearsalAgent(Path directory, EpochNanoClock epochClock, SharedRole sharedRole, EventLog log) {
+  WarmUpAgent(Path directory, EpochNanoClock epochClock, SharedRole sharedRole, EventLog log) {
     this.directory = directory;
     this.epochClock = epochClock;
     this.sharedRole = sharedRole;
@@ -84,7 +84,8 @@ final class RehearsalAgent implements Agent {
           new LoggedNodeEvents(rehearsedLog, sequence -> {}, StageObserver.NONE, ns -> {}, null);
       Pacer pacer = new Pacer(CPU_PERCENT, SystemNanoClock.INSTANCE);
       try (NodeRehearsal rehearsal =
-          new NodeRehearsal(directory.resolve("nodes"), epochClock, events, this::tell, pacer)) {
+          new NodeRehearsal(
+              directory.resolve("nodes"), epochClock, events, this::deliverView, pacer)) {
         long answered = rehearsal.rehearse();
         long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNs);
         log.event("rehearsed", "operations", answered, "tookMs", tookMs);
@@ -93,7 +94,7 @@ final class RehearsalAgent implements Agent {
   }
 
   /** Delivers a view as an encoded frame, as it would arrive from the watchdog. */
-  private void tell(Node node, Member member, View view) {
+  private void deliverView(Node node, Member member, View view) {
     if (sharedRole.isStopped()) {
       throw new CancellationException(); // or close() would wait for the whole warm-up
     }

@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  * Passes a stream's records to an {@link OutputListener}, and serves as the {@link Output}
  * flyweight. Not thread-safe.
  */
-final class ListenerTaker implements OutputMerge.Taker, Output {
+final class OutputListenerAdapter implements OutputMerge.Taker, Output {
   private final OutputListener listener;
   private final Deliveries deliveries;
 
@@ -18,7 +18,7 @@ final class ListenerTaker implements OutputMerge.Taker, Output {
 
   private OutputRecord record;
 
-  ListenerTaker(OutputListener listener, Deliveries deliveries) {
+  OutputListenerAdapter(OutputListener listener, Deliveries deliveries) {
     this.listener = listener;
     this.deliveries = deliveries;
   }
@@ -39,7 +39,7 @@ final class ListenerTaker implements OutputMerge.Taker, Output {
         deliveries.onFailure(e);
       }
     }
-    deliveries.keep(KeptOutput.of(this, output.previousEpoch(), isOffered), listener);
+    deliveries.keep(OutputCopy.of(this, output.previousEpoch(), isOffered), listener);
   }
 
   /**

@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  * Publishes each operation's value to its owner and on a stream. An operation consists of two
  * longs.
  */
-final class CrierService implements ReplicatedService {
+final class PublishingService implements ReplicatedService {
   static final String STREAM = "cries";
   private Outputs outputs;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RehearsalAgentTest {
+class WarmUpAgentTest {
   @TempDir private Path directory;
   private final SharedRole sharedRole = new SharedRole();
   private Path stage;
@@ -32,9 +32,9 @@ class RehearsalAgentTest {
 
   @Test
   @Tag("slow")
-  void shouldWaitUntilTheNodeHasItsPlace() throws IOException {
+  void shouldWaitUntilTheNodeHasItsRole() throws IOException {
     try (EventLog log = EventLog.open(events, "node-0")) {
-      RehearsalAgent agent = agent(stage, log);
+      WarmUpAgent agent = agent(stage, log);
       agent.doWork();
       assertFalse(Files.exists(stage));
       assertFalse(sharedRole.isWarm());
@@ -47,7 +47,7 @@ class RehearsalAgentTest {
   }
 
   @Test
-  void shouldSayWhyItDoesNotRehearseAndLeaveTheNodeAlone() throws IOException {
+  void shouldReportAFailedWarmUpWithoutStoppingTheNode() throws IOException {
     sharedRole.set(NodeRole.HOT, 0, true, true);
     Path noDirectory = Files.createFile(directory.resolve("file")).resolve("rehearsal");
     try (EventLog log = EventLog.open(events, "node-0")) {
@@ -62,7 +62,7 @@ class RehearsalAgentTest {
     sharedRole.set(NodeRole.PRIMARY, 1, true, true);
     try (EventLog log = EventLog.open(events, "node-0")) {
       Thread.currentThread().interrupt();
-      RehearsalAgent agent = agent(stage, log);
+      WarmUpAgent agent = agent(stage, log);
       assertThrows(AgentTerminationException.class, agent::doWork);
       assertTrue(Thread.interrupted(), "the interrupt is passed on");
     }
@@ -70,7 +70,7 @@ class RehearsalAgentTest {
     assertFalse(Files.exists(stage), "journals of the rehearsal");
   }
 
-  private RehearsalAgent agent(Path at, EventLog log) {
-    return new RehearsalAgent(at, new HostClocks(0), sharedRole, log);
+  private WarmUpAgent agent(Path at, EventLog log) {
+    return new WarmUpAgent(at, new HostClocks(0), sharedRole, log);
   }
 }

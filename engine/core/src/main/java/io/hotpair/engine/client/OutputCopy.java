@@ -3,7 +3,7 @@ package io.hotpair.engine.client;
 import org.agrona.DirectBuffer;
 
 /** A copy of an output that waits for redelivery, with the epoch of the output before it. */
-record KeptOutput(
+record OutputCopy(
     long number,
     long epoch,
     long previousEpoch,
@@ -17,8 +17,8 @@ record KeptOutput(
    * Copies an output. If the listener has already seen the output, the copy is marked as a possible
    * repeat.
    */
-  static KeptOutput of(Output output, long previousEpoch, boolean wasSeen) {
-    return new KeptOutput(
+  static OutputCopy of(Output output, long previousEpoch, boolean wasSeen) {
+    return new OutputCopy(
         output.number(),
         output.epoch(),
         previousEpoch,

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
  *     acknowledged the first answer. With 0, all nodes answer at once.
  * @param rules the active version of Hotpair's rules, or 0 if the node does not report it.
  */
-record PairTerms(
+record SessionConfig(
     int window, int maxOperationLength, long keepAliveIntervalNs, long secondAnswerNs, int rules) {
   /** The number of keep-alives that a client sends per session timeout. */
   private static final int KEEP_ALIVES = 4;
@@ -22,15 +22,15 @@ record PairTerms(
   private static final long LONGEST_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** The values that apply until a node has sent the configuration. */
-  static final PairTerms UNKNOWN = new PairTerms(1, 0, LONGEST_INTERVAL_NS, 0, 0);
+  static final SessionConfig UNKNOWN = new SessionConfig(1, 0, LONGEST_INTERVAL_NS, 0, 0);
 
   /** Decodes the configuration. Nodes of early releases omit the last three fields. */
-  static PairTerms read(DirectBuffer buffer, int offset, int length) {
+  static SessionConfig read(DirectBuffer buffer, int offset, int length) {
     long timeoutMs =
         length < 3 * Integer.BYTES ? Integer.MAX_VALUE : buffer.getInt(offset + 2 * Integer.BYTES);
     long secondAnswerUs =
         length < 4 * Integer.BYTES ? 0 : buffer.getInt(offset + 3 * Integer.BYTES);
-    return new PairTerms(
+    return new SessionConfig(
         buffer.getInt(offset),
         buffer.getInt(offset + Integer.BYTES),
         Math.min(LONGEST_INTERVAL_NS, TimeUnit.MILLISECONDS.toNanos(timeoutMs) / KEEP_ALIVES),

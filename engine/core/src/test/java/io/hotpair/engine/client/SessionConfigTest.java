@@ -7,26 +7,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PairTermsTest {
+class SessionConfigTest {
   private final UnsafeBuffer told = new UnsafeBuffer(new byte[4 + 4 * Integer.BYTES]);
 
-  private PairTerms read(int timeoutMs, int length) {
+  private SessionConfig read(int timeoutMs, int length) {
     told.putInt(4, 16);
     told.putInt(8, 600);
     told.putInt(12, timeoutMs);
     told.putInt(16, 2_000);
-    return PairTerms.read(told, 4, length);
+    return SessionConfig.read(told, 4, length);
   }
 
   @ParameterizedTest
   @CsvSource({"30000, 500000000", "100, 25000000"})
-  void shouldSayThatItIsThereOftenEnoughForThePairsTimeout(int timeoutMs, long intervalNs) {
-    assertEquals(new PairTerms(16, 600, intervalNs, 2_000_000, 0), read(timeoutMs, 16));
+  void shouldSendKeepAlivesOftenEnoughForTheSessionTimeout(int timeoutMs, long intervalNs) {
+    assertEquals(new SessionConfig(16, 600, intervalNs, 2_000_000, 0), read(timeoutMs, 16));
   }
 
   @Test
-  void shouldUnderstandNodesOfEarlierReleasesWhichTellLess() {
-    assertEquals(new PairTerms(16, 600, 500_000_000, 0, 0), read(1, 8));
-    assertEquals(new PairTerms(16, 600, 500_000_000, 0, 0), read(30_000, 12));
+  void shouldDecodeTheShorterMessageOfEarlierReleases() {
+    assertEquals(new SessionConfig(16, 600, 500_000_000, 0, 0), read(1, 8));
+    assertEquals(new SessionConfig(16, 600, 500_000_000, 0, 0), read(30_000, 12));
   }
 }
