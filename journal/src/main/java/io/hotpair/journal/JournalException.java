@@ -47,10 +47,13 @@ public final class JournalException extends RuntimeException {
   }
 
   /**
-   * Creates an exception for a corrupt file. The exception does not count as corruption if its
-   * cause shows that the file could not be accessed.
+   * Creates the exception for data that is not as it was written.
+   *
+   * @param message names the file or record.
+   * @param cause may be null. A cause that shows a failure to access the file is no corruption.
+   * @return the exception.
    */
-  static JournalException ofCorruption(String message, Throwable cause) {
+  public static JournalException ofCorruption(String message, Throwable cause) {
     return new JournalException(message, cause, !isAccessFailure(cause));
   }
 

@@ -29,6 +29,7 @@ final class StorageRepair {
   /** The first line of a request from a node that cannot run without the corrupt data. */
   private static final String FATAL = "fatal\n";
 
+  private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
   private static final String NOTICE = "repaired";
   private static final long NOTICE_NS = TimeUnit.HOURS.toNanos(1);
@@ -67,7 +68,7 @@ final class StorageRepair {
 
   /** Returns the rule that stops the running node when its files need a repair. */
   RepairTrigger trigger(Node node, NodeStorage files) {
-    return new RepairTrigger(node.protocol(), files::corruption, PRIMARY_DELAY_NS);
+    return new RepairTrigger(node.protocol(), files::corruption, MAX_SILENCE_NS, PRIMARY_DELAY_NS);
   }
 
   /** Returns the failure to report. If it is corruption, asks the next launch for a repair. */

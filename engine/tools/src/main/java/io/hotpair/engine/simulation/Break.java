@@ -80,6 +80,8 @@ public enum Break {
       Fault.CRASH,
       Fault.STALL,
       Fault.DELAY),
+  /** B3: a node sets its corrupt files aside although it has found no peer that serves. */
+  REPAIR_WITHOUT_A_SERVING_PEER("B3", Fault.CORRUPTION, Fault.CRASH, Fault.SNAPSHOT),
   /** P9: a restarted node reports a journal that is not forced. */
   FORGET_TO_FORCE_WHAT_WAS_FOUND("P9"),
   /** P8 a: a snapshot is taken of records that are not forced, and the journal is pruned. */

@@ -84,7 +84,9 @@ public enum Fault {
   /** A watchdog's register is gone with its disk, or an earlier copy is put in its place. */
   LOST_REGISTER,
   /** Processes are replaced by builds with the next version of the wire, or the one before. */
-  MIXED_WIRE;
+  MIXED_WIRE,
+  /** An fsynced record, output or snapshot becomes corrupt, on one node at a time. */
+  CORRUPTION;
 
   /**
    * All of them.

@@ -146,6 +146,7 @@ final class FaultPlan {
           later(3 * lasting(), () -> mixUps.mount(node, volume));
         }
       }
+      case CORRUPTION -> node.corrupt(chance);
       case LOST_DIRECTORY -> mixUps.destroy(node);
       case FORCE_SCRIPT -> mixUps.forceAgain(node.id());
       case MOVE -> {

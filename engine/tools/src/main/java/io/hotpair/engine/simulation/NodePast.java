@@ -1,5 +1,6 @@
 package io.hotpair.engine.simulation;
 
+import java.util.Collection;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -57,6 +58,11 @@ final class NodePast {
   /** Whether this process is, or was, the given incarnation of its node. */
   boolean hasBeen(long ofIncarnation) {
     return ofIncarnation == incarnation || heldMost.containsKey(ofIncarnation);
+  }
+
+  /** Every directory with which this process has been registered. */
+  Collection<SimDisk> disks() {
+    return disks.values();
   }
 
   /** The directory that an incarnation of this process had. */

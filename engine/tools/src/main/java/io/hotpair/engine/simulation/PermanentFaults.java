@@ -172,6 +172,7 @@ final class PermanentFaults {
     for (SimNode node : world.processes()) {
       if (node == core.node() || isNeededForTakeover(node)) {
         node.repair();
+        node.disk().undoCorruption();
         world.faults().endBackPressure(node.id());
         connect(node.endpoint(), core.watchdog().endpoint());
       }

@@ -34,6 +34,9 @@ final class SimDisk {
   private UnforcedCut cut;
   private byte[] torn;
   private long forced;
+  private long corruptAt;
+  private boolean isFoundAtOpening;
+  private boolean isSnapshotCorrupt;
   private boolean isFull;
   private long slowNs;
   private long lockFile;
@@ -105,6 +108,7 @@ final class SimDisk {
     forced = last();
     cut = null;
     torn = null;
+    undoCorruption();
   }
 
   /** The output log beside the journal. */
@@ -246,6 +250,7 @@ final class SimDisk {
       records.remove(records.size() - 1);
     }
     forced = Math.min(forced, last());
+    corruptAt = corruptAt > last ? 0 : corruptAt;
   }
 
   /** What a cut removed, and what its loss brings back. */
@@ -363,6 +368,40 @@ final class SimDisk {
       }
       torn = null;
     }
+  }
+
+  /** Makes a record unreadable. The opening of a journal verifies only some of its records. */
+  void corrupt(long sequence, boolean isVerifiedAtOpening) {
+    corruptAt = sequence;
+    isFoundAtOpening = isVerifiedAtOpening;
+  }
+
+  /** Makes the snapshot unreadable from which the node would start. */
+  void corruptSnapshot() {
+    isSnapshotCorrupt = true;
+  }
+
+  void undoCorruption() {
+    corruptAt = 0;
+    isSnapshotCorrupt = false;
+    if (outputs != null) {
+      outputs.undoCorruption();
+    }
+  }
+
+  /** Returns the corrupt record, or 0 if there is none or it was pruned. */
+  long corruptAt() {
+    return corruptAt >= first ? corruptAt : 0;
+  }
+
+  boolean isCorrupt() {
+    return corruptAt() != 0 || isSnapshotCorrupt || (outputs != null && outputs.isCorrupt());
+  }
+
+  boolean isUnopenable() {
+    return (corruptAt() != 0 && isFoundAtOpening)
+        || isSnapshotCorrupt
+        || (outputs != null && outputs.isUnopenable());
   }
 
   boolean isFull() {

@@ -18,6 +18,7 @@ final class SimJournal implements Journal {
   private final EpochTable epochs = new EpochTable();
   private final RecordFlyweight record = new RecordFlyweight();
   private final List<SimCursor> cursors = new ArrayList<>();
+  private JournalException corruption;
   private boolean isBroken;
 
   /**
@@ -142,6 +143,11 @@ final class SimJournal implements Journal {
   }
 
   @Override
+  public JournalException corruption() {
+    return disk.corruptAt() == 0 ? null : corruption;
+  }
+
+  @Override
   public void close() {
     cursors.clear();
   }
@@ -166,6 +172,10 @@ final class SimJournal implements Journal {
       }
       if (next < disk.first()) {
         throw new JournalException("record " + next + " was pruned");
+      }
+      if (next == disk.corruptAt()) {
+        corruption = JournalException.ofCorruption("record " + next + " is corrupt", null);
+        throw corruption;
       }
       buffer.wrap(disk.bytes(next));
       sequence = next++;

@@ -17,6 +17,8 @@ import io.hotpair.engine.internal.node.ReplacedProcessException;
 import io.hotpair.engine.internal.node.ReplicaProtocol;
 import io.hotpair.engine.internal.output.LateFeeds;
 import io.hotpair.engine.internal.output.LinkHolds;
+import io.hotpair.engine.internal.repair.RepairNeededException;
+import io.hotpair.engine.internal.repair.RepairTrigger;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.service.ReplicatedService;
 import io.hotpair.journal.Journal;
@@ -35,6 +37,9 @@ final class SimNode {
   private static final int CONTROL_LIMIT = 32;
   private static final int RECORD_LIMIT = 64;
   private static final int INGRESS_LIMIT = 32;
+  private static final long SEARCH_STEP_NS = 2_000_000;
+  private static final long REPAIR_SILENCE_NS = 30_000_000;
+  private static final long REPAIR_DELAY_NS = 90_000_000;
 
   /** An observer dies after so many steps, on average: no fault of the world's is spent on it. */
   private static final int OBSERVERS_LIFE = 5_000;
@@ -47,6 +52,7 @@ final class SimNode {
   private final NodePast past = new NodePast();
   private final List<SimDisk> usedDisks = new ArrayList<>();
   private final StepPoints points = new StepPoints();
+  private final SimRepair repair;
   private SimDisk disk;
   private int build = SimService.FIRST_BUILD;
   private boolean isUp;
@@ -55,6 +61,8 @@ final class SimNode {
   private HostClocks clocks;
   private Station station;
   private Journal journal;
+  private Journal outputLog;
+  private RepairTrigger repairTrigger;
   private Node pipeline;
   private SimStreams streams;
   private MembershipKeeper keeper;
@@ -77,6 +85,7 @@ final class SimNode {
     this.id = id;
     this.endpoint = endpoint;
     this.disk = disk;
+    repair = new SimRepair(world, this);
     this.chance = chance;
     usedDisks.add(disk);
     name = "node-" + id + (endpoint == id ? "" : "'" + endpoint);
@@ -108,7 +117,11 @@ final class SimNode {
 
   void step() {
     if (!isUp) {
-      start();
+      if (repair.mayStart()) {
+        start();
+      } else {
+        nextNs = world.nowNs() + chance.about(SEARCH_STEP_NS);
+      }
       return;
     }
     points.beginStep();
@@ -127,7 +140,14 @@ final class SimNode {
       crash(false, chance.about(world.swarm().stepNs()));
       disk.giveUp();
       return;
+    } catch (RepairNeededException e) {
+      stopForRepair(false);
+      return;
     } catch (JournalException e) {
+      if (e.isCorruption()) {
+        stopForRepair(true);
+        return;
+      }
       world.checks().afterStep(this);
       world.event(name, "stops: its disk refuses");
       crash(false, chance.about(world.swarm().meanDownNs()));
@@ -145,6 +165,22 @@ final class SimNode {
     }
     world.checks().afterStep(this);
     nextNs = localNs() + chance.about(world.swarm().stepNs());
+  }
+
+  private void stopForRepair(boolean isFatal) {
+    world.checks().afterStep(this);
+    world.event(name, "stops for repair");
+    crash(false, chance.about(world.swarm().stepNs()));
+    repair.request(isFatal);
+  }
+
+  /** Corrupts some of the data that this node has fsynced. */
+  void corrupt(Chance ofFault) {
+    repair.corrupt(ofFault);
+  }
+
+  private RuntimeException corruption() {
+    return journal.corruption() != null ? journal.corruption() : outputLog.corruption();
   }
 
   private void start() {
@@ -182,7 +218,10 @@ final class SimNode {
     pipeline.protocol().peers().expect(IntStream.range(0, nodes).boxed().toList());
     late = new LateFeeds(() -> {}, why -> world.event(name, why));
     SimDisk log = disk.outputs();
-    pipeline.keepOutputs(new SimJournal(log, points, true, log::force), late, LinkHolds.NONE);
+    outputLog = new SimJournal(log, points, true, log::force);
+    repairTrigger =
+        new RepairTrigger(protocol(), this::corruption, REPAIR_SILENCE_NS, REPAIR_DELAY_NS);
+    pipeline.keepOutputs(outputLog, late, LinkHolds.NONE);
     if (world.source() != null && !isObserver()) {
       pipeline.linkTo(SimSource.NAME, world.source().newStream());
     }
@@ -275,6 +314,10 @@ final class SimNode {
     if (snapshots != null) {
       snapshots.onDuty();
     }
+    if (corruption() != null) {
+      repair.restoreIfOnlyCopy();
+    }
+    repairTrigger.onDuty(monotonicNs());
   }
 
   /** Records for the checks that the watchdog has registered this process. */

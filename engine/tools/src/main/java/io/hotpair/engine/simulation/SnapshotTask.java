@@ -11,6 +11,7 @@ import io.hotpair.engine.internal.snapshot.StateSnapshot;
 import io.hotpair.journal.EpochTable;
 import io.hotpair.journal.Journal;
 import io.hotpair.journal.JournalCursor;
+import io.hotpair.journal.JournalException;
 import io.hotpair.journal.RecordFlyweight;
 import java.util.List;
 
@@ -88,7 +89,14 @@ final class SnapshotTask implements SnapshotDepot {
     if (goal != NO_GOAL) {
       long sequence = goal;
       goal = NO_GOAL;
-      take(sequence);
+      try {
+        take(sequence);
+      } catch (JournalException e) {
+        if (!e.isCorruption()) {
+          throw e;
+        }
+        return; // as in production, a failed snapshot does not stop the node
+      }
       prune();
     }
   }

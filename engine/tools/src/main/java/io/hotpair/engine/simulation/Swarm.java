@@ -113,6 +113,7 @@ final class Swarm {
             (int) chance.scaled(1, 200),
             chance.happens(0.5) ? (int) chance.scaled(8, 40_000) : 0);
     secondAnswerNs = chance.happens(0.8) ? chance.scaled(MS, 15 * MS) : 0;
+    draw(Fault.CORRUPTION, allowed, share, frequencyNs, chance);
     if (isWireMixed) {
       draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, chance);
     }

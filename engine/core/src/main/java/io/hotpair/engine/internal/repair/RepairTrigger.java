@@ -10,24 +10,25 @@ import org.jspecify.annotations.Nullable;
  * node can serve. Until then the node keeps serving from memory. Sequencing thread.
  */
 public final class RepairTrigger {
-  /** A peer that has been silent for longer may be dead. */
-  private static final long PEER_SILENCE_NS = 1_000_000_000;
-
   private final ReplicaProtocol protocol;
   private final Supplier<@Nullable RuntimeException> corruption;
+  private final long maxSilenceNs;
   private final long primaryDelayNs;
   private boolean isCovered;
   private long coveredSinceNs;
 
   /**
    * @param corruption returns what is corrupt in the node's current files, or null.
+   * @param maxSilenceNs a peer or watchdog that has been silent for longer may be dead.
    * @param primaryDelayNs how much longer than a standby a primary waits. If both find corruption,
    *     the standby leaves first and the primary stays, so the two never stop together.
    */
   public RepairTrigger(
       ReplicaProtocol protocol,
       Supplier<@Nullable RuntimeException> corruption,
+      long maxSilenceNs,
       long primaryDelayNs) {
+    this.maxSilenceNs = maxSilenceNs;
     this.protocol = protocol;
     this.corruption = corruption;
     this.primaryDelayNs = primaryDelayNs;
@@ -55,7 +56,7 @@ public final class RepairTrigger {
 
   /** The watchdog must be reachable too, or the other node would wait for this one. */
   private boolean canStop(long nowNs) {
-    if (protocol.watchdogSilentNs(nowNs) > PEER_SILENCE_NS) {
+    if (protocol.watchdogSilentNs(nowNs) > maxSilenceNs) {
       return false;
     }
     View view = protocol.view();
@@ -65,7 +66,7 @@ public final class RepairTrigger {
           nodeId != protocol.self().nodeId() && (isPrimary() || nodeId == view.primaryId());
       if (canServe
           && protocol.peers().version(nodeId) == view.version()
-          && protocol.peers().silentNs(nodeId, nowNs) <= PEER_SILENCE_NS) {
+          && protocol.peers().silentNs(nodeId, nowNs) <= maxSilenceNs) {
         return true;
       }
     }

@@ -1,0 +1,147 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.repair.RepairProbe;
+import io.hotpair.engine.protocol.Member;
+import io.hotpair.engine.protocol.View;
+import io.hotpair.transport.ClusterId;
+import io.hotpair.transport.ControlAdapter;
+import io.hotpair.transport.FrameReceiver;
+
+/**
+ * Corrupts the fsynced data of one node, and takes the place of {@code StorageRepair} when that
+ * node starts (B3). The decisions are those of the production {@link RepairProbe}.
+ */
+final class SimRepair {
+  private static final long SEARCH_NS = 200_000_000;
+  private static final int POLL_LIMIT = 64;
+
+  private final World world;
+  private final SimNode node;
+
+  /** The directory whose repair the last process has requested, or null. */
+  private SimDisk requested;
+
+  private boolean isFatal;
+  private Search search;
+
+  private record Search(SimDisk disk, RepairProbe probe, FrameReceiver receiver, long endNs) {}
+
+  SimRepair(World world, SimNode node) {
+    this.world = world;
+    this.node = node;
+  }
+
+  /** Corrupts a record, an output or the only snapshot, unless another node is corrupt already. */
+  void corrupt(Chance chance) {
+    if (world.processes().stream().anyMatch(process -> process.disk().isCorrupt())) {
+      return;
+    }
+    SimDisk disk = node.disk();
+    SimDisk log = chance.happens(0.3) ? disk.outputs() : disk;
+    if (disk.first() > 1 && chance.happens(0.2)) {
+      disk.corruptSnapshot();
+      world.event(node.name(), "has a corrupt snapshot");
+    } else if (log.forced() >= log.first()) {
+      long sequence = log.first() + chance.below((int) (log.forced() - log.first() + 1));
+      log.corrupt(sequence, chance.happens(0.5));
+      world.event(
+          node.name(), "has a corrupt " + (log == disk ? "record #" : "output #"), sequence);
+    }
+  }
+
+  /** The running process has stopped for repair. */
+  void request(boolean cannotRun) {
+    requested = node.disk();
+    isFatal = cannotRun;
+  }
+
+  /** Does one step of a launch. Returns whether the node may open its files now. */
+  boolean mayStart() {
+    SimDisk disk = node.disk();
+    if (requested != disk && !disk.isUnopenable()) {
+      search = null;
+      return true;
+    }
+    if (search == null || search.disk() != disk) {
+      begin(disk);
+    }
+    FrameReceiver receiver = search.receiver();
+    for (StreamType stream : new StreamType[] {StreamType.CONTROL, StreamType.ACKS}) {
+      world
+          .network()
+          .poll(
+              node.endpoint(),
+              stream,
+              POLL_LIMIT,
+              world.nowNs(),
+              frame -> receiver.receive(frame.clusterId(), frame.buffer()));
+    }
+    RepairProbe.Finding finding = search.probe().finding();
+    if (finding == RepairProbe.Finding.NONE && world.nowNs() < search.endNs()) {
+      return false;
+    }
+    boolean canRun = !disk.isUnopenable() && !isFatal;
+    search = null;
+    requested = null;
+    if (finding == RepairProbe.Finding.PEER_SERVES
+        || world.sabotage().breaks(Break.REPAIR_WITHOUT_A_SERVING_PEER)) {
+      setAside(disk);
+      return true;
+    }
+    world.event(node.name(), "finds no peer to repair from");
+    restoreIfOnlyCopy();
+    return canRun;
+  }
+
+  private void begin(SimDisk disk) {
+    world.network().restart(node.endpoint(), world.nowNs());
+    ClusterId cluster = new ClusterId((other, source) -> {});
+    RepairProbe probe = new RepairProbe(node.id(), disk.registerId(), disk.ownVersion());
+    if (disk.clusterId() != ClusterId.UNKNOWN) {
+      cluster.set(disk.clusterId());
+    }
+    FrameReceiver receiver =
+        FrameReceiver.of(new ControlAdapter(probe, world.rejections(), cluster));
+    search = new Search(disk, probe, receiver, world.nowNs() + SEARCH_NS);
+  }
+
+  private void setAside(SimDisk disk) {
+    long committed = Math.min(world.history().committed(), disk.last());
+    boolean isElsewhere =
+        world.processes().stream()
+            .flatMap(process -> process.past().disks().stream())
+            .anyMatch(other -> other != disk && other.last() >= committed);
+    if (!isElsewhere) {
+      throw new Violation(
+          "repair-keeps-a-copy", node.name() + " sets aside the only copy of record " + committed);
+    }
+    world.event(node.name(), "sets its corrupt files aside");
+    world.count("repairs from the peer");
+    disk.giveUp();
+  }
+
+  /**
+   * Corruption of the only copy is outside L1, so the operator restores the file from a backup. The
+   * operator never does that while another member serves: the node must then repair itself.
+   */
+  void restoreIfOnlyCopy() {
+    if (world.faults().isHealed() && !isAnotherMemberServing()) {
+      world.event("operator", "restores the corrupt file of " + node.name());
+      node.disk().undoCorruption();
+      if (node.isUp()) {
+        throw new SimulatedCrash(false); // the node must restart to read the restored file
+      }
+    }
+  }
+
+  private boolean isAnotherMemberServing() {
+    View view = world.watchdog().view();
+    for (Member member : view.members()) {
+      SimNode other = world.processOf(member);
+      if (other != node && other.isUp() && other.incarnation() == member.incarnation()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
