@@ -184,7 +184,7 @@ public final class StreamFollower implements AutoCloseable {
               + ClusterId.text(clusterId)
               + ", and cluster "
               + ClusterId.text(foundId)
-              + " was created anew and is unrelated to it. Check the settings. If that cluster is"
+              + " is a new cluster that does not continue it. Check the settings. If that cluster is"
               + " the right one, undo the effects of all outputs, and start without a position");
     }
     clusterId = foundId;

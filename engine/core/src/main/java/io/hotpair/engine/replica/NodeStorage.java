@@ -53,6 +53,7 @@ final class NodeStorage {
     resources.add(journal);
     resources.add(snapshots);
     resources.add(() -> CloseHelper.close(outputLog));
+    health.onCorruption(null); // an earlier launch may have raised the notice in the same log
     checkOutputsReachSnapshot();
   }
 

@@ -32,7 +32,6 @@ final class StorageRepair {
   private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long PRIMARY_DELAY_NS = TimeUnit.SECONDS.toNanos(3);
   private static final String NOTICE = "repaired";
-  private static final long NOTICE_NS = TimeUnit.HOURS.toNanos(1);
 
   private final ReplicaContext context;
   private final ReplicaSettings settings;
@@ -134,15 +133,14 @@ final class StorageRepair {
         path -> {
           log.event("repairing", "keptIn", path.toString(), "message", cause);
           log.notices()
-              .raise(
+              .report(
                   NoticeCode.STORAGE_REPAIRED,
                   NOTICE,
                   "This node's files were corrupt, so it copies the primary's data. Nothing is"
                       + " lost. Check its disk. The old files are in "
                       + path
                       + ". Cause: "
-                      + cause,
-                  NOTICE_NS);
+                      + cause);
         });
     return kept.isPresent();
   }

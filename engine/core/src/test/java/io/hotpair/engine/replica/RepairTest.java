@@ -153,6 +153,7 @@ class RepairTest {
   private void assertRepaired(int node, String keptPart) {
     PairHarness.await("a hot standby", pair::isWhole);
     assertTrue(pair.hasEvent(node, "repairing"));
+    PairHarness.await("the notice", () -> pair.hasEvent(node, "STORAGE_REPAIRED"));
     assertTrue(Files.isDirectory(pair.journal(node).resolve("given-up/1/" + keptPart)));
     pair.stop(1 - node);
     offer(FEW);

@@ -21,6 +21,11 @@ public abstract class SourceFilter implements OperationSource {
   }
 
   @Override
+  public long altered() {
+    return source.altered();
+  }
+
+  @Override
   public String symbolName(int symbolId) {
     return source.symbolName(symbolId);
   }

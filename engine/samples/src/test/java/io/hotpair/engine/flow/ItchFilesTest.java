@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,14 @@ class ItchFilesTest {
         Flows.describe(source));
     assertEquals(3, source.skipped());
     assertEquals(1, source.altered(), "the trade at another price than that of its order");
+    SourceFilter filter =
+        new SourceFilter(source) {
+          @Override
+          public int next(MutableDirectBuffer buffer, int offset) {
+            return source.next(buffer, offset);
+          }
+        };
+    assertEquals(1, filter.altered());
     assertEquals("AAPL", source.symbolName(40_000));
     assertEquals("2", source.symbolName(2));
   }
