@@ -57,12 +57,12 @@ public final class PipelinePair implements AutoCloseable {
               network.output(id, CountingChannel::new),
               new QuietEvents(),
               new NodeClocks(new HostClocks(id), SystemNanoClock.INSTANCE)));
-      nodes.get(id).letIn(1);
+      nodes.get(id).onRegistered(1);
       network.join(nodes.get(id));
     }
     View view = new View(1, 1, 0, members);
     for (int id = 0; id < nodes.size(); id++) {
-      if (nodes.get(id).isViewNews(id, 1, 1, System.nanoTime())) {
+      if (nodes.get(id).isNewerView(id, 1, 1, System.nanoTime())) {
         nodes.get(id).onView(view);
       }
     }

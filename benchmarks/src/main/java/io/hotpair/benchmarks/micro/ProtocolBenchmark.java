@@ -29,8 +29,8 @@ public class ProtocolBenchmark extends NanosBenchmark {
   @Setup
   public void setUp() {
     protocol = new ReplicaProtocol(0, epochs, ProtocolSettings.DEFAULT);
-    protocol.letIn(1);
-    protocol.adopt(
+    protocol.onRegistered(1);
+    protocol.installView(
         new View(
             1,
             1,

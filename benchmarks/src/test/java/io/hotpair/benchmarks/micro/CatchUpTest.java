@@ -95,7 +95,7 @@ final class CatchUpTest {
 
   private void adopt(View view) {
     for (int id = 0; id < 2; id++) {
-      assertTrue(pair.node(id).isViewNews(id, 1, view.version(), System.nanoTime()));
+      assertTrue(pair.node(id).isNewerView(id, 1, view.version(), System.nanoTime()));
       pair.node(id).onView(view);
     }
   }

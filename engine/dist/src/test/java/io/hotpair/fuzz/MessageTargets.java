@@ -185,7 +185,7 @@ public final class MessageTargets {
       new RecordWriter().wrap(buffer, 0, input.length).seal();
     }
     OutputRecord output = new OutputRecord().wrap(buffer, 0, input.length);
-    if (output.isWhole()) {
+    if (output.isValid()) {
       buffer.boundsCheck(output.offset(), output.length());
     }
     if (record.verify() != RecordCheck.OK) {

@@ -1,8 +1,8 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.client.ClusterFinder;
 import io.hotpair.engine.internal.client.Following;
-import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.session.NamedSession;
 import io.hotpair.engine.session.NamedSessionListener;
@@ -52,7 +52,7 @@ final class ClientSession {
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final Silence silence = new Silence(clock.nanoTime());
   private final DirectBuffer noPayload = new UnsafeBuffer(new byte[0]);
-  private final PairFinder finder = new PairFinder();
+  private final ClusterFinder finder = new ClusterFinder();
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final ClientContext context;
   private final Deliveries deliveries;

@@ -1,8 +1,8 @@
 package io.hotpair.engine.client;
 
 import io.hotpair.engine.config.Setting;
+import io.hotpair.engine.internal.client.ClusterFinder;
 import io.hotpair.engine.internal.client.Following;
-import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.output.OutputMerge;
 import io.hotpair.engine.internal.protocol.identity.Lineage;
@@ -47,7 +47,7 @@ public final class StreamFollower implements AutoCloseable {
   private final Deliveries deliveries = new Deliveries(guard::isShut);
   private final NanoClock clock = SystemNanoClock.INSTANCE;
   private final Silence silence = new Silence(clock.nanoTime());
-  private final PairFinder finder = new PairFinder();
+  private final ClusterFinder finder = new ClusterFinder();
   private final ClusterId cluster = new ClusterId((other, source) -> {});
   private final long followerId;
   private final OutputListenerAdapter taker;

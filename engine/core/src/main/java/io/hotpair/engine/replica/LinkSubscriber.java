@@ -3,8 +3,8 @@ package io.hotpair.engine.replica;
 import io.aeron.Aeron;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
+import io.hotpair.engine.internal.client.ClusterFinder;
 import io.hotpair.engine.internal.client.Following;
-import io.hotpair.engine.internal.client.PairFinder;
 import io.hotpair.engine.internal.host.Host;
 import io.hotpair.engine.internal.link.LinkStream;
 import io.hotpair.engine.internal.output.LinkHolds;
@@ -21,7 +21,7 @@ import org.agrona.DirectBuffer;
 final class LinkSubscriber implements LinkStream, AutoCloseable {
   private final Source source;
   private final long followerId;
-  private final PairFinder finder = new PairFinder();
+  private final ClusterFinder finder = new ClusterFinder();
   private final ClusterId cluster = new ClusterId((other, address) -> {});
   private final ClientTransport transport;
   private Following following;

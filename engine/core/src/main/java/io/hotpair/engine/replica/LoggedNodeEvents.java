@@ -4,9 +4,9 @@ import io.hotpair.engine.events.EventLog;
 import io.hotpair.engine.events.NoticeCode;
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.IsolatedFaults;
+import io.hotpair.engine.internal.node.BlockedUpgrade;
 import io.hotpair.engine.internal.node.NodeEvents;
 import io.hotpair.engine.internal.node.NodeState;
-import io.hotpair.engine.internal.node.RulesAwaited;
 import io.hotpair.engine.internal.node.StageObserver;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.RuleVersions;
@@ -124,8 +124,8 @@ final class LoggedNodeEvents implements NodeEvents {
 
   /** Raises the notice only if the wait lasts, because every upgrade passes through this state. */
   @Override
-  public void onRulesAwaited(RulesAwaited awaited) {
-    if (awaited == RulesAwaited.NOTHING) {
+  public void onRulesAwaited(BlockedUpgrade awaited) {
+    if (awaited == BlockedUpgrade.NOTHING) {
       log.notices().clear(RULES);
     } else {
       log.notices()

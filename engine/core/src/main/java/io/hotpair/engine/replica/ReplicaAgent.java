@@ -195,7 +195,7 @@ final class ReplicaAgent implements Agent {
         protocol.committed(),
         node.applied(),
         protocol.watchdogSilentNs(nowNs));
-    if (!registration.isTurnedAway()) { // a refused node has already reported the reason
+    if (!registration.isRefused()) { // a refused node has already reported the reason
       notices.update(
           protocol.role(),
           protocol.watchdogSilentNs(nowNs),

@@ -38,7 +38,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onSessionOpen(long sessionId, int streamId, String channel, String wantedName) {
-    return unserved.turnsAway(sessionId, streamId, channel, wantedName, clock.nanoTime())
+    return unserved.rejects(sessionId, streamId, channel, wantedName, clock.nanoTime())
         || node.ingress().onSessionOpen(sessionId, streamId, channel);
   }
 
@@ -104,7 +104,7 @@ final class ClientAdapter implements IngressHandler {
     String streamName = follow.streamName();
     String wantedName = follow.clusterName();
     long id = follow.followerId();
-    if (!unserved.turnsAway(id, follow.responseStreamId(), channel, wantedName, clock.nanoTime())) {
+    if (!unserved.rejects(id, follow.responseStreamId(), channel, wantedName, clock.nanoTime())) {
       node.outputs()
           .onFollow(
               new FollowRequest(
@@ -123,7 +123,7 @@ final class ClientAdapter implements IngressHandler {
 
   @Override
   public boolean onForbidden(FollowDecoder follow, String why) {
-    unserved.onAsking(
+    unserved.onRequest(
         follow.followerId(),
         follow.responseStreamId(),
         follow.responseChannel(),

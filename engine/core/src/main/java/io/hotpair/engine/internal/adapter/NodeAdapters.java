@@ -77,8 +77,7 @@ public final class NodeAdapters implements AutoCloseable {
     if (unserved == null) {
       return isNear;
     }
-    unserved.onDuty(
-        node.sharedRole().role(), node.applied(), registration.whyNobodyServes(), nowNs);
+    unserved.onDuty(node.sharedRole().role(), node.applied(), registration.outageReason(), nowNs);
     return isNear || unserved.isWaiting();
   }
 

@@ -77,7 +77,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     long targetIncarnation = view.targetIncarnation();
     if (view.edition() == ViewFrame.PASSED_ON) {
       if (isForThis(targetId, targetIncarnation)) {
-        node.onViewPassedOn(ViewFrame.decodeKept(view));
+        node.onRelayedView(ViewFrame.decodeKept(view));
       }
       return;
     }
@@ -85,20 +85,21 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     if (node.outputs() != null) {
       node.outputs().onCurrentEpoch(view.epoch());
     }
-    boolean isNews = node.isViewNews(targetId, targetIncarnation, view.version(), clock.nanoTime());
+    boolean isNewer =
+        node.isNewerView(targetId, targetIncarnation, view.version(), clock.nanoTime());
     if (view.edition() == ViewFrame.LAST_WORD) {
       node.protocol().onWatchdogEnd();
       return;
     }
     KeptRegister kept = node.keptRegister();
-    if (isNews || (kept != null && kept.isOutdated(view.version(), view.edition()))) {
+    if (isNewer || (kept != null && kept.isOutdated(view.version(), view.edition()))) {
       int edition = view.edition();
-      KeptView told = ViewFrame.decodeKept(view);
+      KeptView received = ViewFrame.decodeKept(view);
       if (kept != null && isForThis(targetId, targetIncarnation)) {
-        kept.onTold(told, edition);
+        kept.onView(received, edition);
       }
-      if (isNews) {
-        node.onView(told.view());
+      if (isNewer) {
+        node.onView(received.view());
       }
     }
   }
@@ -107,8 +108,8 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
   public void onPrepare(PrepareDecoder prepare) {
     KeptRegister kept = node.keptRegister();
     if (kept != null) {
-      kept.onQuestion(
-          new KeptRegister.Question(
+      kept.onPrepareRequest(
+          new KeptRegister.PrepareRequest(
               prepare.registerId(),
               prepare.clusterId(),
               prepare.clusterName(),

@@ -46,11 +46,11 @@ public final class Registration {
   private final Map<Long, Welcome> open = new TreeMap<>();
   private long openSinceNs;
   private long nextNs;
-  private long spokenAtNs;
+  private long versionsSentAtNs;
   private boolean isAsked;
-  private boolean isTurnedAway;
+  private boolean isRefused;
   private long knownTo;
-  private String whyNobodyServes = "";
+  private String outageReason = "";
 
   Registration(AdapterSettings settings, Claim own, AdapterParts parts) {
     keeper = parts.keeper();
@@ -65,7 +65,7 @@ public final class Registration {
     if (membership.clusterId() != ClusterId.UNKNOWN) {
       cluster.set(membership.clusterId());
     }
-    spokenAtNs = own.startedNs();
+    versionsSentAtNs = own.startedNs();
   }
 
   public boolean isPassed() {
@@ -73,33 +73,34 @@ public final class Registration {
   }
 
   /** Returns whether the watchdog has responded and refuses to register this process. */
-  public boolean isTurnedAway() {
-    return isTurnedAway;
+  public boolean isRefused() {
+    return isRefused;
   }
 
   /** Returns the watchdog's reason why no node is serving, or an empty string if it gave none. */
-  String whyNobodyServes() {
-    return whyNobodyServes;
+  String outageReason() {
+    return outageReason;
   }
 
   public int onDuty(ControlPublisher publisher, long nowNs) {
     answer(publisher, nowNs);
-    if (nowNs - spokenAtNs >= timings.versionsNs() && isPassed()) {
-      spokenAtNs = nowNs;
+    if (nowNs - versionsSentAtNs >= timings.versionsNs() && isPassed()) {
+      versionsSentAtNs = nowNs;
       SpeaksFrame.send(publisher, own().nodeId(), node.protocol().incarnation(), own().wire());
     }
     if (knownTo == register.id() && node.protocol().isWatchedMember(nowNs)) {
       return 0;
     }
     if (!isPassed()) {
-      goIn(nowNs);
+      tryJoin(nowNs);
     }
     if (isAsked && nowNs - nextNs < 0) {
       return 0;
     }
     isAsked = true;
     nextNs = nowNs + (isPassed() ? timings.reminderNs() : timings.retryNs());
-    new ClaimFrame(claim.clusterName(), now(isToAskAnew() ? 0 : node.protocol().incarnation()))
+    new ClaimFrame(
+            claim.clusterName(), now(mustRegisterAgain() ? 0 : node.protocol().incarnation()))
         .encode(publisher.beginJoin(), publisher.maxBodyLength());
     return publisher.send() ? 1 : 0;
   }
@@ -109,18 +110,18 @@ public final class Registration {
    * the followed register.
    */
   private void answer(ControlPublisher publisher, long nowNs) {
-    KeptRegister.Question question = kept.takeQuestion();
-    boolean isOfPair =
-        question != null
+    KeptRegister.PrepareRequest request = kept.takePrepareRequest();
+    boolean isForThisCluster =
+        request != null
             && membership.clusterId() != ClusterId.UNKNOWN
-            && (question.clusterId() == ClusterId.UNKNOWN
-                ? claim.isFor(question.clusterName())
-                : question.clusterId() == membership.clusterId());
-    if (!isOfPair || own().isObserver()) {
+            && (request.clusterId() == ClusterId.UNKNOWN
+                ? claim.isFor(request.clusterName())
+                : request.clusterId() == membership.clusterId());
+    if (!isForThisCluster || own().isObserver()) {
       return;
     }
-    if (question.clusterId() != ClusterId.UNKNOWN) {
-      register.hears(question.registerId());
+    if (request.clusterId() != ClusterId.UNKNOWN) {
+      register.hears(request.registerId());
     }
     long ageNs = nowNs - own().startedNs();
     Claim self = now(node.protocol().incarnation());
@@ -128,7 +129,7 @@ public final class Registration {
     PromiseFrame.encode(publisher.beginPromise(), publisher.maxBodyLength(), promise);
     publisher.send();
     // Relay the watchdog's wire versions, because watchdogs do not receive each other's messages.
-    SpeaksFrame.send(publisher, question.speakerId(), 0, question.wire());
+    SpeaksFrame.send(publisher, request.speakerId(), 0, request.wire());
   }
 
   private Claim now(long incarnation) {
@@ -139,7 +140,7 @@ public final class Registration {
    * Returns whether this process must register again. It must if it is outside the view and another
    * watchdog has taken over since it registered.
    */
-  private boolean isToAskAnew() {
+  private boolean mustRegisterAgain() {
     long incarnation = node.protocol().incarnation();
     return incarnation != 0
         && !own().isObserver()
@@ -153,12 +154,12 @@ public final class Registration {
     if (!isOwn || frame.registerId() < register.id()) {
       return;
     }
-    if (isPassed() && !isToAskAnew()) {
+    if (isPassed() && !mustRegisterAgain()) {
       if (frame.incarnation() == 0) {
         throw new ReplacedProcessException(WelcomeFrame.decode(frame).reason());
       }
       knownTo = frame.registerId();
-      whyNobodyServes = WelcomeFrame.decode(frame).reason();
+      outageReason = WelcomeFrame.decode(frame).reason();
       return;
     }
     Welcome answer = WelcomeFrame.decode(frame);
@@ -166,13 +167,13 @@ public final class Registration {
       if (answer.incarnation() > node.protocol().incarnation()) {
         knownTo = answer.registerId();
         log.event("letIn", "incarnation", answer.incarnation(), "again", true);
-        node.letIn(answer.incarnation());
+        node.onRegistered(answer.incarnation());
       }
     } else if (answer.isLetIn()) {
       open.put(answer.clusterId(), answer);
     } else if (open.isEmpty()) {
-      isTurnedAway = true;
-      whyNobodyServes =
+      isRefused = true;
+      outageReason =
           "the watchdog refuses to register node " + own().nodeId() + ": " + answer.reason();
       log.notices()
           .raise(
@@ -183,13 +184,13 @@ public final class Registration {
     }
   }
 
-  private void goIn(long nowNs) {
+  private void tryJoin(long nowNs) {
     if (open.isEmpty()) {
       openSinceNs = nowNs;
       return;
     }
-    boolean isAtHome = own().clusterId() != 0;
-    if (!isAtHome && nowNs - openSinceNs < timings.discoveryNs()) {
+    boolean hasCluster = own().clusterId() != 0;
+    if (!hasCluster && nowNs - openSinceNs < timings.discoveryNs()) {
       return;
     }
     if (open.size() > 1) {
@@ -210,12 +211,12 @@ public final class Registration {
     keeper.join(answer.clusterId(), answer.registerId());
     cluster.set(answer.clusterId());
     knownTo = answer.registerId();
-    isTurnedAway = false;
-    whyNobodyServes = "";
+    isRefused = false;
+    outageReason = "";
     log.notices().clear(NOTICE);
     String pair = ClusterId.text(answer.clusterId());
     log.event("letIn", "incarnation", answer.incarnation(), "pair", pair);
-    node.letIn(answer.incarnation());
+    node.onRegistered(answer.incarnation());
   }
 
   private Claim own() {

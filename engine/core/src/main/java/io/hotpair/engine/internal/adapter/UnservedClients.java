@@ -24,34 +24,34 @@ final class UnservedClients implements AutoCloseable {
    * The most clients that are notified at a time. Further clients wait until one of these stops
    * asking.
    */
-  private static final int MOST = 16;
+  private static final int MAX_CLIENTS = 16;
 
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long NOTIFY_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long GONE_NS = TimeUnit.SECONDS.toNanos(3);
 
   /** A node that starts in a running cluster gets its role within this time. */
   private static final long SETTLING_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** The most wrong cluster names that are logged, which is more than honest mistakes produce. */
-  private static final int MOST_NAMES = 16;
+  private static final int MAX_NAMES = 16;
 
   private final String clusterName;
   private final AdapterLog log;
   private final AnswerChannel.Opener opener;
-  private final Map<Long, Asking> asking = new LinkedHashMap<>();
+  private final Map<Long, Requester> requesters = new LinkedHashMap<>();
   private final Set<String> loggedNames = new HashSet<>();
-  private String whyNobodyServes = "";
+  private String outageReason = "";
   private boolean isWaiting;
   private long applied = -1;
   private long movedNs;
 
-  private static final class Asking {
+  private static final class Requester {
     private long heardNs;
     private long nextNs;
     private AnswerChannel channel;
 
-    private Asking(long nowNs) {
-      nextNs = nowNs + PATIENCE_NS;
+    private Requester(long nowNs) {
+      nextNs = nowNs + NOTIFY_DELAY_NS;
     }
   }
 
@@ -74,36 +74,36 @@ final class UnservedClients implements AutoCloseable {
    *
    * @param wantedName the cluster that the client wants, or empty for any cluster.
    */
-  boolean turnsAway(long id, int streamId, String channel, String wantedName, long nowNs) {
-    boolean isOfOtherPair = !wantedName.isEmpty() && !wantedName.equals(clusterName);
-    if (isOfOtherPair) {
+  boolean rejects(long id, int streamId, String channel, String wantedName, long nowNs) {
+    boolean wantsOtherCluster = !wantedName.isEmpty() && !wantedName.equals(clusterName);
+    if (wantsOtherCluster) {
       String why =
           "no cluster '"
               + wantedName
               + "' was found, but cluster '"
               + clusterName
               + "' is at this address. To use it, set hotpair.cluster to that name";
-      onAsking(id, streamId, channel, why, nowNs);
+      onRequest(id, streamId, channel, why, nowNs);
       if (!isWaiting) {
         logOnce(wantedName);
       }
     } else if (isWaiting) {
-      onAsking(id, streamId, channel, whyWaiting(), nowNs);
+      onRequest(id, streamId, channel, whyWaiting(), nowNs);
     }
-    return isOfOtherPair || isWaiting;
+    return wantsOtherCluster || isWaiting;
   }
 
   private String whyWaiting() {
-    return whyNobodyServes.isEmpty()
+    return outageReason.isEmpty()
         ? "a node of '"
             + clusterName
             + "' is running, but no watchdog has given it a role. Check that the watchdog is"
             + " running"
-        : whyNobodyServes;
+        : outageReason;
   }
 
   private void logOnce(String wantedName) {
-    if (loggedNames.size() < MOST_NAMES && loggedNames.add(wantedName)) {
+    if (loggedNames.size() < MAX_NAMES && loggedNames.add(wantedName)) {
       log.event("otherClient", "looksFor", wantedName, "cluster", clusterName);
       log.notices()
           .raise(
@@ -121,11 +121,11 @@ final class UnservedClients implements AutoCloseable {
   }
 
   /** Sends the reason to a client or subscriber, once it has kept asking for long enough. */
-  void onAsking(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
-    Asking client = asking.get(id);
-    if (client == null && asking.size() < MOST) {
-      client = new Asking(nowNs);
-      asking.put(id, client);
+  void onRequest(long id, int responseStreamId, String responseChannel, String why, long nowNs) {
+    Requester client = requesters.get(id);
+    if (client == null && requesters.size() < MAX_CLIENTS) {
+      client = new Requester(nowNs);
+      requesters.put(id, client);
     }
     if (client == null) {
       return;
@@ -141,7 +141,7 @@ final class UnservedClients implements AutoCloseable {
     AnswerChannel.Result result =
         client.channel.send(AnswerChannel.Status.TAKES_NOTHING, id, 0, 0, text, 0, text.capacity());
     if (result == AnswerChannel.Result.SENT) {
-      client.nextNs = nowNs + PATIENCE_NS;
+      client.nextNs = nowNs + NOTIFY_DELAY_NS;
     }
   }
 
@@ -155,13 +155,13 @@ final class UnservedClients implements AutoCloseable {
       applied = appliedTo;
       movedNs = nowNs;
     }
-    whyNobodyServes = reason;
+    outageReason = reason;
     isWaiting = nowNs - movedNs >= SETTLING_NS;
-    if (asking.isEmpty()) {
+    if (requesters.isEmpty()) {
       return;
     }
-    for (Iterator<Asking> all = asking.values().iterator(); all.hasNext(); ) {
-      Asking client = all.next();
+    for (Iterator<Requester> all = requesters.values().iterator(); all.hasNext(); ) {
+      Requester client = all.next();
       if (nowNs - client.heardNs >= GONE_NS) {
         CloseHelper.close(client.channel);
         all.remove();
@@ -171,7 +171,7 @@ final class UnservedClients implements AutoCloseable {
 
   @Override
   public void close() {
-    asking.values().forEach(client -> CloseHelper.close(client.channel));
-    asking.clear();
+    requesters.values().forEach(client -> CloseHelper.close(client.channel));
+    requesters.clear();
   }
 }

@@ -20,7 +20,7 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class CatchUp {
   private static final long OUTPUTS_WINDOW = 4096;
-  private static final long OUTPUTS_PATIENCE_NS = 20_000_000;
+  private static final long OUTPUTS_TIMEOUT_NS = 20_000_000;
 
   private final Journal journal;
   private final AdoptedView protocol;
@@ -120,7 +120,7 @@ public final class CatchUp {
       snapshots.onRequest(request);
     } else if (outputs != null && message instanceof PeerMessage.OutputsReply reply) {
       if (reply.epoch() == protocol.view().epoch()) {
-        outputLog.firstToTakeOver(reply.firstPosition());
+        outputLog.firstCopyPosition(reply.firstPosition());
       }
     } else if (outputs != null && message instanceof PeerMessage.OutputsRequest request) {
       onRequest(request);
@@ -184,7 +184,7 @@ public final class CatchUp {
       return true;
     }
     long nowNs = clock.nanoTime();
-    boolean isStuck = held == outputsMovedTo && nowNs - outputsMovedAtNs > OUTPUTS_PATIENCE_NS;
+    boolean isStuck = held == outputsMovedTo && nowNs - outputsMovedAtNs > OUTPUTS_TIMEOUT_NS;
     if (held != outputsMovedTo) {
       outputsMovedTo = held;
       outputsMovedAtNs = nowNs;

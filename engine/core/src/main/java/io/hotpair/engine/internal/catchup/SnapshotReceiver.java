@@ -12,7 +12,7 @@ import io.hotpair.engine.protocol.View;
  */
 final class SnapshotReceiver {
   private static final long WINDOW = 256 << 10;
-  private static final long PATIENCE_NS = 20_000_000;
+  private static final long TIMEOUT_NS = 20_000_000;
 
   private final SnapshotDepot depot;
   private final CatchUpOutput output;
@@ -37,7 +37,7 @@ final class SnapshotReceiver {
       askedAtNs = nowNs;
     }
     boolean isWindowFull = isAsked && length >= askedTo;
-    if (!isAsked || isWindowFull || nowNs - askedAtNs >= PATIENCE_NS) {
+    if (!isAsked || isWindowFull || nowNs - askedAtNs >= TIMEOUT_NS) {
       isAsked = true;
       askedAtNs = nowNs;
       askedTo = length + WINDOW;

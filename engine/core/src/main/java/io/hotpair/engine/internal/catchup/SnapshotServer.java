@@ -25,7 +25,7 @@ final class SnapshotServer {
    * How many failed requests for an optional snapshot are tolerated, which takes a few seconds. The
    * snapshot may be corrupt, so the replica then gets the records instead.
    */
-  private static final int MOST_IN_VAIN = 200;
+  private static final int MAX_FAILED_REQUESTS = 200;
 
   private final CatchUpServer records;
   private final CatchUpHolds holds;
@@ -43,7 +43,7 @@ final class SnapshotServer {
     private long end;
     private long servedAtNs;
     private long shortcut;
-    private int inVain;
+    private int failedRequests;
   }
 
   SnapshotServer(
@@ -72,7 +72,7 @@ final class SnapshotServer {
     boolean isMember = protocol.view().names(followerId, request.from().incarnation());
     Transfer transfer = transferTo(followerId);
     transfer.shortcut = isMember ? 0 : depot.shortcut(request.lastSequence());
-    transfer.inVain = 0;
+    transfer.failedRequests = 0;
     return Math.max(records.firstFor(request.from()), transfer.shortcut + 1);
   }
 
@@ -105,7 +105,7 @@ final class SnapshotServer {
       end(transfer);
       snapshot = depot.served(least, sequence < least ? 0 : sequence);
       if (snapshot == null) {
-        doWithout(transfer, request);
+        fallBackToRecords(transfer, request);
         return;
       }
     }
@@ -121,8 +121,8 @@ final class SnapshotServer {
     transfer.end = Math.min(snapshot.length(), transfer.next + length);
   }
 
-  private void doWithout(Transfer transfer, PeerMessage.SnapshotRequest request) {
-    if (transfer.shortcut > 0 && ++transfer.inVain > MOST_IN_VAIN) {
+  private void fallBackToRecords(Transfer transfer, PeerMessage.SnapshotRequest request) {
+    if (transfer.shortcut > 0 && ++transfer.failedRequests > MAX_FAILED_REQUESTS) {
       transfer.shortcut = 0;
       int nodeId = protocol.self().nodeId();
       output.send(

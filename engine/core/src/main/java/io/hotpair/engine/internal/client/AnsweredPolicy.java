@@ -14,8 +14,8 @@ public final class AnsweredPolicy {
   private static final int MANY = 8;
 
   private final long intervalNs;
-  private long said;
-  private long saidAtNs;
+  private long acknowledged;
+  private long acknowledgedAtNs;
 
   /**
    * Creates a policy.
@@ -30,12 +30,12 @@ public final class AnsweredPolicy {
   /** Returns whether to acknowledge the answers up to the client sequence {@code answered} now. */
   public boolean isDue(long answered, boolean isOffering, long nowNs) {
     return intervalNs > 0
-        && answered >= said + (isOffering ? 1 : MANY)
-        && nowNs - saidAtNs >= (isOffering ? intervalNs : 2 * intervalNs);
+        && answered >= acknowledged + (isOffering ? 1 : MANY)
+        && nowNs - acknowledgedAtNs >= (isOffering ? intervalNs : 2 * intervalNs);
   }
 
   public void onSaid(long answered, long nowNs) {
-    said = answered;
-    saidAtNs = nowNs;
+    acknowledged = answered;
+    acknowledgedAtNs = nowNs;
   }
 }

@@ -21,8 +21,8 @@ public final class Following {
   private final OutputMerge merge;
   private final OutputRecord record = new OutputRecord();
   private final long startedNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
-  private boolean isSayDue = true;
-  private long nextSayNs;
+  private boolean isReportDue = true;
+  private long nextReportNs;
 
   /**
    * Creates a subscription that starts after the output with the given number and epoch. Nothing is
@@ -68,7 +68,7 @@ public final class Following {
     int ask = merge.ask();
     switch (status) {
       case OUTPUT -> {
-        if (record.wrap(payload, offset, length).isWhole()) {
+        if (record.wrap(payload, offset, length).isValid()) {
           merge.onOutput(nodeId, record, nowNs);
         }
       }
@@ -76,13 +76,13 @@ public final class Following {
       case OUTPUTS_GONE -> merge.onGone(nodeId, number, nowNs);
       default -> merge.onRefused(payload.getStringWithoutLengthUtf8(offset, length));
     }
-    isSayDue |= merge.ask() != ask;
+    isReportDue |= merge.ask() != ask;
   }
 
   /** Reports the subscriber's position to the nodes if a report is due. */
   public void onTime(long nowNs) {
-    isSayDue |= merge.onTime(nowNs);
-    if (merge.isStopped() || (!isSayDue && nowNs - nextSayNs < 0)) {
+    isReportDue |= merge.onTime(nowNs);
+    if (merge.isStopped() || (!isReportDue && nowNs - nextReportNs < 0)) {
       return;
     }
     transport
@@ -98,14 +98,14 @@ public final class Following {
         .responseChannel(transport.responseChannel())
         .streamName(stream)
         .clusterName(clusterName);
-    isSayDue = transport.ingress().follow() != SendResult.SENT;
-    nextSayNs = nowNs + merge.followIntervalNs();
+    isReportDue = transport.ingress().follow() != SendResult.SENT;
+    nextReportNs = nowNs + merge.followIntervalNs();
   }
 
   /** Restarts the subscription after the given output. */
   public void restart(long number, long epoch) {
     merge.restart(number, epoch);
-    isSayDue = true;
+    isReportDue = true;
   }
 
   /** Returns the merge, which holds the subscriber's position. */

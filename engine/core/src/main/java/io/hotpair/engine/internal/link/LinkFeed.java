@@ -73,7 +73,7 @@ final class LinkFeed implements OutputMerge.Taker {
     if (isStopped || !ingress.openLink(sessionId, source)) {
       return 0;
     }
-    if (isFollowing && heldNumber == 0 && ingress.hasForgotten(sessionId, taken)) {
+    if (isFollowing && heldNumber == 0 && ingress.hasDiscarded(sessionId, taken)) {
       pause();
     }
     if (!isFollowing) {

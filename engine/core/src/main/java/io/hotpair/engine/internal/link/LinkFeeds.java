@@ -50,9 +50,9 @@ public final class LinkFeeds {
    * Reports the replicated position to each link that has requested it. Call this on the apply
    * thread.
    */
-  public void tellPositions(ReplicatedState state) {
+  public void reportPositions(ReplicatedState state) {
     for (LinkFeed feed : feeds) {
-      feed.position().tell(state);
+      feed.position().report(state);
     }
   }
 }

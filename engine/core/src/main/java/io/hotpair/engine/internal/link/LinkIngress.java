@@ -25,5 +25,5 @@ public interface LinkIngress {
    * Returns whether this node has yet to sequence the outputs up to {@code number}, but no longer
    * has them queued.
    */
-  boolean hasForgotten(long sessionId, long number);
+  boolean hasDiscarded(long sessionId, long number);
 }

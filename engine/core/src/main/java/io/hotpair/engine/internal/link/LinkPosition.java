@@ -37,7 +37,7 @@ final class LinkPosition {
   }
 
   /** Reads the position from the state if it was requested. Call this on the apply thread. */
-  void tell(ReplicatedState state) {
+  void report(ReplicatedState state) {
     if (isAsked) {
       Session session = state.session(sessionId);
       number = session == null ? 0 : session.lastClientSequence();

@@ -23,7 +23,7 @@ final class AckSender {
   private final LongSupplier awaited;
   private final long holdNs;
   private long ackedEpoch;
-  private long ackedHeld;
+  private long ackedSequence;
   private long waitingSinceNs;
   private boolean isWaiting;
 
@@ -49,7 +49,7 @@ final class AckSender {
   void onDuty(long nowNs) {
     long held = journal.lastSequence();
     long epoch = protocol.view().epoch();
-    if (!protocol.isFollowing() || (held == ackedHeld && epoch == ackedEpoch)) {
+    if (!protocol.isFollowing() || (held == ackedSequence && epoch == ackedEpoch)) {
       isWaiting = false;
       return;
     }
@@ -57,10 +57,10 @@ final class AckSender {
       isWaiting = true;
       waitingSinceNs = nowNs;
     }
-    boolean isHeldBack = isAwaitedByNobody(epoch) && nowNs - waitingSinceNs < holdNs;
-    if (!isHeldBack && output.ack(epoch, held, protocol.committed())) {
+    boolean isDelayed = mayDelay(epoch) && nowNs - waitingSinceNs < holdNs;
+    if (!isDelayed && output.ack(epoch, held, protocol.committed())) {
       observer.on(StageObserver.Stage.ACKED, 0, 0, held);
-      ackedHeld = held;
+      ackedSequence = held;
       ackedEpoch = epoch;
       isWaiting = false;
     }
@@ -70,9 +70,9 @@ final class AckSender {
    * Returns whether the ack may be delayed: the view has two members, the primary already has an
    * ack for this epoch, and no in-process client is waiting.
    */
-  private boolean isAwaitedByNobody(long epoch) {
+  private boolean mayDelay(long epoch) {
     return epoch == ackedEpoch
-        && awaited.getAsLong() <= ackedHeld
+        && awaited.getAsLong() <= ackedSequence
         && protocol.role() == NodeRole.HOT
         && protocol.view().members().size() == 2;
   }
@@ -82,6 +82,6 @@ final class AckSender {
    * acked again.
    */
   void onCut() {
-    ackedHeld = 0;
+    ackedSequence = 0;
   }
 }

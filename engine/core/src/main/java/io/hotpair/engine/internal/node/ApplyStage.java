@@ -20,9 +20,9 @@ final class ApplyStage {
   private final Egress egress;
   private final SharedRole sharedRole;
   private final DigestLog digests;
-  private final WaitMeter waits;
+  private final LatencyMeter waits;
   private final StageObserver observer;
-  private final TurnLimit turn;
+  private final CycleBudget turn;
   private final SnapshotDepot depot;
   private final QueryDesk queries;
   private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
@@ -43,7 +43,7 @@ final class ApplyStage {
       QueryDesk queries,
       SharedRole sharedRole,
       DigestLog digests,
-      WaitMeter waits,
+      LatencyMeter waits,
       SnapshotDepot depot) {
     ring = tools.ring();
     observer = tools.observer();
@@ -60,14 +60,14 @@ final class ApplyStage {
 
   /** Applies committed records until the time limit for this duty cycle is reached. */
   int poll() {
-    if (!isWhole()) {
+    if (!isStateAvailable()) {
       return 0;
     }
     long first = position;
     long end = ring.committed().get();
     turn.beginWork(sharedRole.isAnswering());
     waits.begin();
-    while (position < end && isWhole() && (position == first || !turn.isOver())) {
+    while (position < end && isStateAvailable() && (position == first || !turn.isOver())) {
       onSlot(ring.slot(position + 1));
       position++;
     }
@@ -121,7 +121,7 @@ final class ApplyStage {
    * Returns false while another thread is restoring a snapshot, which can take seconds. The apply
    * thread must not use the state during that time.
    */
-  boolean isWhole() {
+  boolean isStateAvailable() {
     if (restoring != null && isRestored) {
       onRestored(restoring);
       restoring = null;

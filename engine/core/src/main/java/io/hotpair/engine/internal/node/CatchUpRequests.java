@@ -23,8 +23,8 @@ final class CatchUpRequests {
 
   private final long intervalNs;
   private boolean isDue;
-  private boolean isHeard;
-  private long heardAtNs;
+  private boolean hasReceived;
+  private long receivedAtNs;
   private long requestedTo;
   private long requestedLength;
 
@@ -33,7 +33,7 @@ final class CatchUpRequests {
   }
 
   /** Discards the outstanding requests, so that the next request is sent immediately. */
-  void startAnew() {
+  void restart() {
     isDue = true;
     requestedTo = 0;
   }
@@ -44,8 +44,8 @@ final class CatchUpRequests {
   }
 
   /** Notes that a catch-up record has arrived, even if it is a duplicate. */
-  void onHeard() {
-    isHeard = true;
+  void onReceived() {
+    hasReceived = true;
   }
 
   /**
@@ -54,19 +54,19 @@ final class CatchUpRequests {
    * @param sequence the last record that this node has received.
    */
   long due(long sequence, long nowNs) {
-    if (isHeard) {
-      isHeard = false;
-      heardAtNs = nowNs;
+    if (hasReceived) {
+      hasReceived = false;
+      receivedAtNs = nowNs;
     }
-    boolean isAllHere = sequence >= requestedTo;
-    long patienceNs = isAllHere ? intervalNs : intervalNs * SILENT_INTERVALS;
-    if (isDue || nowNs - heardAtNs >= patienceNs) {
+    boolean isComplete = sequence >= requestedTo;
+    long timeoutNs = isComplete ? intervalNs : intervalNs * SILENT_INTERVALS;
+    if (isDue || nowNs - receivedAtNs >= timeoutNs) {
       isDue = false;
-      heardAtNs = nowNs;
+      receivedAtNs = nowNs;
       return sequence + 1;
     }
-    boolean isHalfHere = !isAllHere && requestedTo - sequence <= requestedLength / 2;
-    return isHalfHere ? requestedTo + 1 : NOTHING;
+    boolean isHalfComplete = !isComplete && requestedTo - sequence <= requestedLength / 2;
+    return isHalfComplete ? requestedTo + 1 : NOTHING;
   }
 
   /** Notes the range that was requested. The range is empty if the ring had no room. */

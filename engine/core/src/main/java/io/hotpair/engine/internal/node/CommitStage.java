@@ -14,7 +14,7 @@ final class CommitStage {
   private final ClientSequences clientSequences;
   private final RulesInForce rules;
   private final StageObserver observer;
-  private final TurnLimit turn;
+  private final CycleBudget turn;
   private long position;
 
   CommitStage(
@@ -77,7 +77,7 @@ final class CommitStage {
               + protocol.committed());
     }
     journal.cut(lastSequence);
-    long firstMoved = voidBehind(protocol.committed(), lastSequence);
+    long firstMoved = discardAfter(protocol.committed(), lastSequence);
     protocol.onCut(lastSequence);
     return firstMoved;
   }
@@ -87,14 +87,14 @@ final class CommitStage {
    * contain these operations, so they must not be reported as dropped.
    */
   void drop() {
-    voidBehind(protocol.committed(), journal.lastSequence());
+    discardAfter(protocol.committed(), journal.lastSequence());
   }
 
   /**
    * Marks the slots after {@code committed} as MOVED, or as DROPPED if they are also after {@code
    * lastKept}. Returns the first sequence that was moved.
    */
-  private long voidBehind(long committed, long lastKept) {
+  private long discardAfter(long committed, long lastKept) {
     long firstMoved = lastKept + 1;
     for (long at = ring.journaled().get(); at > position; at--) {
       RingSlot slot = ring.slot(at);

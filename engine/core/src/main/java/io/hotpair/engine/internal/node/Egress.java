@@ -22,11 +22,11 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final UnsafeBuffer terms = new UnsafeBuffer(new byte[5 * Integer.BYTES]);
-  private final Standstill standstill;
+  private final IntakePauseNotifier pauseNotifier;
   private final Long2ObjectHashMap<SessionEgress> egresses = new Long2ObjectHashMap<>();
   private final InProcessClients inProcess;
   private final RefusedClients refused;
-  private final SecondAnswers secondAnswers;
+  private final SecondAnswers delayedAnswers;
   private final NanoClock clock;
   private OutputSender outputs;
   private boolean isActive;
@@ -52,9 +52,9 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
         2 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMillis(settings.sessionTimeoutNs()));
     terms.putInt(
         3 * Integer.BYTES, (int) TimeUnit.NANOSECONDS.toMicros(settings.waits().secondAnswerNs()));
-    standstill = new Standstill(opener, sharedRole);
+    pauseNotifier = new IntakePauseNotifier(opener, sharedRole);
     refused = new RefusedClients(opener, sharedRole, clock);
-    secondAnswers =
+    delayedAnswers =
         new SecondAnswers(egresses, sharedRole, clock, settings.waits().secondAnswerNs());
   }
 
@@ -106,8 +106,8 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
       }
     } else if (isAnswering()) {
       SessionEgress egress = egresses.get(session.id());
-      if (secondAnswers.isLeftToAnother(egress)) {
-        secondAnswers.keepBack(egress, clientSequence);
+      if (delayedAnswers.shouldDelay(egress)) {
+        delayedAnswers.delay(egress, clientSequence);
       } else {
         egress.sendAnswer(clientSequence, sequence, buffer, length);
         hasBacklog |= egress.hasBacklog();
@@ -169,10 +169,10 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   @Override
   public void onOpened(Session session) {
-    boolean isToBeTold = isAnswering();
+    boolean mustNotify = isAnswering();
     if (session.id() > 0 && isActive) {
       SessionEgress egress = open(session);
-      if (isToBeTold) {
+      if (mustNotify) {
         egress.sendOpened();
         hasBacklog = true;
       }
@@ -209,7 +209,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   }
 
   @Override
-  public boolean isToAnswer(boolean isAskedAgain) {
+  public boolean shouldAnswer(boolean isAskedAgain) {
     return (isAskedAgain || sharedRole.isFirstToAnswer()) && sharedRole.isAnswering();
   }
 
@@ -221,7 +221,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
       long applied,
       DirectBuffer buffer,
       int length) {
-    SessionEgress egress = isAnswering() ? egresses.get(sessionId) : asking(sessionId);
+    SessionEgress egress = isAnswering() ? egresses.get(sessionId) : queryEgress(sessionId);
     if (egress != null) {
       egress.send(status, number, applied, buffer, length);
     }
@@ -231,7 +231,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
    * Returns the egress for a query's answer, or null. An observer opens a client's channel only on
    * the first query, so the channel may not be connected in time for that answer.
    */
-  private SessionEgress asking(long sessionId) {
+  private SessionEgress queryEgress(long sessionId) {
     if (sharedRole.role() != NodeRole.OBSERVER || egresses.containsKey(sessionId)) {
       return egresses.get(sessionId);
     }
@@ -245,7 +245,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   /** Handles a client's acknowledgement of its answers. Call this on the sequencing thread. */
   void onAnswered(long sessionId, long clientSequence, boolean isOwn) {
-    secondAnswers.onAnswered(sessionId, clientSequence, isOwn);
+    delayedAnswers.onAnswered(sessionId, clientSequence, isOwn);
   }
 
   /**
@@ -255,7 +255,7 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   void onStateReplaced() {
     close();
     inProcess.onStateReplaced();
-    secondAnswers.clear();
+    delayedAnswers.clear();
     isActive = false;
     hasBacklog = false;
   }
@@ -296,13 +296,13 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
 
   /** Sends pending messages, including answers that were back-pressured earlier. */
   public int poll() {
-    boolean isHeard = isAnswering();
+    boolean isSending = isAnswering();
     if (outputs != null) {
-      outputs.poll(clock.nanoTime(), isHeard, sharedRole.lackForClients());
+      outputs.poll(clock.nanoTime(), isSending, sharedRole.clientRefusalReason());
     }
-    standstill.poll(egresses.values());
+    pauseNotifier.poll(egresses.values());
     refused.poll();
-    hasBacklog |= secondAnswers.poll();
+    hasBacklog |= delayedAnswers.poll();
     if (!hasBacklog) {
       return 0;
     }
@@ -318,12 +318,12 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
   }
 
   /** Returns the notifier that explains paused intake to clients. */
-  Standstill standstill() {
-    return standstill;
+  IntakePauseNotifier pauseNotifier() {
+    return pauseNotifier;
   }
 
   public void close() {
-    standstill.close();
+    pauseNotifier.close();
     egresses.values().forEach(SessionEgress::close);
     egresses.clear();
     refused.close();

@@ -85,7 +85,7 @@ final class FollowerAlignment {
 
   /** Checks a catch-up record. Returns true if it is the next record and should be accepted. */
   boolean onCatchUp(long epoch, long sequence, long previousEpoch) {
-    catchUp.onHeard();
+    catchUp.onReceived();
     return isPrefix && judge(epoch, sequence, previousEpoch) == LogTail.Verdict.NEXT;
   }
 
@@ -128,7 +128,7 @@ final class FollowerAlignment {
   /** Notes that records are missing, and discards the outstanding requests. */
   void startCatchUp() {
     isBehind = true;
-    catchUp.startAnew();
+    catchUp.restart();
   }
 
   /**
@@ -137,9 +137,9 @@ final class FollowerAlignment {
    */
   long onReply(PeerMessage.AlignReply reply) {
     primaryFirst = reply.firstSequence();
-    boolean isOfNow =
+    boolean isCurrent =
         reply.askedEpoch() == epochs.lastEpoch() && reply.askedSequence() == epochs.lastSequence();
-    if (isPrefix || !isOfNow) {
+    if (isPrefix || !isCurrent) {
       return epochs.lastSequence();
     }
     long ownEpoch = epochs.floorEpoch(reply.prefixEpoch());

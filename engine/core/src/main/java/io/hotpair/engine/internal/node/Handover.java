@@ -20,7 +20,7 @@ import io.hotpair.engine.protocol.View;
  */
 public final class Handover {
   /** How long the old primary waits for the Ready message. */
-  private static final long READY_PATIENCE_NS = 5_000_000;
+  private static final long READY_TIMEOUT_NS = 5_000_000;
 
   /**
    * How long the old primary continues after the Ready message. Receiving the view has delayed both
@@ -32,10 +32,10 @@ public final class Handover {
    * How long the new primary waits for the Stopped message. It must start after the old primary
    * stops, or records would have to be truncated.
    */
-  private static final long STOP_PATIENCE_NS = 2 * READY_PATIENCE_NS;
+  private static final long STOP_TIMEOUT_NS = 2 * READY_TIMEOUT_NS;
 
   private View next;
-  private boolean isArriving;
+  private boolean isNewPrimary;
   private long sinceNs;
   private long readyEpoch;
   private long settledNs;
@@ -46,16 +46,16 @@ public final class Handover {
    * Returns true if a new view is a switchover from or to this node, and must therefore be delayed.
    * {@link #due} returns the view later.
    */
-  public boolean isToWait(View view, View present, Member self, long nowNs) {
+  public boolean mustDelay(View view, View present, Member self, long nowNs) {
     int from = present.primaryId();
     int to = view.primaryId();
-    boolean isMove =
+    boolean isSwitchover =
         from != to
             && view.version() == present.version() + 1
             && present.names(self.nodeId(), self.incarnation())
             && view.names(from, present.incarnationOf(from))
             && view.names(to, present.incarnationOf(to));
-    if (!isMove || (self.nodeId() != from && self.nodeId() != to)) {
+    if (!isSwitchover || (self.nodeId() != from && self.nodeId() != to)) {
       next = null;
       return false;
     }
@@ -64,7 +64,7 @@ public final class Handover {
       settledNs = nowNs + SETTLE_NS;
     }
     next = view;
-    isArriving = self.nodeId() == to;
+    isNewPrimary = self.nodeId() == to;
     return true;
   }
 
@@ -96,9 +96,9 @@ public final class Handover {
     if (readyEpoch != next.epoch()) {
       settledNs = nowNs + SETTLE_NS;
     }
-    boolean isTold = isArriving ? epoch == next.epoch() && held >= last : nowNs - settledNs >= 0;
-    long patienceNs = isArriving ? STOP_PATIENCE_NS : READY_PATIENCE_NS;
-    if (!isTold && nowNs - sinceNs < patienceNs) {
+    boolean isReady = isNewPrimary ? epoch == next.epoch() && held >= last : nowNs - settledNs >= 0;
+    long timeoutNs = isNewPrimary ? STOP_TIMEOUT_NS : READY_TIMEOUT_NS;
+    if (!isReady && nowNs - sinceNs < timeoutNs) {
       return null;
     }
     View view = next;

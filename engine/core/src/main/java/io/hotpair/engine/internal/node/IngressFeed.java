@@ -37,17 +37,17 @@ public final class IngressFeed implements LinkIngress {
   private final ClientRelay relay;
   private final SlotPublisher publisher;
   private final int maxOperationLength;
-  private final LongConsumer hear;
-  private final LongConsumer hearInProcess;
+  private final LongConsumer restartTimeout;
+  private final LongConsumer restartInProcessTimeout;
   private final LongPredicate isLive;
   private final SharedRole sharedRole;
   private final int maxSessions;
   private final long sessionTimeoutNs;
   private final StageObserver observer;
-  private final Long2LongHashMap heardAtNs = new Long2LongHashMap(NEVER);
+  private final Long2LongHashMap lastReceivedNs = new Long2LongHashMap(NEVER);
   private final PendingOperations.Taker pendingTaker = this::sequence;
   private long nowNs;
-  private Standstill standstill;
+  private IntakePauseNotifier pauseNotifier;
 
   /** True while the current message comes from a standby instead of directly from its client. */
   private boolean isRelayed;
@@ -78,8 +78,8 @@ public final class IngressFeed implements LinkIngress {
     this.observer = observer;
     publisher = new SlotPublisher(ring);
     maxOperationLength = ring.maxPayloadLength();
-    hear = sessionId -> heardAtNs.put(sessionId, nowNs);
-    hearInProcess = this::hearInProcess;
+    restartTimeout = sessionId -> lastReceivedNs.put(sessionId, nowNs);
+    restartInProcessTimeout = this::restartInProcessTimeout;
     // There are no sessions yet. This call loads the promotion code now, instead of during a
     // failover.
     onPromoted();
@@ -92,7 +92,7 @@ public final class IngressFeed implements LinkIngress {
     if (last == ClientSequences.UNKNOWN || length > maxOperationLength) {
       return true;
     }
-    heardAtNs.put(sessionId, nowNs);
+    lastReceivedNs.put(sessionId, nowNs);
     observer.on(StageObserver.Stage.INGRESS, sessionId, clientSequence, 0);
     if (clientSequence <= last) {
       // A relayed copy is no sign that the client has missed its answer.
@@ -101,7 +101,7 @@ public final class IngressFeed implements LinkIngress {
       }
       return true;
     }
-    if (standstill != null) {
+    if (pauseNotifier != null) {
       return false;
     }
     if (protocol.isSequencing()) {
@@ -147,10 +147,10 @@ public final class IngressFeed implements LinkIngress {
   }
 
   @Override
-  public boolean hasForgotten(long sessionId, long number) {
+  public boolean hasDiscarded(long sessionId, long number) {
     return protocol.isSequencing()
         && number > clientSequences.last(sessionId)
-        && (pending.isEmpty() || standstill != null);
+        && (pending.isEmpty() || pauseNotifier != null);
   }
 
   /**
@@ -185,8 +185,8 @@ public final class IngressFeed implements LinkIngress {
       relay.onSessionOpen(sessionId, responseStreamId, responseChannel);
       return true;
     }
-    if (standstill != null) {
-      standstill.onSessionOpen(sessionId, responseStreamId, responseChannel);
+    if (pauseNotifier != null) {
+      pauseNotifier.onSessionOpen(sessionId, responseStreamId, responseChannel);
       return true;
     }
     if (sessionId <= 0
@@ -194,14 +194,15 @@ public final class IngressFeed implements LinkIngress {
         || responseChannel.length() > maxOperationLength / 2) {
       return true;
     }
-    if (sharedRole.lackForClients() != null || clientSequences.remoteSessions() >= maxSessions) {
+    if (sharedRole.clientRefusalReason() != null
+        || clientSequences.remoteSessions() >= maxSessions) {
       publisher.refusal(sessionId, responseStreamId, responseChannel);
       return true;
     }
     if (!publisher.sessionOpen(sessionId, responseStreamId, responseChannel)) {
       return false;
     }
-    heardAtNs.put(sessionId, nowNs);
+    lastReceivedNs.put(sessionId, nowNs);
     clientSequences.onTaken(RecordKind.SESSION_OPEN, sessionId, 0);
     return true;
   }
@@ -221,7 +222,7 @@ public final class IngressFeed implements LinkIngress {
       DirectBuffer buffer,
       int offset,
       int length) {
-    if (hearQuery(sessionId, length)) {
+    if (acceptsQuery(sessionId, length)) {
       // A relayed client may not reach the standby that normally answers first.
       boolean isDue = isAgain || relay.isRelayed(sessionId);
       publisher.query(SlotState.LOCAL, sessionId, number, atLeast, isDue, buffer, offset, length);
@@ -231,20 +232,20 @@ public final class IngressFeed implements LinkIngress {
   /** Handles a linearizable query, which the primary sequences like an operation. */
   public boolean onSequencedQuery(
       long sessionId, long number, boolean isAgain, DirectBuffer buffer, int offset, int length) {
-    if (!hearQuery(sessionId, length)) {
+    if (!acceptsQuery(sessionId, length)) {
       return true;
     }
     if (!protocol.isSequencing()) {
       relay.onQuery(sessionId, number, isAgain, buffer, offset, length);
       return true;
     }
-    return standstill != null
+    return pauseNotifier != null
         || publisher.query(
             SlotState.UNSEQUENCED, sessionId, number, 0, isAgain, buffer, offset, length);
   }
 
   /** Returns whether the query's session exists and the query fits in a record. */
-  private boolean hearQuery(long sessionId, int queryLength) {
+  private boolean acceptsQuery(long sessionId, int queryLength) {
     return noteAlive(sessionId) && queryLength + QueryEncoder.BLOCK_LENGTH <= maxOperationLength;
   }
 
@@ -253,7 +254,7 @@ public final class IngressFeed implements LinkIngress {
    * client repeats the request until it gets a reply.
    */
   public boolean onSessionName(long sessionId, DirectBuffer buffer, int offset, int length) {
-    if (!noteAlive(sessionId) || standstill != null) {
+    if (!noteAlive(sessionId) || pauseNotifier != null) {
       return true;
     }
     if (!protocol.isSequencing()) {
@@ -274,7 +275,7 @@ public final class IngressFeed implements LinkIngress {
   boolean noteAlive(long sessionId) {
     boolean isKnown = clientSequences.last(sessionId) != ClientSequences.UNKNOWN;
     if (isKnown) {
-      heardAtNs.put(sessionId, nowNs);
+      lastReceivedNs.put(sessionId, nowNs);
     }
     return isKnown;
   }
@@ -289,10 +290,10 @@ public final class IngressFeed implements LinkIngress {
       relay.onSessionClose(sessionId);
       return true;
     }
-    if (standstill != null || !publisher.sessionClose(sessionId, last)) {
+    if (pauseNotifier != null || !publisher.sessionClose(sessionId, last)) {
       return false;
     }
-    heardAtNs.remove(sessionId);
+    lastReceivedNs.remove(sessionId);
     clientSequences.onTaken(RecordKind.SESSION_CLOSE, sessionId, last);
     return true;
   }
@@ -321,14 +322,14 @@ public final class IngressFeed implements LinkIngress {
 
   /** Returns when the last message of a session arrived, directly or relayed. */
   long receivedAtNs(long sessionId) {
-    return heardAtNs.get(sessionId);
+    return lastReceivedNs.get(sessionId);
   }
 
   /**
    * Pauses intake and sets the notifier that explains the pause to clients. Null resumes intake.
    */
-  void standStill(Standstill now) {
-    standstill = now;
+  void pauseIntake(IntakePauseNotifier now) {
+    pauseNotifier = now;
   }
 
   /**
@@ -354,17 +355,17 @@ public final class IngressFeed implements LinkIngress {
 
   /** Restarts the timeout of every session on a new primary. */
   public void onPromoted() {
-    clientSequences.forEachSession(hear);
+    clientSequences.forEachSession(restartTimeout);
   }
 
   /**
    * Restarts all session timeouts and reminds clients of the pause. Call this periodically while
    * intake is paused, because keep-alives are then stuck behind unread operations.
    */
-  void onStandstill() {
+  void onIntakePaused() {
     onPromoted();
-    if (standstill != null) {
-      standstill.remind();
+    if (pauseNotifier != null) {
+      pauseNotifier.remind();
     }
   }
 
@@ -372,10 +373,10 @@ public final class IngressFeed implements LinkIngress {
    * Restarts the timeout of a link, or of an in-process client that is still usable. Sessions of
    * other or dead processes are left to expire, because their clients cannot reach this primary.
    */
-  private void hearInProcess(long sessionId) {
+  private void restartInProcessTimeout(long sessionId) {
     if (LinkSession.isLink(sessionId)
-        || (sessionId < 0 && (isLive.test(sessionId) || !heardAtNs.containsKey(sessionId)))) {
-      heardAtNs.put(sessionId, nowNs);
+        || (sessionId < 0 && (isLive.test(sessionId) || !lastReceivedNs.containsKey(sessionId)))) {
+      lastReceivedNs.put(sessionId, nowNs);
     }
   }
 
@@ -385,8 +386,8 @@ public final class IngressFeed implements LinkIngress {
       forgetClosedSessions();
       return;
     }
-    clientSequences.forEachSession(hearInProcess);
-    Long2LongHashMap.EntryIterator entries = heardAtNs.entrySet().iterator();
+    clientSequences.forEachSession(restartInProcessTimeout);
+    Long2LongHashMap.EntryIterator entries = lastReceivedNs.entrySet().iterator();
     while (entries.hasNext()) {
       entries.next();
       if (nowNs - entries.getLongValue() > sessionTimeoutNs) {
@@ -405,7 +406,7 @@ public final class IngressFeed implements LinkIngress {
    * otherwise keep growing.
    */
   private void forgetClosedSessions() {
-    Long2LongHashMap.KeyIterator ids = heardAtNs.keySet().iterator();
+    Long2LongHashMap.KeyIterator ids = lastReceivedNs.keySet().iterator();
     while (ids.hasNext()) {
       if (clientSequences.last(ids.nextValue()) == ClientSequences.UNKNOWN) {
         ids.remove();

@@ -21,7 +21,7 @@ final class JournalStage {
   private final ReplicatedClock clock;
   private final RulesInForce rules;
   private final StageObserver observer;
-  private final TurnLimit turn;
+  private final CycleBudget turn;
   private final RecordWriter writer = new RecordWriter();
   private final AdmitDecoder admit = new AdmitDecoder();
   private long position;
@@ -65,11 +65,11 @@ final class JournalStage {
     return isBehind;
   }
 
-  private int poll(boolean isWhole) {
+  private int poll(boolean isUnlimited) {
     long first = position;
     isBehind = false;
     while (!isBehind && ring.isPublished(position + 1)) {
-      if (isWhole || position == first || !turn.isOver()) {
+      if (isUnlimited || position == first || !turn.isOver()) {
         onSlot(ring.slot(position + 1));
         position++;
       } else {

@@ -25,7 +25,7 @@ public final class KeptRegister implements AutoCloseable {
   private KeptView kept;
   private Member newcomer;
   private int edition;
-  private Question question;
+  private PrepareRequest request;
 
   /** Stores the copy in the node's directory. */
   public interface Store extends AutoCloseable {
@@ -58,7 +58,7 @@ public final class KeptRegister implements AutoCloseable {
    * @param speakerId the watchdog's id.
    * @param wire the wire versions that the watchdog supports.
    */
-  public record Question(
+  public record PrepareRequest(
       long registerId, long clusterId, String clusterName, int speakerId, WireVersions wire) {}
 
   /** Creates the copy from the state that was found in the node's directory. */
@@ -70,11 +70,11 @@ public final class KeptRegister implements AutoCloseable {
   }
 
   /** Stores a view from the followed register. Call this before acting on the view. */
-  public void onTold(KeptView told) {
-    boolean isNews = told.view().version() > kept.view().version();
-    if (isNews || told.view().version() == kept.view().version()) {
-      newcomer = isNews ? null : newcomer;
-      KeptView next = withNewcomer(told);
+  public void onView(KeptView received) {
+    boolean isNewer = received.view().version() > kept.view().version();
+    if (isNewer || received.view().version() == kept.view().version()) {
+      newcomer = isNewer ? null : newcomer;
+      KeptView next = withNewcomer(received);
       if (!next.equals(kept)) {
         kept = next;
         store.write(kept, newcomer);
@@ -86,48 +86,48 @@ public final class KeptRegister implements AutoCloseable {
    * Keeps the joining replica's storage identity in the view. The register forgets it when that
    * replica dies, but a watchdog that takes over still needs it.
    */
-  private KeptView withNewcomer(KeptView told) {
-    if (newcomer == null || told.home(newcomer) != null || !isHomeKnown(newcomer)) {
-      return told;
+  private KeptView withNewcomer(KeptView received) {
+    if (newcomer == null || received.home(newcomer) != null || !isHomeKnown(newcomer)) {
+      return received;
     }
-    List<Seat> seats = new ArrayList<>(told.seats());
+    List<Seat> seats = new ArrayList<>(received.seats());
     seats.add(0, new Seat(newcomer, kept.home(newcomer)));
-    return told.with(seats);
+    return received.with(seats);
   }
 
   /**
    * Returns whether the cluster metadata of the stored view has changed since it was last received.
    */
-  public boolean isOutdated(long version, int toldEdition) {
-    return version == kept.view().version() && toldEdition != edition;
+  public boolean isOutdated(long version, int receivedEdition) {
+    return version == kept.view().version() && receivedEdition != edition;
   }
 
   /** Stores a view from the followed register, together with the edition of its metadata. */
-  public void onTold(KeptView told, int toldEdition) {
-    onTold(told);
-    edition = toldEdition;
+  public void onView(KeptView received, int receivedEdition) {
+    onView(received);
+    edition = receivedEdition;
   }
 
   /**
    * Stores a view that another member has relayed, if it is newer. Returns whether it was newer.
    */
-  boolean onPassedOn(KeptView passed) {
-    boolean isNews = passed.view().version() > kept.view().version();
-    if (isNews) {
-      onTold(passed, UNKNOWN_EDITION);
+  boolean onRelayedView(KeptView passed) {
+    boolean isNewer = passed.view().version() > kept.view().version();
+    if (isNewer) {
+      onView(passed, UNKNOWN_EDITION);
     }
-    return isNews;
+    return isNewer;
   }
 
-  /** Saves a watchdog's request until {@link #takeQuestion} is called. */
-  public void onQuestion(Question asked) {
-    question = asked;
+  /** Saves a watchdog's request until {@link #takePrepareRequest} is called. */
+  public void onPrepareRequest(PrepareRequest asked) {
+    request = asked;
   }
 
   /** Returns and clears the request that needs a response, or returns null if there is none. */
-  public Question takeQuestion() {
-    Question taken = question;
-    question = null;
+  public PrepareRequest takePrepareRequest() {
+    PrepareRequest taken = request;
+    request = null;
     return taken;
   }
 

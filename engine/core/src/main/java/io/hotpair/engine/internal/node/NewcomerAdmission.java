@@ -16,7 +16,7 @@ import io.hotpair.engine.protocol.View;
  * <p>The primary may cancel the Admit record only before its first request to the watchdog.
  */
 final class NewcomerAdmission {
-  private static final int NOBODY = -1;
+  private static final int NO_NODE = -1;
 
   /**
    * While a joining replica settles, its lag may grow to this multiple of the admission lag.
@@ -49,7 +49,7 @@ final class NewcomerAdmission {
   private final ProtocolSettings settings;
   private KeptRegister register;
   private State state = State.IDLE;
-  private int newcomerId = NOBODY;
+  private int newcomerId = NO_NODE;
   private long newcomerIncarnation;
   private long closeSinceNs;
   private long deadlineNs;
@@ -76,9 +76,9 @@ final class NewcomerAdmission {
   }
 
   /** Returns to the idle state. Installing a view ends any admission in progress. */
-  void startAnew() {
+  void reset() {
     state = State.IDLE;
-    newcomerId = NOBODY;
+    newcomerId = NO_NODE;
   }
 
   /**
@@ -86,7 +86,7 @@ final class NewcomerAdmission {
    * records.
    */
   boolean isExpecting() {
-    return newcomerId != NOBODY;
+    return newcomerId != NO_NODE;
   }
 
   /** Returns whether an Admit record was sequenced and no newer view has arrived yet. */
@@ -97,7 +97,7 @@ final class NewcomerAdmission {
   /** Completes a cancellation after its record was appended to the journal. */
   void onCancelJournaled() {
     if (state == State.CANCELLING) {
-      startAnew();
+      reset();
     }
   }
 
@@ -106,7 +106,7 @@ final class NewcomerAdmission {
     return switch (state) {
       case IDLE -> {
         boolean isReady =
-            watchdogSilentNs < settings.watchdogSilenceNs() && isAnybodyReady(view, held, nowNs);
+            watchdogSilentNs < settings.watchdogSilenceNs() && isAnyReplicaReady(view, held, nowNs);
         yield isReady ? Step.ADMIT : Step.NOTHING;
       }
       case WAITING_FOR_HOLD -> awaitHold(view, nowNs);
@@ -132,20 +132,20 @@ final class NewcomerAdmission {
     state = State.CANCELLING;
   }
 
-  private boolean isAnybodyReady(View view, long held, long nowNs) {
+  private boolean isAnyReplicaReady(View view, long held, long nowNs) {
     long lag = settings.admitLag();
-    if (newcomerId == NOBODY
+    if (newcomerId == NO_NODE
         || !isClose(newcomerId, newcomerIncarnation, view, held - SLACK * lag, nowNs)) {
       settle(view, held - lag, nowNs);
     }
-    return newcomerId != NOBODY
+    return newcomerId != NO_NODE
         && nowNs - closeSinceNs >= settings.settleNs()
         && isClose(newcomerId, newcomerIncarnation, view, held - lag, nowNs);
   }
 
   private void settle(View view, long leastHeld, long nowNs) {
-    newcomerId = NOBODY;
-    for (int candidate = 0; candidate < NodeIds.MAX && newcomerId == NOBODY; candidate++) {
+    newcomerId = NO_NODE;
+    for (int candidate = 0; candidate < NodeIds.MAX && newcomerId == NO_NODE; candidate++) {
       long incarnation = peers.incarnation(candidate);
       if (isClose(candidate, incarnation, view, leastHeld, nowNs)) {
         newcomerId = candidate;

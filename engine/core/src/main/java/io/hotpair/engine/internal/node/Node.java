@@ -48,7 +48,7 @@ public final class Node implements AutoCloseable {
   private final PeerOutput output;
   private final ReplicaProtocol protocol;
   private final SharedRole sharedRole;
-  private final TurnLimit turn;
+  private final CycleBudget turn;
   private final IngressFeed ingress;
   private final ReplayFeed replay;
   private final JournalStage journalStage;
@@ -148,7 +148,7 @@ public final class Node implements AutoCloseable {
     views.syncWith(kept);
     viewRelay = new ViewRelay(kept, output::passOn);
     protocol.newcomers().noteIn(kept);
-    protocol.peers().letIn(kept::isHomeKnown);
+    protocol.peers().registrationTest(kept::isHomeKnown);
   }
 
   /** Returns the node's copy of the register, or null during warm-up. */
@@ -165,9 +165,9 @@ public final class Node implements AutoCloseable {
    * Sets the incarnation that the watchdog has assigned. The process takes part in the cluster from
    * now on.
    */
-  public void letIn(long incarnation) {
-    protocol.letIn(incarnation);
-    sharedRole.letIn(incarnation);
+  public void onRegistered(long incarnation) {
+    protocol.onRegistered(incarnation);
+    sharedRole.onRegistered(incarnation);
   }
 
   /**
@@ -213,7 +213,7 @@ public final class Node implements AutoCloseable {
       nextExpiryNs = nowNs + EXPIRY_INTERVAL_NS;
       isTimeKnown = true;
       if (sharedRole.isIntakeStopped()) {
-        ingress.onStandstill();
+        ingress.onIntakePaused();
       } else {
         ingress.expireSessions();
       }
@@ -238,8 +238,8 @@ public final class Node implements AutoCloseable {
   /** Runs one duty cycle of the apply thread. */
   public int apply() {
     int work = applyStage.poll();
-    if (applyStage.isWhole()) {
-      parts.links.tellPositions(replicated());
+    if (applyStage.isStateAvailable()) {
+      parts.links.reportPositions(replicated());
       relayInbox.report(replicated());
       work += egress.poll() + parts.timers.poll(applied(), applyStage.timestampNs());
     }
@@ -250,11 +250,11 @@ public final class Node implements AutoCloseable {
    * Returns whether a view from the watchdog is addressed to this process and is newer than the
    * installed view.
    */
-  public boolean isViewNews(int targetId, long targetIncarnation, long version, long nowNs) {
-    return protocol.isNews(targetId, targetIncarnation, version, nowNs);
+  public boolean isNewerView(int targetId, long targetIncarnation, long version, long nowNs) {
+    return protocol.isNewerView(targetId, targetIncarnation, version, nowNs);
   }
 
-  /** Handles a view for which {@link #isViewNews} returned true. */
+  /** Handles a view for which {@link #isNewerView} returned true. */
   public void onView(View view) {
     views.onView(view);
   }
@@ -263,8 +263,8 @@ public final class Node implements AutoCloseable {
    * Handles a view that another member has relayed from the followed register. It does not count as
    * a heartbeat of the watchdog.
    */
-  public void onViewPassedOn(KeptView passed) {
-    if (register.onPassedOn(passed)) {
+  public void onRelayedView(KeptView passed) {
+    if (register.onRelayedView(passed)) {
       onView(passed.view());
     }
   }
@@ -366,7 +366,7 @@ public final class Node implements AutoCloseable {
    */
   public int pollIngress(IntUnaryOperator clients, int limit) {
     boolean isStopped = sharedRole.isIntakeStopped() && protocol.isSequencing();
-    ingress.standStill(isStopped ? egress.standstill() : null);
+    ingress.pauseIntake(isStopped ? egress.pauseNotifier() : null);
     boolean isTaking = replay.isDone() && (isStopped || ingress.onDuty());
     boolean isLinked = sharedRole.isConnected() && parts.rules.areLinksCarried();
     return isTaking
@@ -446,8 +446,8 @@ public final class Node implements AutoCloseable {
    * can then process acks a little later, unless it has an in-process client.
    */
   public boolean isAwaitingPeers() {
-    boolean isLevelPair = isHolding() && protocol.view().members().size() == 2;
-    return !isLevelPair || views.handover().isWaiting() || parts.inProcess.isAnyLive();
+    boolean isCaughtUpPair = isHolding() && protocol.view().members().size() == 2;
+    return !isCaughtUpPair || views.handover().isWaiting() || parts.inProcess.isAnyLive();
   }
 
   /**

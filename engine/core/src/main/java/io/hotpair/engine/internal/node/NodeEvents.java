@@ -60,7 +60,7 @@ public interface NodeEvents {
   default void onRules(RuleVersions inForce) {}
 
   /** Called when the set of nodes that block a rules upgrade changes. */
-  default void onRulesAwaited(RulesAwaited awaited) {}
+  default void onRulesAwaited(BlockedUpgrade awaited) {}
 
   /** Called when a link has stopped delivering operations. The reason includes the remedy. */
   default void onLinkStopped(String source, String reason) {}

@@ -31,7 +31,7 @@ final class NodeParts {
   final ReplicaProtocol protocol;
   final RulesInForce rules;
   final ReplicatedClock clock;
-  final TurnLimit turn;
+  final CycleBudget turn;
   final OperationRing ring;
   final SlotPublisher publisher;
 
@@ -72,7 +72,7 @@ final class NodeParts {
     PipelineSettings.Waits waits = settings.waits();
     StageObserver observer = events.stages();
 
-    turn = new TurnLimit(nanoClock, waits.turnNs());
+    turn = new CycleBudget(nanoClock, waits.turnNs());
     ring = new OperationRing(settings.ringSize(), terms.operationMaxLength());
     publisher = new SlotPublisher(ring);
     protocol = new ReplicaProtocol(nodeId, journal.epochs(), nodeSettings.protocol());
@@ -107,8 +107,8 @@ final class NodeParts {
     comparison = new DigestComparison(digests, protocol, events);
     // The apply stage may run on another thread, so it has its own time limit.
     StageTools applyTools =
-        new StageTools(ring, observer, new TurnLimit(nanoClock, waits.turnNs()));
-    WaitMeter meter = new WaitMeter(sharedRole, clocks.wall(), events.waits());
+        new StageTools(ring, observer, new CycleBudget(nanoClock, waits.turnNs()));
+    LatencyMeter meter = new LatencyMeter(sharedRole, clocks.wall(), events.waits());
     QueryDesk queries = new QueryDesk(state, egress, events::onQueryFailed);
     applyStage =
         new ApplyStage(applyTools, state, egress, queries, sharedRole, digests, meter, depot);

@@ -20,7 +20,7 @@ public final class PeerTable {
   private final long[] beats = new long[NodeIds.MAX];
   private final long[] versions = new long[NodeIds.MAX];
   private final RuleVersions[] rules = new RuleVersions[NodeIds.MAX];
-  private Predicate<Member> isLetIn = process -> false;
+  private Predicate<Member> isRegistered = process -> false;
   private volatile long nodes = -1;
   private volatile GivenUp givenUp = new GivenUp(RuleVersions.FIRST, 0);
 
@@ -77,8 +77,8 @@ public final class PeerTable {
   }
 
   /** Sets the test for whether the followed register has registered a process. */
-  void letIn(Predicate<Member> processes) {
-    isLetIn = processes;
+  void registrationTest(Predicate<Member> processes) {
+    isRegistered = processes;
   }
 
   /**
@@ -110,8 +110,8 @@ public final class PeerTable {
     long heard = incarnations[nodeId];
     return incarnation < heard
         && (Ballot.baseOf(incarnation) == Ballot.baseOf(heard)
-            || isLetIn.test(new Member(nodeId, heard))
-            || !isLetIn.test(new Member(nodeId, incarnation)));
+            || isRegistered.test(new Member(nodeId, heard))
+            || !isRegistered.test(new Member(nodeId, incarnation)));
   }
 
   /**

@@ -37,7 +37,7 @@ public final class RecordFeed {
     if (ring.freeForRecords() == 0) {
       return false;
     }
-    if (isWhole(buffer, offset, length)
+    if (isValid(buffer, offset, length)
         && protocol.judge(record.epoch(), record.sequence(), previousEpoch())) {
       take();
     }
@@ -49,21 +49,21 @@ public final class RecordFeed {
     if (ring.freeForRecords() == 0) {
       return false;
     }
-    if (isWhole(buffer, offset, length)
+    if (isValid(buffer, offset, length)
         && protocol.judgeCatchUp(viewEpoch, record.epoch(), record.sequence(), previousEpoch())) {
       take();
     }
     return true;
   }
 
-  private boolean isWhole(DirectBuffer buffer, int offset, int length) {
+  private boolean isValid(DirectBuffer buffer, int offset, int length) {
     RecordCheck check = record.wrap(buffer, offset, length).verify();
     return check == RecordCheck.OK
         && record.payloadLength() <= ring.maxPayloadLength()
-        && record.payloadLength() >= leastPayload(record.kind());
+        && record.payloadLength() >= minPayloadLength(record.kind());
   }
 
-  private static int leastPayload(RecordKind kind) {
+  private static int minPayloadLength(RecordKind kind) {
     return kind == RecordKind.EPOCH_START ? EpochStartDecoder.BLOCK_LENGTH : 0;
   }
 

@@ -14,27 +14,27 @@ import org.agrona.concurrent.UnsafeBuffer;
  * repeats its request. Runs on the apply thread.
  */
 final class RefusedClients {
-  private static final int MOST = 4;
+  private static final int MAX_REFUSALS = 4;
 
   /**
    * How long to try to deliver a refusal. After this time, the client has either gone or will ask
    * again.
    */
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
 
-  private static final String ALL_TAKEN =
+  private static final String LIMIT_REACHED =
       "the cluster has reached its session limit (hotpair.clients.max). Close unused clients";
 
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
   private final NanoClock clock;
-  private final Refusal[] refusals = new Refusal[MOST];
+  private final Refusal[] refusals = new Refusal[MAX_REFUSALS];
   private int next;
   private int count;
 
   private record Refusal(long sessionId, long untilNs, AnswerChannel channel, UnsafeBuffer why) {
     /** Tries to send the refusal. Returns true if no further attempt is needed. */
-    boolean tell() {
+    boolean trySend() {
       Result result = channel.send(Status.SESSION_REFUSED, sessionId, 0, 0, why, 0, why.capacity());
       return result == Result.SENT || result == Result.CLOSED;
     }
@@ -53,21 +53,22 @@ final class RefusedClients {
       }
     }
     done(next);
-    long untilNs = clock.nanoTime() + PATIENCE_NS;
+    long untilNs = clock.nanoTime() + TIMEOUT_NS;
     AnswerChannel channel = opener.open(responseStreamId, responseChannel);
-    String lack = sharedRole.lackForClients();
-    String reason = lack == null ? ALL_TAKEN : "the primary cannot accept another client: " + lack;
+    String lack = sharedRole.clientRefusalReason();
+    String reason =
+        lack == null ? LIMIT_REACHED : "the primary cannot accept another client: " + lack;
     UnsafeBuffer why = new UnsafeBuffer(reason.getBytes(StandardCharsets.UTF_8));
     refusals[next] = new Refusal(sessionId, untilNs, channel, why);
     count++;
-    next = (next + 1) % MOST;
+    next = (next + 1) % MAX_REFUSALS;
   }
 
   /** Sends the refusals whose channels have connected, and discards expired ones. */
   void poll() {
-    for (int i = 0; i < MOST && count > 0; i++) {
+    for (int i = 0; i < MAX_REFUSALS && count > 0; i++) {
       Refusal refusal = refusals[i];
-      if (refusal != null && (refusal.tell() || clock.nanoTime() - refusal.untilNs() > 0)) {
+      if (refusal != null && (refusal.trySend() || clock.nanoTime() - refusal.untilNs() > 0)) {
         done(i);
       }
     }
@@ -82,7 +83,7 @@ final class RefusedClients {
   }
 
   void close() {
-    for (int i = 0; i < MOST; i++) {
+    for (int i = 0; i < MAX_REFUSALS; i++) {
       done(i);
     }
   }

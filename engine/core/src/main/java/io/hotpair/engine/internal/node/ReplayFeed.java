@@ -11,7 +11,7 @@ import io.hotpair.journal.RecordFlyweight;
  */
 public final class ReplayFeed {
   private final Journal journal;
-  private final TurnLimit turn;
+  private final CycleBudget turn;
   private final SlotPublisher publisher;
   private final RecordFlyweight record = new RecordFlyweight();
   private JournalCursor cursor;
@@ -25,7 +25,7 @@ public final class ReplayFeed {
    *
    * @param turn limits the duration of each {@link #poll}.
    */
-  ReplayFeed(OperationRing ring, Journal journal, TurnLimit turn) {
+  ReplayFeed(OperationRing ring, Journal journal, CycleBudget turn) {
     this.journal = journal;
     this.turn = turn;
     publisher = new SlotPublisher(ring);
@@ -35,7 +35,7 @@ public final class ReplayFeed {
   }
 
   /** Restarts replay after the given sequence, which is the last record that a snapshot covers. */
-  void startBehind(long sequence) {
+  void startAfter(long sequence) {
     close();
     next = sequence + 1;
     end = journal.lastSequence();

@@ -32,9 +32,9 @@ public final class ReplicaProtocol implements AdoptedView {
   private long announced;
   private long committed;
   private boolean isEpochStartDue;
-  private boolean isStartedAnew;
-  private boolean isWatchdogHeard;
-  private long watchdogHeardAtNs;
+  private boolean isColdStart;
+  private boolean isWatchdogPresent;
+  private long watchdogSeenAtNs;
 
   public ReplicaProtocol(int nodeId, EpochTable epochs, ProtocolSettings settings) {
     this.epochs = epochs;
@@ -55,7 +55,7 @@ public final class ReplicaProtocol implements AdoptedView {
    * Sets the incarnation that the watchdog has assigned. A process outside the view is registered
    * again when another watchdog takes over.
    */
-  public void letIn(long given) {
+  public void onRegistered(long given) {
     if (given <= self.incarnation() || isMember()) {
       throw new IllegalStateException(
           "this process is already registered, as incarnation " + self.incarnation());
@@ -67,12 +67,12 @@ public final class ReplicaProtocol implements AdoptedView {
    * Returns whether a view is addressed to this incarnation and has a higher version than the
    * installed view (P2).
    */
-  boolean isNews(int targetId, long targetIncarnation, long version, long nowNs) {
+  boolean isNewerView(int targetId, long targetIncarnation, long version, long nowNs) {
     if (targetId != self.nodeId() || targetIncarnation != self.incarnation()) {
       return false;
     }
-    isWatchdogHeard = true;
-    watchdogHeardAtNs = nowNs;
+    isWatchdogPresent = true;
+    watchdogSeenAtNs = nowNs;
     return version > view.version();
   }
 
@@ -81,23 +81,23 @@ public final class ReplicaProtocol implements AdoptedView {
    * timeout.
    */
   public void onWatchdogEnd() {
-    isWatchdogHeard = false;
+    isWatchdogPresent = false;
   }
 
   /** Installs a newer view. All accepted records must be in the journal. */
-  public void adopt(View next) {
+  public void installView(View next) {
     if (next.version() <= view.version()) {
       throw new IllegalArgumentException("view " + next + " is not above " + view);
     }
-    boolean isOtherHistory = next.epoch() != view.epoch() || role == NodeRole.RECOVERING;
+    boolean needsAlignment = next.epoch() != view.epoch() || role == NodeRole.RECOVERING;
     boolean wasMember = isMember();
     view = next;
     role = roleIn(next);
-    isStartedAnew = role == NodeRole.PRIMARY && !wasMember;
+    isColdStart = role == NodeRole.PRIMARY && !wasMember;
     peers.onView(next);
-    newcomers.startAnew();
+    newcomers.reset();
     admission.onView(next);
-    if (isOtherHistory) {
+    if (needsAlignment) {
       announced = 0;
       isEpochStartDue = role == NodeRole.PRIMARY;
       alignment.reset();
@@ -131,13 +131,13 @@ public final class ReplicaProtocol implements AdoptedView {
    * Handles a peer's ack, which carries its append position in an epoch and its commit position.
    */
   public void onAck(
-      int fromId, long fromIncarnation, long epoch, long held, long itsCommitted, long nowNs) {
+      int fromId, long fromIncarnation, long epoch, long held, long peerCommitted, long nowNs) {
     if (!peers.onHeard(fromId, fromIncarnation, nowNs)) {
       return;
     }
     holds.onAck(fromId, fromIncarnation, epoch, held);
     if (epoch == view.epoch() && view.names(fromId, fromIncarnation)) {
-      announced = Math.max(announced, itsCommitted);
+      announced = Math.max(announced, peerCommitted);
       if (fromId == view.primaryId()) {
         alignment.onPrimaryHeld(held, nowNs);
       }
@@ -170,9 +170,9 @@ public final class ReplicaProtocol implements AdoptedView {
    * be truncated.
    */
   long onAlignReply(PeerMessage.AlignReply reply) {
-    boolean isOfNow =
+    boolean isCurrent =
         isFollowing() && reply.fromId() == view.primaryId() && reply.epoch() == view.epoch();
-    return isOfNow ? alignment.onReply(reply) : epochs.lastSequence();
+    return isCurrent ? alignment.onReply(reply) : epochs.lastSequence();
   }
 
   /** Notes that the node starts from a local snapshot. All records in a snapshot are committed. */
@@ -207,8 +207,8 @@ public final class ReplicaProtocol implements AdoptedView {
 
   /** Like {@link #judge}, for a catch-up record that the primary of {@code viewEpoch} has sent. */
   boolean judgeCatchUp(long viewEpoch, long epoch, long sequence, long previousEpoch) {
-    boolean isOfNow = isFollowing() && viewEpoch == view.epoch() && epoch <= viewEpoch;
-    return isOfNow && alignment.onCatchUp(epoch, sequence, previousEpoch);
+    boolean isCurrent = isFollowing() && viewEpoch == view.epoch() && epoch <= viewEpoch;
+    return isCurrent && alignment.onCatchUp(epoch, sequence, previousEpoch);
   }
 
   /** Notes that a record was published to the ring. The next record must follow it. */
@@ -270,7 +270,7 @@ public final class ReplicaProtocol implements AdoptedView {
   private void updateCommitted() {
     long held = epochs.lastSequence();
     long known = committed;
-    if (isAligned() ? isMember() : isStartedAnew) {
+    if (isAligned() ? isMember() : isColdStart) {
       known = commitRule.committed(view, held);
     }
     if (isPrefix()) {
@@ -389,6 +389,6 @@ public final class ReplicaProtocol implements AdoptedView {
    * none.
    */
   public long watchdogSilentNs(long nowNs) {
-    return isWatchdogHeard ? Math.max(0, nowNs - watchdogHeardAtNs) : Long.MAX_VALUE;
+    return isWatchdogPresent ? Math.max(0, nowNs - watchdogSeenAtNs) : Long.MAX_VALUE;
   }
 }

@@ -19,7 +19,7 @@ final class ReplicateStage {
   private final NanoClock clock;
   private final StageObserver observer;
   private final long skipAfterNs;
-  private final TurnLimit turn;
+  private final CycleBudget turn;
   private long position;
   private boolean isStalled;
   private long stalledSinceNs;
@@ -54,11 +54,11 @@ final class ReplicateStage {
     return poll(true);
   }
 
-  private int poll(boolean isWhole) {
+  private int poll(boolean isUnlimited) {
     long journaled = ring.journaled().get();
     long first = position;
     boolean hasListener = protocol.hasListener();
-    while (position < journaled && (isWhole || position == first || !turn.isOver())) {
+    while (position < journaled && (isUnlimited || position == first || !turn.isOver())) {
       RingSlot slot = ring.slot(position + 1);
       boolean isToBeSent =
           hasListener

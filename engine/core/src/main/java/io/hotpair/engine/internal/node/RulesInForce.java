@@ -22,7 +22,7 @@ final class RulesInForce {
   private final SlotPublisher publisher;
   private final UpgradeRule upgrade;
   private final NodeEvents events;
-  private RulesAwaited awaited = RulesAwaited.NOTHING;
+  private BlockedUpgrade awaited = BlockedUpgrade.NOTHING;
   private RuleVersions journaled = RuleVersions.FIRST;
   private RuleVersions underWay = RuleVersions.FIRST;
   private long underWayInEpoch;
@@ -59,11 +59,11 @@ final class RulesInForce {
    */
   void onTick() {
     if (journaled.equals(applicable) || !protocol.isSequencing()) {
-      tell(RulesAwaited.NOTHING);
+      report(BlockedUpgrade.NOTHING);
     } else if (!protocol.isAdmitting() && !isRaising()) {
       long without = protocol.peers().givenUp(applicable);
       raise(upgrade.highest(protocol.view(), journaled, without), protocol.view());
-      tellWhoIsAwaited();
+      reportBlockingNodes();
     }
   }
 
@@ -78,19 +78,19 @@ final class RulesInForce {
     return underWayInEpoch == protocol.view().epoch();
   }
 
-  private void tellWhoIsAwaited() {
+  private void reportBlockingNodes() {
     boolean isKnown =
         awaited.away() == upgrade.away()
             && awaited.older() == upgrade.older()
             && awaited.inForce().equals(journaled);
     if ((upgrade.away() | upgrade.older()) == 0) {
-      tell(RulesAwaited.NOTHING);
+      report(BlockedUpgrade.NOTHING);
     } else if (!isKnown) {
-      tell(new RulesAwaited(applicable, journaled, upgrade.away(), upgrade.older()));
+      report(new BlockedUpgrade(applicable, journaled, upgrade.away(), upgrade.older()));
     }
   }
 
-  private void tell(RulesAwaited now) {
+  private void report(BlockedUpgrade now) {
     if (now != awaited) {
       awaited = now;
       events.onRulesAwaited(now);

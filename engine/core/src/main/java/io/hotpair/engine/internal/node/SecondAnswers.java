@@ -36,7 +36,7 @@ final class SecondAnswers {
   private final Queue<SessionEgress> waiting = new ArrayDeque<>();
   private final UnsafeBuffer message = new UnsafeBuffer(new byte[LENGTH]);
   private final MessageHandler handler = this::onAnswered;
-  private final OneToOneRingBuffer said =
+  private final OneToOneRingBuffer acks =
       new OneToOneRingBuffer(
           new UnsafeBuffer(
               BufferUtil.allocateDirectAligned(
@@ -63,7 +63,7 @@ final class SecondAnswers {
     message.putLong(0, sessionId);
     message.putLong(CLIENT_SEQUENCE, clientSequence);
     message.putByte(IS_OWN, (byte) (isOwn ? 1 : 0));
-    said.write(ANSWERED, message, 0, LENGTH); // dropped if the queue is full
+    acks.write(ANSWERED, message, 0, LENGTH); // dropped if the queue is full
   }
 
   private void onAnswered(int type, MutableDirectBuffer buffer, int index, int length) {
@@ -75,13 +75,13 @@ final class SecondAnswers {
   }
 
   /** Returns whether this node should delay its answers to a client. */
-  boolean isLeftToAnother(SessionEgress egress) {
-    return afterNs > 0 && egress.isHearingAnother() && !sharedRole.isFirstToAnswer();
+  boolean shouldDelay(SessionEgress egress) {
+    return afterNs > 0 && egress.prefersOtherNode() && !sharedRole.isFirstToAnswer();
   }
 
   /** Delays an answer. */
-  void keepBack(SessionEgress egress, long clientSequence) {
-    if (egress.keepBack(clientSequence)) {
+  void delay(SessionEgress egress, long clientSequence) {
+    if (egress.delay(clientSequence)) {
       waiting.add(egress);
       egress.waitUntil(clock.nanoTime() + afterNs);
     }
@@ -89,14 +89,14 @@ final class SecondAnswers {
 
   /** Sends the delayed answers that are due. Returns true if any of them was back-pressured. */
   boolean poll() {
-    said.read(handler);
+    acks.read(handler);
     boolean hasBacklog = false;
     if (!waiting.isEmpty()) {
       boolean isFirst = sharedRole.isFirstToAnswer();
       long nowNs = clock.nanoTime();
       while (!waiting.isEmpty() && (isFirst || waiting.peek().isTimeUp(nowNs))) {
         SessionEgress egress = waiting.remove();
-        if (egress.sendKeptBack(isFirst)) {
+        if (egress.sendDelayed(isFirst)) {
           waiting.add(egress);
           egress.waitUntil(nowNs + afterNs);
         }

@@ -40,7 +40,7 @@ final class SessionEgress {
 
   private long untilNs;
   private boolean isWaiting;
-  private boolean isHearingAnother;
+  private boolean prefersOtherNode;
 
   SessionEgress(Session session, AnswerChannel channel, DirectBuffer terms) {
     this.session = session;
@@ -58,18 +58,18 @@ final class SessionEgress {
    * @param isOwn whether this node's copy of the latest answer arrived first.
    */
   void onAnswered(long clientSequence, boolean isOwn) {
-    isHearingAnother = !isOwn;
+    prefersOtherNode = !isOwn;
     if (firstUnsent != 0 && clientSequence >= firstUnsent) {
       firstUnsent = clientSequence < session.lastClientSequence() ? clientSequence + 1 : 0;
     }
   }
 
-  boolean isHearingAnother() {
-    return isHearingAnother;
+  boolean prefersOtherNode() {
+    return prefersOtherNode;
   }
 
   /** Delays an answer. Returns true if no delay was running yet. */
-  boolean keepBack(long clientSequence) {
+  boolean delay(long clientSequence) {
     firstUnsent = firstUnsent == 0 ? clientSequence : firstUnsent;
     boolean isBeginning = !isWaiting;
     isWaiting = true;
@@ -90,7 +90,7 @@ final class SessionEgress {
    * Sends the delayed answers that are due, or all of them if {@code isAll} is true. Returns
    * whether any answer is still delayed.
    */
-  boolean sendKeptBack(boolean isAll) {
+  boolean sendDelayed(boolean isAll) {
     lastDue = isAll ? session.lastClientSequence() : lastDueNext;
     sendBacklog();
     isWaiting = firstUnsent != 0 && lastDue < session.lastClientSequence();
@@ -115,9 +115,9 @@ final class SessionEgress {
       boolean isTooLong = length > ReplicatedService.MAX_ANSWER_LENGTH;
       Result result =
           isTooLong
-              ? sendKept(Status.OK, clientSequence)
+              ? sendCached(Status.OK, clientSequence)
               : send(Status.OK, clientSequence, sequence, buffer, length);
-      firstUnsent = isLeft(result) ? clientSequence : 0;
+      firstUnsent = needsRetry(result) ? clientSequence : 0;
       lastDue = clientSequence;
     }
   }
@@ -125,7 +125,7 @@ final class SessionEgress {
   /**
    * Sends an entry of the reply cache, which is either an answer or the reason why there is none.
    */
-  private Result sendKept(Status status, long clientSequence) {
+  private Result sendCached(Status status, long clientSequence) {
     ReplyCache replies = session.replies();
     return send(
         replies.isRefusal(clientSequence) ? Status.NO_ANSWER : status,
@@ -140,7 +140,7 @@ final class SessionEgress {
       return;
     }
     if (session.replies().contains(clientSequence)) {
-      sendKept(Status.REPEAT, clientSequence);
+      sendCached(Status.REPEAT, clientSequence);
     } else {
       send(Status.NO_ANSWER, clientSequence, 0, NO_LONGER_KEPT, NO_LONGER_KEPT.capacity());
     }
@@ -154,14 +154,14 @@ final class SessionEgress {
   int sendBacklog() {
     int count = 0;
     if (isOpenedDue) {
-      if (isLeft(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
+      if (needsRetry(send(Status.SESSION_OPENED, 0, 0, terms, terms.capacity()))) {
         return count;
       }
       isOpenedDue = false;
       count++;
     }
     if (nameReplyDue != null) {
-      if (isLeft(send(Status.SESSION_NAME, 0, 0, nameReplyDue, nameReplyDue.capacity()))) {
+      if (needsRetry(send(Status.SESSION_NAME, 0, 0, nameReplyDue, nameReplyDue.capacity()))) {
         return count;
       }
       nameReplyDue = null;
@@ -174,7 +174,7 @@ final class SessionEgress {
       firstUnsent = Math.max(firstUnsent, session.lastClientSequence() - window + 1);
     }
     while (firstUnsent != 0 && firstUnsent <= lastDue) {
-      if (replies.contains(firstUnsent) && isLeft(sendKept(Status.OK, firstUnsent))) {
+      if (replies.contains(firstUnsent) && needsRetry(sendCached(Status.OK, firstUnsent))) {
         return count;
       }
       firstUnsent = firstUnsent == session.lastClientSequence() ? 0 : firstUnsent + 1;
@@ -195,7 +195,7 @@ final class SessionEgress {
    * Returns whether a message must be retried. Nothing is retried for a client that was connected
    * and has disconnected.
    */
-  private boolean isLeft(Result result) {
+  private boolean needsRetry(Result result) {
     if (result == Result.SENT) {
       isEverConnected = true;
     }

@@ -15,7 +15,7 @@ public final class SharedRole {
   private volatile boolean isConnected;
   private volatile boolean isAnswering;
   private volatile String whyIntakeIsStopped;
-  private volatile Supplier<String> lackForClients = () -> null;
+  private volatile Supplier<String> clientRefusalReason = () -> null;
   private volatile long incarnation;
   private volatile boolean isFirstToAnswer;
   private volatile long heldByPrimary;
@@ -98,15 +98,15 @@ public final class SharedRole {
    *     another client.
    */
   public void limitClients(Supplier<String> lack) {
-    lackForClients = lack;
+    clientRefusalReason = lack;
   }
 
   /**
    * Returns why new clients are refused, including the remedy. Returns null if there is room for
    * another client.
    */
-  public String lackForClients() {
-    return lackForClients.get();
+  public String clientRefusalReason() {
+    return clientRefusalReason.get();
   }
 
   /**
@@ -128,7 +128,7 @@ public final class SharedRole {
   /**
    * Publishes the incarnation that the watchdog has assigned. Call this on the sequencing thread.
    */
-  void letIn(long given) {
+  void onRegistered(long given) {
     incarnation = given;
   }
 

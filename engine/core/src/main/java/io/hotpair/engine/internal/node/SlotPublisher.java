@@ -200,7 +200,7 @@ final class SlotPublisher {
    * Claims the slot directly after the last journaled slot. Returns its position, or {@link
    * OperationRing#FULL} if that is not possible now.
    */
-  long claimBehindAll() {
+  long claimAfterJournaled() {
     long journaled = ring.journaled().get();
     long position = ring.tryClaim();
     if (position == OperationRing.FULL || position == journaled + 1) {

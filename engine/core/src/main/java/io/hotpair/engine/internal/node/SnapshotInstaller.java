@@ -48,7 +48,7 @@ final class SnapshotInstaller {
     long sequence = snapshot.header().sequence();
     applyStage.restore(snapshot);
     restoreSequencingState(snapshot);
-    replay.startBehind(sequence);
+    replay.startAfter(sequence);
     protocol.onStart(sequence);
   }
 
@@ -73,7 +73,7 @@ final class SnapshotInstaller {
       return;
     }
     journalStage.pollAll();
-    long position = publisher.claimBehindAll();
+    long position = publisher.claimAfterJournaled();
     if (position == OperationRing.FULL) {
       return;
     }
@@ -82,7 +82,7 @@ final class SnapshotInstaller {
     journal.resetTo(snapshot.header().epochs());
     protocol.onReset(sequence);
     restoreSequencingState(snapshot);
-    replay.startBehind(sequence);
+    replay.startAfter(sequence);
     applyStage.install(snapshot);
     publisher.snapshot(position, sequence);
     depot.onReceivedUsed();

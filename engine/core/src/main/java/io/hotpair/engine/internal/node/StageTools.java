@@ -1,4 +1,4 @@
 package io.hotpair.engine.internal.node;
 
 /** The ring, the observer and the time limit that every stage needs. */
-record StageTools(OperationRing ring, StageObserver observer, TurnLimit turn) {}
+record StageTools(OperationRing ring, StageObserver observer, CycleBudget turn) {}

@@ -58,7 +58,7 @@ final class ViewChange {
   /** Installs a newer view now, or in {@link #onDuty} if it is a switchover of this node (P11). */
   void onView(View view) {
     View current = protocol.view();
-    if (!handover.isToWait(view, current, protocol.self(), nanoClock.nanoTime())) {
+    if (!handover.mustDelay(view, current, protocol.self(), nanoClock.nanoTime())) {
       install(view);
     } else if (view.primaryId() == nodeId) {
       output.send(new PeerMessage.Ready(nodeId, current.primaryId(), view.epoch()));
@@ -104,7 +104,7 @@ final class ViewChange {
     journalStage.pollAll();
     syncIfDue(view);
 
-    adopt(view);
+    installView(view);
     journalStage.pollAll();
 
     // Clients are waiting: send the EpochStart record and their pending operations in one datagram.
@@ -125,7 +125,7 @@ final class ViewChange {
     output.send(new PeerMessage.Stopped(nodeId, view.primaryId(), view.epoch(), last));
     output.flush();
 
-    adopt(view);
+    installView(view);
     journalStage.pollAll();
   }
 
@@ -135,7 +135,7 @@ final class ViewChange {
    */
   private void changeMembers(View view) {
     syncIfDue(view);
-    adopt(view);
+    installView(view);
   }
 
   /**
@@ -145,7 +145,7 @@ final class ViewChange {
   private void joinView(View view) {
     journalStage.pollAll();
     syncIfDue(view);
-    adopt(view);
+    installView(view);
     journalStage.pollAll();
   }
 
@@ -156,8 +156,8 @@ final class ViewChange {
     }
   }
 
-  private void adopt(View view) {
-    protocol.adopt(view);
+  private void installView(View view) {
+    protocol.installView(view);
     startEpochIfDue();
     installedNs = nanoClock.nanoTime();
   }

@@ -106,7 +106,7 @@ final class Feed {
    * Sends the stream's last number, so that the subscriber can detect a gap. A stopped feed sends
    * the reason for the stop instead.
    */
-  void say(long last) {
+  void sendStatus(long last) {
     if (stopped == null) {
       send(AnswerChannel.Status.OUTPUTS_UP_TO, last, NOTHING, 0, 0);
     } else {

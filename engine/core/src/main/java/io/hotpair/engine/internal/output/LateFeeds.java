@@ -17,17 +17,17 @@ public final class LateFeeds {
   private final Queue<Feed> leaving = new ConcurrentLinkedQueue<>();
   private final List<LateFeed> feeds = new ArrayList<>();
   private final Runnable wake;
-  private final Consumer<String> onTrouble;
+  private final Consumer<String> onReadError;
 
   /**
    * Creates an instance without subscribers.
    *
    * @param wake wakes the network thread after outputs were sent.
-   * @param onTrouble receives the reason if a part of the log cannot be read.
+   * @param onReadError receives the reason if a part of the log cannot be read.
    */
-  public LateFeeds(Runnable wake, Consumer<String> onTrouble) {
+  public LateFeeds(Runnable wake, Consumer<String> onReadError) {
     this.wake = wake;
-    this.onTrouble = onTrouble;
+    this.onReadError = onReadError;
   }
 
   /** Takes over a lagging subscriber. Call this on the apply thread. */
@@ -39,7 +39,7 @@ public final class LateFeeds {
    * Returns the next feed that is nearly caught up or stopped, or null if there is none. Call this
    * on the apply thread.
    */
-  Feed giveBack() {
+  Feed pollFinished() {
     return leaving.poll();
   }
 
@@ -75,7 +75,7 @@ public final class LateFeeds {
     } catch (JournalException | IllegalArgumentException e) {
       // The log was truncated or pruned in the meantime. If it is damaged instead, the other nodes
       // have the outputs.
-      onTrouble.accept("this node stopped serving a subscriber: " + e.getMessage());
+      onReadError.accept("this node stopped serving a subscriber: " + e.getMessage());
       return true;
     }
   }

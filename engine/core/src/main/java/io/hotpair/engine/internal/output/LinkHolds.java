@@ -21,7 +21,7 @@ public final class LinkHolds {
    * The most samples for a link that reports but makes no progress. Its outputs are still retained
    * beyond this limit.
    */
-  private static final int MOST_SAMPLES = 1024;
+  private static final int MAX_SAMPLES = 1024;
 
   private final Map<Long, Link> links = new HashMap<>();
   private volatile long heldFrom;
@@ -73,8 +73,8 @@ public final class LinkHolds {
     while (!link.samples.isEmpty() && link.samples.peekFirst().number() <= number) {
       link.takenTo = Math.max(link.takenTo, link.samples.pollFirst().position());
     }
-    boolean isNews = link.samples.isEmpty() || link.samples.peekLast().position() < position;
-    if (isNews && link.samples.size() < MOST_SAMPLES) {
+    boolean hasAdvanced = link.samples.isEmpty() || link.samples.peekLast().position() < position;
+    if (hasAdvanced && link.samples.size() < MAX_SAMPLES) {
       link.samples.addLast(new Sample(last, position));
     }
     long least = Long.MAX_VALUE;

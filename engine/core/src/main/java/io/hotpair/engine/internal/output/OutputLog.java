@@ -32,7 +32,7 @@ public final class OutputLog {
   private JournalCursor former;
   private volatile long end;
   private volatile long copied;
-  private volatile long firstToTakeOver;
+  private volatile long firstCopyPosition;
 
   /**
    * Whether the outputs found at startup were compared with another node's log, or were reproduced.
@@ -61,14 +61,14 @@ public final class OutputLog {
     closeFormer();
     long position = streams.position();
     if (position > journal.lastSequence()) {
-      beginBehind(position, streams.lastEpoch());
+      resetAfter(position, streams.lastEpoch());
     }
     end = position;
     copied = position;
     isCompared = true;
   }
 
-  private void beginBehind(long position, long epoch) {
+  private void resetAfter(long position, long epoch) {
     journal.resetTo(historyUpTo(position, epoch));
   }
 
@@ -116,8 +116,8 @@ public final class OutputLog {
   }
 
   private void onCopy(int type, MutableDirectBuffer buffer, int index, int length) {
-    if (copy.wrap(buffer, index, length).isWhole()) {
-      takeOver(copy, buffer, index, length);
+    if (copy.wrap(buffer, index, length).isValid()) {
+      appendCopy(copy, buffer, index, length);
     }
   }
 
@@ -127,7 +127,7 @@ public final class OutputLog {
    * <p>The first copy overlaps with this log. If the two outputs match, all earlier outputs match
    * too, because the same record produced both. Otherwise, all unverified outputs are compared.
    */
-  void takeOver(OutputRecord output, DirectBuffer buffer, int offset, int length) {
+  void appendCopy(OutputRecord output, DirectBuffer buffer, int offset, int length) {
     long position = output.position();
     long last = journal.lastSequence();
     if (!isCompared && position <= last) {
@@ -135,9 +135,9 @@ public final class OutputLog {
       isCompared = true;
       return;
     }
-    boolean isFirst = position == firstToTakeOver && position > last + 1;
+    boolean isFirst = position == firstCopyPosition && position > last + 1;
     if (isFirst) {
-      beginBehind(position - 1, output.epoch());
+      resetAfter(position - 1, output.epoch());
     } else if (position != copied(position) + 1) {
       return; // a duplicate, or an earlier copy was lost and will be requested again
     }
@@ -196,8 +196,8 @@ public final class OutputLog {
   /**
    * Sets the first position in the other node's log. Earlier outputs cannot be copied. Thread-safe.
    */
-  public void firstToTakeOver(long position) {
-    firstToTakeOver = position;
+  public void firstCopyPosition(long position) {
+    firstCopyPosition = position;
   }
 
   /**

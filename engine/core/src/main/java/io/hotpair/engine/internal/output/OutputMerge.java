@@ -49,22 +49,22 @@ public final class OutputMerge {
   static final long FOLLOW_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long SEEK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final int MOST_NODES = 32;
+  private static final int MAX_NODES = 32;
   private static final int CHECKED = 1024;
-  private static final long LEAST_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(50);
-  private static final long MOST_PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final long MIN_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long MAX_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
   private static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final Taker taker;
   private final int[] checksums = new int[CHECKED];
-  private final long[] heardNs = new long[MOST_NODES];
-  private final boolean[] isHeard = new boolean[MOST_NODES];
+  private final long[] heardNs = new long[MAX_NODES];
+  private final boolean[] isHeard = new boolean[MAX_NODES];
 
   /**
    * For each node, the first number that it still has if it has deleted the next needed output, and
    * 0 otherwise.
    */
-  private final long[] earliest = new long[MOST_NODES];
+  private final long[] earliest = new long[MAX_NODES];
 
   private long number;
   private long epoch;
@@ -72,7 +72,7 @@ public final class OutputMerge {
   private long known;
   private long existing;
   private int ask;
-  private long patienceNs = LEAST_PATIENCE_NS;
+  private long timeoutNs = MIN_TIMEOUT_NS;
   private long progressNs;
   private long goneSinceNs;
   private boolean isStopped;
@@ -86,12 +86,12 @@ public final class OutputMerge {
   }
 
   /** Restarts the stream after the given output. */
-  public void restart(long behind, long behindEpoch) {
-    number = behind;
-    epoch = behindEpoch;
-    firstTaken = behind + 1;
+  public void restart(long lastNumber, long lastEpoch) {
+    number = lastNumber;
+    epoch = lastEpoch;
+    firstTaken = lastNumber + 1;
     Arrays.fill(earliest, 0);
-    patienceNs = LEAST_PATIENCE_NS;
+    timeoutNs = MIN_TIMEOUT_NS;
     isStopped = false;
     ask += ask == 0 ? 0 : 1;
   }
@@ -127,7 +127,7 @@ public final class OutputMerge {
 
   private void onProgress(long nowNs) {
     progressNs = nowNs;
-    patienceNs = LEAST_PATIENCE_NS;
+    timeoutNs = MIN_TIMEOUT_NS;
   }
 
   /** Compares a duplicate with the first copy. A difference means that the nodes have diverged. */
@@ -170,11 +170,11 @@ public final class OutputMerge {
     }
     earliest[nodeId] = first;
     known = Math.max(known, first - 1);
-    if (nowNs - goneSinceNs < 4 * LEAST_PATIENCE_NS) {
+    if (nowNs - goneSinceNs < 4 * MIN_TIMEOUT_NS) {
       return; // give the other nodes time to send the outputs
     }
     long least = Long.MAX_VALUE;
-    for (int node = 0; node < MOST_NODES; node++) {
+    for (int node = 0; node < MAX_NODES; node++) {
       if (isHeard[node] && nowNs - heardNs[node] < SILENT_NS) {
         if (earliest[node] == 0) {
           return;
@@ -233,11 +233,11 @@ public final class OutputMerge {
    * the nodes.
    */
   public boolean onTime(long nowNs) {
-    if (isStopped || ask == 0 || known <= number || nowNs - progressNs < patienceNs) {
+    if (isStopped || ask == 0 || known <= number || nowNs - progressNs < timeoutNs) {
       return false;
     }
     progressNs = nowNs;
-    patienceNs = Math.min(2 * patienceNs, MOST_PATIENCE_NS);
+    timeoutNs = Math.min(2 * timeoutNs, MAX_TIMEOUT_NS);
     ask++;
     return true;
   }

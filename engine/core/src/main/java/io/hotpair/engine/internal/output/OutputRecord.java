@@ -32,7 +32,7 @@ public final class OutputRecord {
   /**
    * Returns whether the record is an intact output. Check this for every record from the network.
    */
-  public boolean isWhole() {
+  public boolean isValid() {
     return record.verify() == RecordCheck.OK
         && record.kind() == RecordKind.OUTPUT
         && record.payloadLength() >= OutputDecoder.BLOCK_LENGTH;

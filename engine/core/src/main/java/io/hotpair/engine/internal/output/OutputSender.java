@@ -19,25 +19,25 @@ public final class OutputSender {
   private static final long SILENT_NS = 5 * OutputMerge.FOLLOW_INTERVAL_NS;
 
   /** The most subscribers beyond the limit that are sent a refusal at the same time. */
-  private static final int MOST_REFUSED = 64;
+  private static final int MAX_REFUSED = 64;
 
-  private static final long SAY_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /**
    * The minimum status interval grows by this much per subscriber. Updating a thousand subscribers
    * every 50 ms would take most of a node's time.
    */
-  private static final long SAY_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long STATUS_SHARE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
    * The most outputs examined per duty cycle, for all subscribers together. This thread may also
    * send the heartbeats. A burst of outputs to a thousand subscribers could otherwise exceed the
    * failure-detection timeout.
    */
-  static final int MOST_IN_TURN = 4096;
+  static final int MAX_PER_CYCLE = 4096;
 
-  private static final int MOST_TOLD = 4;
-  private static final long TELL_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final int MAX_STATUS_REPEATS = 4;
+  private static final long IDLE_STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** The apply thread's state for one subscriber, regardless of which thread owns the feed. */
   private static final class Follower {
@@ -47,20 +47,20 @@ public final class OutputSender {
     private boolean isLate;
     private String refusal;
     private long heardNs;
-    private long toldLast = -1;
-    private int toldAgain;
-    private long toldNs;
+    private long reportedNumber = -1;
+    private int statusRepeats;
+    private long reportedAtNs;
 
     /**
      * Sends the stream's last number. A new number is sent several times in case of loss, and then
      * at a lower rate.
      */
-    void tell(long last, long nowNs) {
-      toldAgain = last == toldLast ? toldAgain + 1 : 0;
-      toldLast = last;
-      if (toldAgain < MOST_TOLD || nowNs - toldNs >= TELL_AGAIN_NS) {
-        toldNs = nowNs;
-        feed.say(last);
+    void report(long last, long nowNs) {
+      statusRepeats = last == reportedNumber ? statusRepeats + 1 : 0;
+      reportedNumber = last;
+      if (statusRepeats < MAX_STATUS_REPEATS || nowNs - reportedAtNs >= IDLE_STATUS_INTERVAL_NS) {
+        reportedAtNs = nowNs;
+        feed.sendStatus(last);
       }
     }
   }
@@ -88,7 +88,7 @@ public final class OutputSender {
   private final AtomicLong publishedEpoch = new AtomicLong();
 
   private volatile int following;
-  private long nextSayNs;
+  private long nextStatusNs;
   private int nextInTurn;
   private String lack;
 
@@ -141,10 +141,11 @@ public final class OutputSender {
   /**
    * Processes subscriber requests and sends pending outputs.
    *
-   * @param lackForClients the reason why new subscribers must be refused, or null if there is room.
+   * @param clientRefusalReason the reason why new subscribers must be refused, or null if there is
+   *     room.
    */
-  public void poll(long nowNs, boolean isAnswering, String lackForClients) {
-    lack = lackForClients;
+  public void poll(long nowNs, boolean isAnswering, String clientRefusalReason) {
+    lack = clientRefusalReason;
     if (log != null) {
       log.pollCopies();
     }
@@ -153,7 +154,7 @@ public final class OutputSender {
         onRequest(request, nowNs);
       }
     }
-    for (Feed back = late.giveBack(); back != null; back = late.giveBack()) {
+    for (Feed back = late.pollFinished(); back != null; back = late.pollFinished()) {
       onBack(back);
     }
     if (followers.isEmpty()) {
@@ -162,19 +163,19 @@ public final class OutputSender {
     if (isAnswering) {
       sendInTurn();
     }
-    if (nowNs - nextSayNs >= 0) {
-      nextSayNs = nowNs + Math.max(SAY_INTERVAL_NS, followers.size() * SAY_SHARE_NS);
-      lookAround(nowNs, isAnswering);
+    if (nowNs - nextStatusNs >= 0) {
+      nextStatusNs = nowNs + Math.max(STATUS_INTERVAL_NS, followers.size() * STATUS_SHARE_NS);
+      checkSubscribers(nowNs, isAnswering);
     }
   }
 
   /**
-   * Serves the subscribers round-robin, until each has had a turn or {@link #MOST_IN_TURN} is
+   * Serves the subscribers round-robin, until each has had a turn or {@link #MAX_PER_CYCLE} is
    * reached.
    */
   private void sendInTurn() {
     long looked = 0;
-    for (int i = 0; i < followers.size() && looked < MOST_IN_TURN; i++) {
+    for (int i = 0; i < followers.size() && looked < MAX_PER_CYCLE; i++) {
       nextInTurn = (nextInTurn + 1) % followers.size();
       Follower follower = followers.get(nextInTurn);
       if (!follower.isLate && !follower.feed.isStopped()) {
@@ -234,7 +235,7 @@ public final class OutputSender {
     }
     Follower known = byId.get(request.followerId());
     if (known == null) {
-      onNewcomer(request, nowNs);
+      onNewSubscriber(request, nowNs);
       return;
     }
     known.heardNs = nowNs;
@@ -245,14 +246,14 @@ public final class OutputSender {
     settle(known);
   }
 
-  private void onNewcomer(FollowRequest request, long nowNs) {
+  private void onNewSubscriber(FollowRequest request, long nowNs) {
     String noRoom = whyNoRoom();
     boolean isServed = request.ask() > 0; // another node serves it, and it can be added here later
-    if (noRoom != null && (isServed || followers.size() >= maxFollowers + MOST_REFUSED)) {
+    if (noRoom != null && (isServed || followers.size() >= maxFollowers + MAX_REFUSED)) {
       return;
     }
     if (followers.isEmpty()) {
-      nextSayNs = nowNs;
+      nextStatusNs = nowNs;
     }
     Follower follower = new Follower();
     follower.heardNs = nowNs;
@@ -277,7 +278,7 @@ public final class OutputSender {
     if (follower.isLate) {
       return;
     }
-    follower.toldAgain = 0;
+    follower.statusRepeats = 0;
     if (follower.refusal != null) {
       follower.feed.refuse(follower.refusal);
     } else if (follower.latest.ask() > follower.feed.request().ask()) {
@@ -352,7 +353,7 @@ public final class OutputSender {
         : one.followerId() > other.followerId();
   }
 
-  private void lookAround(long nowNs, boolean isAnswering) {
+  private void checkSubscribers(long nowNs, boolean isAnswering) {
     long currentEpoch = publishedEpoch.getAndSet(0);
     for (int i = followers.size() - 1; i >= 0; i--) { // an iterator would be allocated each time
       Follower follower = followers.get(i);
@@ -361,7 +362,7 @@ public final class OutputSender {
         byId.remove(follower.latest.followerId());
         giveUp(follower);
       } else if (isAnswering && !follower.isLate) {
-        follower.tell(streams == null ? 0 : streams.lastNumber(follower.feed.streamId()), nowNs);
+        follower.report(streams == null ? 0 : streams.lastNumber(follower.feed.streamId()), nowNs);
         checkHistory(follower, currentEpoch);
       }
     }

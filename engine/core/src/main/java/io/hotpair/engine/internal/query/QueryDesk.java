@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class QueryDesk {
   private static final int INITIAL_CAPACITY = 4096;
-  private static final int LONGEST_REASON = 1000;
+  private static final int MAX_REASON_LENGTH = 1000;
   private static final String TOO_EARLY =
       "a node runs a build that does not support sequenced queries. Upgrade it, or send an"
           + " unsequenced query";
@@ -37,7 +37,7 @@ public final class QueryDesk {
      * Returns whether this node should answer. Every node answers a query that the client has
      * repeated after a timeout.
      */
-    boolean isToAnswer(boolean isAskedAgain);
+    boolean shouldAnswer(boolean isAskedAgain);
 
     /**
      * Sends an answer or a refusal. On back pressure the message is dropped, and the client repeats
@@ -63,31 +63,28 @@ public final class QueryDesk {
    *
    * @param applied the sequence of the last applied record.
    */
-  public void onQuery(Operation question, long applied) {
+  public void onQuery(Operation request, long applied) {
     query.wrap(
-        question.buffer(),
-        question.offset(),
-        QueryDecoder.BLOCK_LENGTH,
-        QueryDecoder.SCHEMA_VERSION);
-    if (!clients.isToAnswer(query.isAgain() != 0) || applied < query.atLeast()) {
+        request.buffer(), request.offset(), QueryDecoder.BLOCK_LENGTH, QueryDecoder.SCHEMA_VERSION);
+    if (!clients.shouldAnswer(query.isAgain() != 0) || applied < query.atLeast()) {
       return;
     }
-    int offset = question.offset() + QueryDecoder.BLOCK_LENGTH;
-    int length = question.length() - QueryDecoder.BLOCK_LENGTH;
+    int offset = request.offset() + QueryDecoder.BLOCK_LENGTH;
+    int length = request.length() - QueryDecoder.BLOCK_LENGTH;
     int answerLength;
     try {
-      answerLength = answer(question.buffer(), offset, length);
+      answerLength = answer(request.buffer(), offset, length);
     } catch (Throwable e) {
       // A query changes nothing, so the state is intact even after an Error. The client would
       // repeat the query on the other node, so stopping here would stop both.
       onServiceFailure.accept(e);
-      refuse(question, applied, e.toString());
+      refuse(request, applied, e.toString());
       return;
     }
     if (answerLength <= ReplicatedService.MAX_ANSWER_LENGTH) {
-      send(Status.QUERY_ANSWERED, question, applied, answer, answerLength);
+      send(Status.QUERY_ANSWERED, request, applied, answer, answerLength);
     } else {
-      refuse(question, applied, "the answer has " + answerLength + " bytes, which is too long");
+      refuse(request, applied, "the answer has " + answerLength + " bytes, which is too long");
     }
   }
 
@@ -105,22 +102,22 @@ public final class QueryDesk {
    * Handles a query that could not be sequenced. If the cause is a change of primary, the client
    * repeats the query to the new primary.
    */
-  public void onDropped(Operation question, long applied) {
+  public void onDropped(Operation request, long applied) {
     if (state.rules().hotpair() < ReplicatedState.QUERIES_ARE_SEQUENCED) {
-      refuse(question, applied, TOO_EARLY);
+      refuse(request, applied, TOO_EARLY);
     }
   }
 
-  private void refuse(Operation question, long applied, String reason) {
+  private void refuse(Operation request, long applied, String reason) {
     // An exception's message may exceed the maximum message length.
-    String start = reason.substring(0, Math.min(reason.length(), LONGEST_REASON));
+    String start = reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH));
     UnsafeBuffer text = new UnsafeBuffer(start.getBytes(StandardCharsets.UTF_8));
-    send(Status.QUERY_REFUSED, question, applied, text, text.capacity());
+    send(Status.QUERY_REFUSED, request, applied, text, text.capacity());
   }
 
   private void send(
-      Status status, Operation question, long applied, DirectBuffer buffer, int length) {
+      Status status, Operation request, long applied, DirectBuffer buffer, int length) {
     clients.onQueryAnswer(
-        status, question.sessionId(), question.clientSequence(), applied, buffer, length);
+        status, request.sessionId(), request.clientSequence(), applied, buffer, length);
   }
 }

@@ -28,7 +28,7 @@ public final class DirectNetwork {
   public static final long INCARNATION = 1;
 
   private final List<Node> nodes = new ArrayList<>();
-  private final Queue<PeerMessage> rareMessages = new ArrayDeque<>();
+  private final Queue<PeerMessage> controlMessages = new ArrayDeque<>();
   private final Admissions watchdog;
   private final NanoClock clock;
   private final MutableDirectBuffer frame = new UnsafeBuffer(new byte[PeerFrame.MAX_LENGTH]);
@@ -64,9 +64,9 @@ public final class DirectNetwork {
 
   /** Delivers the queued control messages. */
   public void deliver() {
-    for (PeerMessage message = rareMessages.poll();
+    for (PeerMessage message = controlMessages.poll();
         message != null;
-        message = rareMessages.poll()) {
+        message = controlMessages.poll()) {
       if (message instanceof PeerMessage.AdmitRequest request) {
         watchdog.onAdmitRequest(request.version(), request.newcomer().nodeId());
       } else {
@@ -134,7 +134,7 @@ public final class DirectNetwork {
 
     @Override
     public void send(PeerMessage message) {
-      rareMessages.add(message);
+      controlMessages.add(message);
     }
 
     @Override

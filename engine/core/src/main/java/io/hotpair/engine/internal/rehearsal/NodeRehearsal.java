@@ -43,7 +43,7 @@ public final class NodeRehearsal implements AutoCloseable {
   /**
    * More operations than a new primary sequences in one batch, so that it needs several batches.
    */
-  private static final int CARRIED_OVER = 100;
+  private static final int PENDING_OPERATIONS = 100;
 
   private static final int SILENT_TURNS = 4;
   private static final long TURN_NS = 50_000;
@@ -52,7 +52,7 @@ public final class NodeRehearsal implements AutoCloseable {
    * A promotion needs only a few hundred turns. The limit lets the real node run even if its
    * warm-up gets stuck.
    */
-  private static final int MOST_TURNS = 100_000;
+  private static final int MAX_TURNS = 100_000;
 
   private static final int BLOCK_BYTES = 4 << 20;
   private static final PipelineSettings SETTINGS =
@@ -68,7 +68,7 @@ public final class NodeRehearsal implements AutoCloseable {
   private final Path directory;
   private final EpochNanoClock epochClock;
   private final NodeEvents events;
-  private final ViewHearing hearing;
+  private final ViewDelivery delivery;
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private final List<ChronicleJournal> journals = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class NodeRehearsal implements AutoCloseable {
 
   /** Delivers the watchdog's views to a node. */
   @FunctionalInterface
-  public interface ViewHearing {
+  public interface ViewDelivery {
     /** Delivers a view, which the node may already have. */
     void tell(Node node, Member member, View view);
   }
@@ -101,12 +101,12 @@ public final class NodeRehearsal implements AutoCloseable {
       Path directory,
       EpochNanoClock epochClock,
       NodeEvents events,
-      ViewHearing hearing,
+      ViewDelivery delivery,
       Pacer pacer) {
     this.directory = directory;
     this.epochClock = epochClock;
     this.events = events;
-    this.hearing = hearing;
+    this.delivery = delivery;
     this.pacer = pacer;
     IoUtil.delete(directory.toFile(), true);
     try {
@@ -138,7 +138,7 @@ public final class NodeRehearsal implements AutoCloseable {
             network.output(id, client::channel),
             events,
             new NodeClocks(epochClock, this::nowNs));
-    node.letIn(DirectNetwork.INCARNATION);
+    node.onRegistered(DirectNetwork.INCARNATION);
     resources.push(node);
     journals.add(journal);
     nodes.add(node);
@@ -153,16 +153,16 @@ public final class NodeRehearsal implements AutoCloseable {
   public long rehearse() {
     for (int i = 0; i < PROMOTIONS; i++) {
       failOver();
-      move();
+      switchOver();
     }
-    return (long) PROMOTIONS * (OPERATIONS + 2 * CARRIED_OVER);
+    return (long) PROMOTIONS * (OPERATIONS + 2 * PENDING_OPERATIONS);
   }
 
   /** Performs a switchover while the client is sending to both nodes. */
-  private void move() {
-    client.offer(CARRIED_OVER);
+  private void switchOver() {
+    client.offer(PENDING_OPERATIONS);
     view = next(NODES - 1 - view.primaryId(), view.members());
-    await(this::isWhole);
+    await(this::isFullyRedundant);
   }
 
   /**
@@ -170,26 +170,26 @@ public final class NodeRehearsal implements AutoCloseable {
    * promoted.
    */
   private void failOver() {
-    await(this::isWhole);
+    await(this::isFullyRedundant);
     journals.forEach(ChronicleJournal::maintain);
     client.offer(OPERATIONS);
     await(client::isAnswered);
-    client.offer(CARRIED_OVER);
+    client.offer(PENDING_OPERATIONS);
     int survivorId = NODES - 1 - view.primaryId();
     for (int i = 0; i < SILENT_TURNS; i++) {
       nowNs += TURN_NS;
       turn(survivorId);
     }
     view = next(survivorId, List.of(member(survivorId)));
-    client.offerAgain();
-    await(this::isWhole);
+    client.retransmit();
+    await(this::isFullyRedundant);
   }
 
   private View next(int primaryId, List<Member> members) {
     return new View(view.version() + 1, view.epoch() + 1, primaryId, members);
   }
 
-  private boolean isWhole() {
+  private boolean isFullyRedundant() {
     return view.members().size() == NODES && client.isAnswered();
   }
 
@@ -206,7 +206,7 @@ public final class NodeRehearsal implements AutoCloseable {
 
   private void await(BooleanSupplier condition) {
     for (int turns = 0; !condition.getAsBoolean(); turns++) {
-      if (turns == MOST_TURNS || Thread.currentThread().isInterrupted()) {
+      if (turns == MAX_TURNS || Thread.currentThread().isInterrupted()) {
         throw new IllegalStateException("the warm-up did not finish, in " + view);
       }
       nowNs += TURN_NS;
@@ -220,10 +220,10 @@ public final class NodeRehearsal implements AutoCloseable {
 
   private void turn(int id) {
     Node node = nodes.get(id);
-    hearing.tell(node, member(id), view);
+    delivery.tell(node, member(id), view);
     beat(id, node);
     node.onDuty(nowNs);
-    client.speakTo(id, node);
+    client.sendTo(id, node);
     node.onDuty(nowNs);
     node.apply();
   }

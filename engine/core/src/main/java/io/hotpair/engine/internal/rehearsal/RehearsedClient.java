@@ -15,13 +15,13 @@ final class RehearsedClient {
   private static final int WINDOW = 128;
 
   private final UnsafeBuffer operation = new UnsafeBuffer(new byte[RehearsedService.LENGTH]);
-  private final long[] heard;
+  private final long[] delivered;
   private long offered;
   private long answered;
   private boolean isOpen;
 
   RehearsedClient(int nodes) {
-    heard = new long[nodes];
+    delivered = new long[nodes];
   }
 
   /** Queues {@code count} more operations. */
@@ -34,29 +34,30 @@ final class RehearsedClient {
   }
 
   /** Retransmits all unanswered operations, as a real client does after a timeout. */
-  void offerAgain() {
-    Arrays.fill(heard, answered);
+  void retransmit() {
+    Arrays.fill(delivered, answered);
   }
 
   /** Offers a node the operations that it has not received yet, until it applies back pressure. */
-  void speakTo(int nodeId, Node node) {
+  void sendTo(int nodeId, Node node) {
     if (node.sharedRole().isAnswering()) {
-      node.pollIngress(limit -> speak(nodeId, node, limit), WINDOW);
+      node.pollIngress(limit -> offerPending(nodeId, node, limit), WINDOW);
     }
   }
 
-  private int speak(int nodeId, Node node, int limit) {
+  private int offerPending(int nodeId, Node node, int limit) {
     if (!isOpen) {
       node.ingress().onSessionOpen(SESSION, 1, "aeron:ipc");
       return 1;
     }
-    long from = heard[nodeId];
+    long from = delivered[nodeId];
     long end = Math.min(offered, answered + limit);
-    while (heard[nodeId] < end
-        && node.ingress().onOffer(SESSION, heard[nodeId] + 1, operation, 0, operation.capacity())) {
-      heard[nodeId]++;
+    while (delivered[nodeId] < end
+        && node.ingress()
+            .onOffer(SESSION, delivered[nodeId] + 1, operation, 0, operation.capacity())) {
+      delivered[nodeId]++;
     }
-    return (int) (heard[nodeId] - from);
+    return (int) (delivered[nodeId] - from);
   }
 
   /** Returns a channel on which a node can answer this client. */

@@ -13,19 +13,19 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class AnswerBuffers {
   private static final int SMALLEST = 64;
-  private static final int MOST_BYTES_AT_ONCE = 1 << 16;
+  private static final int MAX_GROWTH_BYTES = 1 << 16;
 
   /**
    * A buffer of up to four times the needed size is kept, because exchanging it would cost more.
    */
   private static final int WASTE_SHIFT = 2;
 
-  private static final class Shelf {
+  private static final class SizeClass {
     private final ArrayList<UnsafeBuffer> free = new ArrayList<>();
     private int made;
   }
 
-  private final List<Shelf> shelves = new ArrayList<>();
+  private final List<SizeClass> sizeClasses = new ArrayList<>();
   private long freeBytes;
 
   /**
@@ -40,46 +40,46 @@ final class AnswerBuffers {
       if (held.capacity() >= needed && held.capacity() >> WASTE_SHIFT <= needed) {
         return held;
       }
-      giveBack(held);
+      release(held);
     }
-    Shelf shelf = shelf(needed);
-    if (shelf.free.isEmpty()) {
-      fill(shelf, needed);
+    SizeClass sizeClass = sizeClass(needed);
+    if (sizeClass.free.isEmpty()) {
+      fill(sizeClass, needed);
     }
     freeBytes -= needed;
-    return shelf.free.remove(shelf.free.size() - 1);
+    return sizeClass.free.remove(sizeClass.free.size() - 1);
   }
 
   /**
    * Returns a buffer to the pool. The buffer is discarded if the pool would exceed {@link
    * ReplyCache#MAX_BYTES}.
    */
-  void giveBack(UnsafeBuffer held) {
+  void release(UnsafeBuffer held) {
     if (freeBytes + held.capacity() <= ReplyCache.MAX_BYTES) {
       freeBytes += held.capacity();
-      shelf(held.capacity()).free.add(held);
+      sizeClass(held.capacity()).free.add(held);
     }
   }
 
-  private Shelf shelf(int capacity) {
+  private SizeClass sizeClass(int capacity) {
     int index = Integer.numberOfTrailingZeros(capacity / SMALLEST);
-    while (shelves.size() <= index) {
-      shelves.add(new Shelf());
+    while (sizeClasses.size() <= index) {
+      sizeClasses.add(new SizeClass());
     }
-    return shelves.get(index);
+    return sizeClasses.get(index);
   }
 
   /**
    * Allocates up to as many buffers of one size as already exist, so that the pool grows only a few
    * times.
    */
-  private void fill(Shelf shelf, int capacity) {
-    int count = Math.max(1, Math.min(shelf.made, MOST_BYTES_AT_ONCE / capacity));
-    shelf.made += count;
+  private void fill(SizeClass sizeClass, int capacity) {
+    int count = Math.max(1, Math.min(sizeClass.made, MAX_GROWTH_BYTES / capacity));
+    sizeClass.made += count;
     freeBytes += (long) count * capacity;
-    shelf.free.ensureCapacity(shelf.made);
+    sizeClass.free.ensureCapacity(sizeClass.made);
     for (int i = 0; i < count; i++) {
-      shelf.free.add(new UnsafeBuffer(new byte[capacity]));
+      sizeClass.free.add(new UnsafeBuffer(new byte[capacity]));
     }
   }
 }

@@ -23,10 +23,10 @@ public final class OutputStreams implements Outputs {
    */
   public static final int MARK_INTERVAL = 1024;
 
-  private static final int SAID_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
+  private static final int OUTPUT_OFFSET = RecordLayout.PAYLOAD_OFFSET + OutputEncoder.BLOCK_LENGTH;
 
   /** The maximum length in bytes of a record in the output log. */
-  public static final int MAX_RECORD_LENGTH = SAID_OFFSET + MAX_LENGTH;
+  public static final int MAX_RECORD_LENGTH = OUTPUT_OFFSET + MAX_LENGTH;
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9.-]{0,63}");
 
@@ -43,10 +43,10 @@ public final class OutputStreams implements Outputs {
   private final OutputDigest digest;
   private final Long2ObjectHashMap<Stream> streams = new Long2ObjectHashMap<>();
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[MAX_RECORD_LENGTH]);
-  private final UnsafeBuffer said = new UnsafeBuffer(record, SAID_OFFSET, MAX_LENGTH);
+  private final UnsafeBuffer payload = new UnsafeBuffer(record, OUTPUT_OFFSET, MAX_LENGTH);
   private final RecordWriter writer = new RecordWriter();
   private final OutputEncoder encoder = new OutputEncoder();
-  private boolean isCarried;
+  private boolean isEnabled;
   private long position;
   private long epoch;
   private long madeBy;
@@ -72,8 +72,8 @@ public final class OutputStreams implements Outputs {
    * Enables or disables outputs. They are discarded until the rules version supports them on all
    * nodes.
    */
-  void carry(boolean isPossible) {
-    isCarried = isPossible;
+  void enable(boolean isPossible) {
+    isEnabled = isPossible;
   }
 
   /** Sets the record that is being applied, to which the following outputs are attributed. */
@@ -85,7 +85,7 @@ public final class OutputStreams implements Outputs {
 
   @Override
   public MutableDirectBuffer buffer() {
-    return said;
+    return payload;
   }
 
   @Override
@@ -93,7 +93,7 @@ public final class OutputStreams implements Outputs {
     if (owner < 0) {
       throw new IllegalArgumentException("owner " + owner + " must not be negative");
     }
-    return say(owner, length);
+    return publish(owner, length);
   }
 
   @Override
@@ -106,10 +106,10 @@ public final class OutputStreams implements Outputs {
               + names.size()
               + " in onStart");
     }
-    return say(-stream, length);
+    return publish(-stream, length);
   }
 
-  private long say(long streamId, int length) {
+  private long publish(long streamId, int length) {
     if (length < 0 || length > MAX_LENGTH) {
       throw new IllegalArgumentException(
           "the output has "
@@ -118,7 +118,7 @@ public final class OutputStreams implements Outputs {
               + MAX_LENGTH
               + ". Publish it in parts");
     }
-    if (!isCarried) {
+    if (!isEnabled) {
       return 0;
     }
     Stream stream = streams.get(streamId);

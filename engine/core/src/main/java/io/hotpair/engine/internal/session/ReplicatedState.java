@@ -261,12 +261,12 @@ public final class ReplicatedState implements ServiceContext {
     }
     rules = next;
     output.onRules(next.hotpair());
-    carryOutputs();
+    updateOutputsEnabled();
   }
 
-  private void carryOutputs() {
+  private void updateOutputsEnabled() {
     if (outputs != null) {
-      outputs.carry(rules.hotpair() >= OUTPUTS_ARE_CARRIED);
+      outputs.enable(rules.hotpair() >= OUTPUTS_ARE_CARRIED);
     }
   }
 
@@ -376,7 +376,7 @@ public final class ReplicatedState implements ServiceContext {
       throw new IllegalStateException("a service may declare its outputs only once, in onStart");
     }
     outputs = new OutputStreams(output, digest, streams);
-    carryOutputs();
+    updateOutputsEnabled();
     return outputs;
   }
 

@@ -79,7 +79,7 @@ public final class ReplyCache {
     }
   }
 
-  private boolean isTakenByAnother(long clientSequence) {
+  private boolean collides(long clientSequence) {
     long there = clientSequences[(int) clientSequence & mask];
     return there != 0 && there != clientSequence;
   }
@@ -103,7 +103,7 @@ public final class ReplyCache {
   /** Caches an answer, or the reason why there is none. */
   void keep(
       long clientSequence, long sequence, DirectBuffer buffer, int length, boolean isRefused) {
-    while (answers.length < window && isTakenByAnother(clientSequence)) {
+    while (answers.length < window && collides(clientSequence)) {
       grow();
     }
     int index = (int) clientSequence & mask;
@@ -116,11 +116,11 @@ public final class ReplyCache {
     sequences[index] = sequence;
     clientSequences[index] = clientSequence;
     if (bytes > MAX_BYTES) {
-      forgetBefore(clientSequence);
+      evictBefore(clientSequence);
     }
   }
 
-  private void forgetBefore(long clientSequence) {
+  private void evictBefore(long clientSequence) {
     oldest = Math.max(oldest, clientSequence - window + 1);
     while (bytes > MAX_BYTES && oldest < clientSequence) {
       int index = (int) oldest & mask;
@@ -128,7 +128,7 @@ public final class ReplyCache {
         bytes -= lengths[index];
         lengths[index] = 0;
         clientSequences[index] = 0;
-        buffers.giveBack(answers[index]);
+        buffers.release(answers[index]);
         answers[index] = null;
       }
       oldest++;

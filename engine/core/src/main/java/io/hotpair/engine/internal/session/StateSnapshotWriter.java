@@ -28,7 +28,7 @@ final class StateSnapshotWriter {
    */
   static final char LINK_EPOCH = '@';
 
-  private static final int IDS_OF_A_FRAME = 4096;
+  private static final int IDS_PER_FRAME = 4096;
 
   private final SnapshotOutput output;
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
@@ -133,8 +133,8 @@ final class StateSnapshotWriter {
   private void closedSessions(ClosedSessions closed) {
     LongArrayList ids = new LongArrayList();
     closed.forEach(ids::addLong);
-    for (int from = 0; from < ids.size(); from += IDS_OF_A_FRAME) {
-      int end = Math.min(ids.size(), from + IDS_OF_A_FRAME);
+    for (int from = 0; from < ids.size(); from += IDS_PER_FRAME) {
+      int end = Math.min(ids.size(), from + IDS_PER_FRAME);
       ClosedSessionsEncoder.SessionsEncoder rows =
           closedSessions.wrapAndApplyHeader(frame, 0, header).sessionsCount(end - from);
       for (int i = from; i < end; i++) {
@@ -146,8 +146,8 @@ final class StateSnapshotWriter {
 
   private void outputStreams(OutputStreams streams) {
     long[] ids = streams.idsSorted();
-    for (int from = 0; from < ids.length; from += IDS_OF_A_FRAME) {
-      int end = Math.min(ids.length, from + IDS_OF_A_FRAME);
+    for (int from = 0; from < ids.length; from += IDS_PER_FRAME) {
+      int end = Math.min(ids.length, from + IDS_PER_FRAME);
       OutputStreamsEncoder.StreamsEncoder rows =
           outputStreams.wrapAndApplyHeader(frame, 0, header).streamsCount(end - from);
       for (int i = from; i < end; i++) {

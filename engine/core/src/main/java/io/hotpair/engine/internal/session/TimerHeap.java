@@ -42,7 +42,7 @@ final class TimerHeap {
     if (size == timers.length) {
       timers = Arrays.copyOf(timers, 2 * size);
     }
-    rise(size++, timer);
+    siftUp(size++, timer);
   }
 
   /** Removes a timer if it is in the heap. */
@@ -55,12 +55,12 @@ final class TimerHeap {
     Timer last = timers[--size];
     timers[size] = null;
     if (last != timer) {
-      sink(index, last);
-      rise(last.index, last);
+      siftDown(index, last);
+      siftUp(last.index, last);
     }
   }
 
-  private void rise(int from, Timer timer) {
+  private void siftUp(int from, Timer timer) {
     int index = from;
     while (index > 0 && timer.isBefore(timers[(index - 1) / 2])) {
       put(index, timers[(index - 1) / 2]);
@@ -69,7 +69,7 @@ final class TimerHeap {
     put(index, timer);
   }
 
-  private void sink(int from, Timer timer) {
+  private void siftDown(int from, Timer timer) {
     int index = from;
     int child = earlierChild(index);
     while (child < size && timers[child].isBefore(timer)) {

@@ -65,11 +65,11 @@ class UnservedClientsTest {
   }
 
   private void ask(long id, long nowNs) {
-    clients.onAsking(id, 7, "client-" + id, WHY, nowNs);
+    clients.onRequest(id, 7, "client-" + id, WHY, nowNs);
   }
 
   @Test
-  void shouldTellWhoHasAskedForASecondAndNobodySooner() {
+  void shouldNotifyAClientOnlyAfterItHasAskedForASecond() {
     ask(1, 0);
     ask(1, SECOND_NS - 1);
     assertEquals(List.of(), said);
@@ -92,7 +92,7 @@ class UnservedClientsTest {
   }
 
   @Test
-  void shouldForgetWhoAsksNoMoreAndThenHaveRoomForOthers() {
+  void shouldForgetSilentClientsToMakeRoomForOthers() {
     for (int id = 0; id < 17; id++) {
       ask(id, 0);
     }
@@ -109,28 +109,28 @@ class UnservedClientsTest {
   }
 
   @Test
-  void shouldHearClientsOnlyToTellThemWhileItWaits() {
+  void shouldOnlyNotifyClientsWhileItWaits() {
     clients.onDuty(NodeRole.RECOVERING, 7, WHY, 0);
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);
     assertFalse(clients.isWaiting(), "it replays");
 
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, 2 * SECOND_NS);
     assertTrue(clients.isWaiting());
-    assertTrue(clients.turnsAway(5, 1, "client", "", 2 * SECOND_NS));
+    assertTrue(clients.rejects(5, 1, "client", "", 2 * SECOND_NS));
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, 3 * SECOND_NS);
-    assertTrue(clients.turnsAway(5, 1, "client", "mine", 3 * SECOND_NS));
+    assertTrue(clients.rejects(5, 1, "client", "mine", 3 * SECOND_NS));
     assertEquals(List.of("client TAKES_NOTHING " + WHY), said);
 
     clients.onDuty(NodeRole.CATCHING_UP, 8, WHY, 3 * SECOND_NS);
     assertFalse(clients.isWaiting());
     clients.onDuty(NodeRole.HOT, 9, WHY, 4 * SECOND_NS);
-    assertFalse(clients.turnsAway(5, 1, "client", "mine", 4 * SECOND_NS));
+    assertFalse(clients.rejects(5, 1, "client", "mine", 4 * SECOND_NS));
     assertEquals(1, said.size());
   }
 
   /** The node is null, so any message that reached it would throw. */
   @Test
-  void shouldDropAllElseThatClientsSayWhileItWaits() {
+  void shouldDropOtherClientMessagesWhileItWaits() {
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, 0);
     clients.onDuty(NodeRole.RECOVERING, 8, WHY, SECOND_NS);
     ClientAdapter adapter = new ClientAdapter(null, clients, System::nanoTime);
@@ -145,11 +145,11 @@ class UnservedClientsTest {
   }
 
   @Test
-  void shouldTellAtAnyTimeThatAnotherPairIsHere() {
+  void shouldReportAWrongClusterNameInAnyState() {
     clients.onDuty(NodeRole.HOT, 9, WHY, 0);
-    assertTrue(clients.turnsAway(5, 1, "client", "other", 0));
+    assertTrue(clients.rejects(5, 1, "client", "other", 0));
     clients.onDuty(NodeRole.HOT, 9, WHY, SECOND_NS);
-    assertTrue(clients.turnsAway(5, 1, "client", "other", SECOND_NS));
+    assertTrue(clients.rejects(5, 1, "client", "other", SECOND_NS));
 
     assertEquals(
         List.of(

@@ -12,7 +12,7 @@ class AnsweredPolicyTest {
   private final AnsweredPolicy policy = new AnsweredPolicy(SECOND_ANSWER_NS);
 
   @Test
-  void shouldSayItWithOperationsOftenEnoughAndNeverByItself() {
+  void shouldAcknowledgeOftenEnoughWithOperations() {
     int said = 0;
     for (long nowNs = 1; nowNs <= 10 * SECOND_ANSWER_NS; nowNs += 100) {
       long answered = nowNs / 100;
@@ -26,7 +26,7 @@ class AnsweredPolicyTest {
   }
 
   @Test
-  void shouldSayItByItselfOnlyForManyAnswers() {
+  void shouldAcknowledgeSeparatelyOnlyForManyAnswers() {
     policy.onSaid(100, 0);
     assertFalse(policy.isDue(107, false, SECOND_ANSWER_NS));
     assertFalse(policy.isDue(108, false, SECOND_ANSWER_NS / 2 - 1));
@@ -34,7 +34,7 @@ class AnsweredPolicyTest {
   }
 
   @Test
-  void shouldSayNothingTwiceAndNothingWhereAllNodesAnswerAtOnce() {
+  void shouldNotAcknowledgeTwiceOrWhenAllNodesAnswerImmediately() {
     policy.onSaid(100, 0);
     assertFalse(policy.isDue(100, true, SECOND_ANSWER_NS));
     assertFalse(new AnsweredPolicy(0).isDue(100, true, SECOND_ANSWER_NS));

@@ -53,7 +53,7 @@ class SendAgainPolicyTest {
   }
 
   @Test
-  void shouldLeaveOutWhatIsAnsweredMeanwhile() {
+  void shouldSkipOperationsThatAreAnsweredMeanwhile() {
     policy.onProgress(0);
     assertTrue(isUnderWayAt(AFTER_NS + 1, 5, 10));
     policy.onProgress(AFTER_NS + 2);
@@ -63,7 +63,7 @@ class SendAgainPolicyTest {
   }
 
   @Test
-  void shouldGiveTheFirstOperationAfterAPauseItsWholeTime() {
+  void shouldGiveTheFirstOperationAfterAPauseTheFullTimeout() {
     policy.onProgress(0);
     long pausedToNs = 100 * AFTER_NS;
     assertFalse(isUnderWayAt(pausedToNs, 5, 5));

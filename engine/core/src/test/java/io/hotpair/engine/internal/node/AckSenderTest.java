@@ -39,7 +39,7 @@ class AckSenderTest {
         ChronicleJournal.open(
             new ChronicleJournal.Context().directory(directory).clusterName("c").nodeId(1));
     protocol = new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT);
-    protocol.letIn(1);
+    protocol.onRegistered(1);
     PeerOutput output = Silent.except(PeerOutput.class, (message, parts) -> take((long) parts[1]));
     acks = new AckSender(journal, protocol, output, StageObserver.NONE, () -> awaited, HOLD_NS);
   }
@@ -50,8 +50,8 @@ class AckSenderTest {
   }
 
   @Test
-  void shouldLetRecordsOfAMomentShareAnAck() {
-    adopt(1, PRIMARY, SELF);
+  void shouldCoverSeveralRecordsWithOneAck() {
+    installView(1, PRIMARY, SELF);
     append(1);
     acks.onDuty(0);
     assertEquals(List.of(1L), acked, "the first of an epoch makes this node known");
@@ -70,8 +70,8 @@ class AckSenderTest {
   }
 
   @Test
-  void shouldHoldNoAckThatAThirdNodeWaitsFor() {
-    adopt(1, PRIMARY, SELF, THIRD);
+  void shouldNotDelayAnAckThatAThirdNodeWaitsFor() {
+    installView(1, PRIMARY, SELF, THIRD);
     for (int i = 1; i <= 3; i++) {
       append(i);
       acks.onDuty(i);
@@ -80,8 +80,8 @@ class AckSenderTest {
   }
 
   @Test
-  void shouldHoldNoAckThatAClientInThePrimaryWaitsFor() {
-    adopt(1, PRIMARY, SELF);
+  void shouldNotDelayAnAckThatAnInProcessClientWaitsFor() {
+    installView(1, PRIMARY, SELF);
     append(1);
     acks.onDuty(0);
     append(2);
@@ -94,7 +94,7 @@ class AckSenderTest {
 
   @Test
   void shouldTryAgainWhenThereIsNoRoom() {
-    adopt(1, PRIMARY, SELF);
+    installView(1, PRIMARY, SELF);
     append(1);
     isBackPressured = true;
     acks.onDuty(0);
@@ -103,8 +103,8 @@ class AckSenderTest {
     assertEquals(List.of(1L), acked);
   }
 
-  private void adopt(long epoch, Member... members) {
-    protocol.adopt(new View(epoch, epoch, PRIMARY.nodeId(), List.of(members)));
+  private void installView(long epoch, Member... members) {
+    protocol.installView(new View(epoch, epoch, PRIMARY.nodeId(), List.of(members)));
   }
 
   private boolean take(long held) {

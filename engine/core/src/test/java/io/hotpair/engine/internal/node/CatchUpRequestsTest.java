@@ -15,31 +15,31 @@ class CatchUpRequestsTest {
   private long nowNs = 1;
 
   @Test
-  void shouldAskAtOnceWhenItStartsAnew() {
-    requests.startAnew();
+  void shouldRequestImmediatelyAfterARestart() {
+    requests.restart();
     tick(0, 0);
     assertEquals(List.of("catchUp? 1"), output.said);
-    requests.startAnew();
+    requests.restart();
     tick(3, 1);
     assertEquals(List.of("catchUp? 1", "catchUp? 4"), output.said);
   }
 
   @Test
-  void shouldNotAskAgainWhileRecordsComeThoughTheyAreHereAlready() {
-    requests.startAnew();
+  void shouldNotRepeatARequestWhileDuplicatesArrive() {
+    requests.restart();
     tick(0, 0);
     for (int i = 0; i < 100; i++) {
-      requests.onHeard();
+      requests.onReceived();
       tick(0, SILENCE_NS - 1);
     }
     assertEquals(List.of("catchUp? 1"), output.said);
   }
 
   @Test
-  void shouldAskAgainFromItsTailOnWhenNothingComesAnyMore() {
-    requests.startAnew();
+  void shouldRepeatARequestFromItsTailAfterATimeout() {
+    requests.restart();
     tick(0, 0);
-    requests.onHeard();
+    requests.onReceived();
     tick(2, INTERVAL_NS);
     tick(2, SILENCE_NS - 1);
     assertEquals(List.of("catchUp? 1"), output.said);
@@ -48,10 +48,10 @@ class CatchUpRequestsTest {
   }
 
   @Test
-  void shouldAskForMoreAfterAnIntervalWhenAllThatItAskedForIsHere() {
-    requests.startAnew();
+  void shouldRequestMoreOneIntervalAfterTheWindowIsComplete() {
+    requests.restart();
     tick(0, 0);
-    requests.onHeard();
+    requests.onReceived();
     tick(RecordedOutput.WINDOW, 1);
     tick(RecordedOutput.WINDOW, INTERVAL_NS - 1);
     assertEquals(1, output.said.size());
@@ -64,12 +64,12 @@ class CatchUpRequestsTest {
     long last = 100 * RecordedOutput.WINDOW;
     SlowPrimary primary = new SlowPrimary(output.said, 3 * SILENCE_NS, SILENCE_NS / 3, last);
     long sequence = 0;
-    requests.startAnew();
+    requests.restart();
     for (int i = 0; i < 100_000 && sequence < last; i++) {
       tick(sequence, INTERVAL_NS / 2);
       long record = primary.arriving(nowNs);
       if (record > 0) {
-        requests.onHeard();
+        requests.onReceived();
         sequence += record == sequence + 1 ? 1 : 0;
       }
     }

@@ -17,37 +17,37 @@ class CommitRuleTest {
   }
 
   @Test
-  void shouldCommitWhatEveryMemberHolds() {
+  void shouldCommitWhatEveryMemberHasAppended() {
     holds.onAck(1, 11, 2, 7);
     holds.onAck(2, 12, 2, 5);
     assertEquals(5, committed(0, THREE, 9));
   }
 
   @Test
-  void shouldCommitAllItHoldsWhenAlone() {
+  void shouldCommitItsEntireJournalWhenAlone() {
     assertEquals(9, committed(0, view(6, 2, 0, 0, 10), 9));
   }
 
   @Test
-  void shouldTakeThePrimarysHoldForGrantedOnAHotNode() {
+  void shouldNotWaitForThePrimarysAckOnAStandby() {
     assertEquals(9, committed(1, view(6, 2, 0, 0, 10, 1, 11), 9));
   }
 
   @Test
-  void shouldWaitForTheOtherHotNodeOnAHotNode() {
+  void shouldWaitForTheOtherStandbyOnAStandby() {
     holds.onAck(2, 12, 2, 5);
     assertEquals(5, committed(1, THREE, 9));
   }
 
   @Test
-  void shouldNotCountAHoldOfAnEarlierIncarnation() {
+  void shouldIgnoreAnAckOfAnEarlierIncarnation() {
     holds.onAck(1, 10, 2, 7);
     holds.onAck(2, 12, 2, 7);
     assertEquals(0, committed(0, THREE, 9));
   }
 
   @Test
-  void shouldNotCountAHoldOfAnEarlierEpoch() {
+  void shouldIgnoreAnAckOfAnEarlierEpoch() {
     holds.onAck(1, 11, 1, 7);
     holds.onAck(2, 12, 2, 7);
     assertEquals(0, committed(0, THREE, 9));
@@ -64,14 +64,14 @@ class CommitRuleTest {
   }
 
   @Test
-  void shouldWaitForALaterProcessOfThisNodeThatIsAdmittedInItsPlace() {
+  void shouldWaitForALaterIncarnationOfThisNodeThatIsJoining() {
     admission.onAdmit(1, 13, 6, 5);
     View withThis = view(6, 2, 0, 0, 10, 1, 11);
     assertEquals(4, committed(1, withThis, 9), "it was dropped, and has not heard of it");
   }
 
   @Test
-  void shouldWaitForANewcomerFromItsAdmitRecordOn() {
+  void shouldWaitForAJoiningReplicaFromItsAdmitRecordOn() {
     admission.onAdmit(1, 11, 6, 5);
     View alone = view(6, 2, 0, 0, 10);
     assertEquals(4, committed(0, alone, 9));
@@ -80,7 +80,7 @@ class CommitRuleTest {
   }
 
   @Test
-  void shouldWaitForANewcomerOnAHotNodeToo() {
+  void shouldWaitForAJoiningReplicaOnAStandbyToo() {
     admission.onAdmit(2, 12, 6, 5);
     View two = view(6, 2, 0, 0, 10, 1, 11);
     assertEquals(4, committed(1, two, 9));
@@ -101,7 +101,7 @@ class CommitRuleTest {
   }
 
   @Test
-  void shouldNotWaitForANewcomerWhoseAdmitWasCancelledOrCut() {
+  void shouldNotWaitAfterAnAdmitWasCancelledOrTruncated() {
     View alone = view(6, 2, 0, 0, 10);
     admission.onAdmit(1, 11, 6, 5);
     admission.onCancel(1, 11);

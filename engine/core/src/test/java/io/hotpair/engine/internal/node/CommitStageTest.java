@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Truncation is tested in {@link CutTest}. */
+/** Truncation is tested in {@link TruncationTest}. */
 class CommitStageTest {
   private static final Member OTHER = new Member(1, 3);
 
@@ -16,7 +16,7 @@ class CommitStageTest {
   private final ScriptedService service = new ScriptedService();
 
   @Test
-  void shouldLetNothingBeAppliedThatAMemberDoesNotHold() {
+  void shouldApplyNothingThatAMemberHasNotAppended() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);

@@ -34,9 +34,9 @@ class DigestComparisonTest {
         ChronicleJournal.open(
             new ChronicleJournal.Context().directory(directory).clusterName("c").nodeId(1));
     protocol = new ReplicaProtocol(1, journal.epochs(), ProtocolSettings.DEFAULT);
-    protocol.letIn(1);
+    protocol.onRegistered(1);
     comparison = new DigestComparison(own, protocol, recording());
-    adopt(1, OTHER);
+    installView(1, OTHER);
   }
 
   @AfterEach
@@ -45,7 +45,7 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldSayWhereItDiffersFromThePrimaryAndWhereItLastAgreed() {
+  void shouldReportTheDivergenceAndTheLastMatchingSequence() {
     own.put(4, 40);
     own.put(8, 80);
     assertEquals(0, comparison.onDigest(0, 4, 40));
@@ -54,8 +54,8 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldTellOfADifferenceOnceAndStayIfItIsThePrimary() {
-    adopt(2, SELF);
+  void shouldReportADivergenceOnceAndStayIfItIsThePrimary() {
+    installView(2, SELF);
     own.put(4, 40);
     assertEquals(0, comparison.onDigest(0, 4, 41));
     assertEquals(0, comparison.onDigest(0, 4, 41));
@@ -63,7 +63,7 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldCompareWhatItHeardBeforeItHadAppliedAsMuch() {
+  void shouldCompareADigestThatArrivedEarly() {
     own.put(4, 40);
     assertEquals(0, comparison.onDigest(0, 8, 81));
     assertEquals(0, comparison.onDigest(0, 12, 120));
@@ -74,7 +74,7 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldGoOnToTheNextThatIsAheadWhenOneAgrees() {
+  void shouldSaveTheNextEarlyDigestAfterAMatch() {
     assertEquals(0, comparison.onDigest(0, 4, 40));
     own.put(4, 40);
     assertEquals(0, comparison.onDigest(0, 8, 81));
@@ -84,9 +84,9 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldForgetWhatItHeardInAnotherView() {
+  void shouldDiscardADigestFromAnotherView() {
     assertEquals(0, comparison.onDigest(0, 4, 41));
-    adopt(2, OTHER);
+    installView(2, OTHER);
     own.put(4, 40);
     assertEquals(0, comparison.onDigest(0, 8, 80));
     own.put(8, 80);
@@ -95,9 +95,9 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldNotWaitForWhatItHeardInAnotherView() {
+  void shouldNotWaitForADigestFromAnotherView() {
     assertEquals(0, comparison.onDigest(0, 400, 41));
-    adopt(2, OTHER);
+    installView(2, OTHER);
     own.put(4, 40);
     assertEquals(0, comparison.onDigest(0, 8, 81));
     own.put(8, 80);
@@ -105,7 +105,7 @@ class DigestComparisonTest {
   }
 
   @Test
-  void shouldForgetWhatASnapshotPassedOver() {
+  void shouldDiscardADigestThatASnapshotSkipped() {
     assertEquals(0, comparison.onDigest(0, 4, 41));
     own.put(400, 4);
     assertEquals(0, comparison.onDigest(0, 404, 5));
@@ -113,8 +113,8 @@ class DigestComparisonTest {
     assertEquals(404, comparison.onDigest(0, 404, 5));
   }
 
-  private void adopt(long version, Member primary) {
-    protocol.adopt(new View(version, version, primary.nodeId(), List.of(OTHER, SELF)));
+  private void installView(long version, Member primary) {
+    protocol.installView(new View(version, version, primary.nodeId(), List.of(OTHER, SELF)));
   }
 
   private NodeEvents recording() {

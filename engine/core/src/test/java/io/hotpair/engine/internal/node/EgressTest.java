@@ -62,7 +62,7 @@ class EgressTest {
   }
 
   @Test
-  void shouldOpenTheWaysToClientsBeforeItAnswersAndSayNothingYet() {
+  void shouldOpenClientChannelsBeforeItStartsToAnswer() {
     sharedRole.set(NodeRole.CATCHING_UP, 0, true, false);
     egress.poll();
     sessions.add(new Session(2, 6, "aeron:udp?endpoint=127.0.0.1:2", WINDOW));
@@ -78,7 +78,7 @@ class EgressTest {
   }
 
   @Test
-  void shouldTellAClientThePairsWindowLengthAndTimeout() {
+  void shouldSendTheClusterSettingsWhenASessionOpens() {
     egress.onRules(6);
     sharedRole.set(NodeRole.HOT, 0, true, true);
     egress.onOpened(sessions.get(0));

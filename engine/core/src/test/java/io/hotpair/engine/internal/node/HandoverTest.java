@@ -22,7 +22,7 @@ class HandoverTest {
 
   @Test
   void shouldWaitForTheLastSequenceOfTheOldPrimary() {
-    assertTrue(handover.isToWait(MOVED, PRESENT, SELF, 0));
+    assertTrue(handover.mustDelay(MOVED, PRESENT, SELF, 0));
     assertNull(handover.due(100, MS));
     handover.onStopped(new PeerMessage.Stopped(0, 1, 3, 101));
     assertNull(handover.due(100, MS));
@@ -31,18 +31,18 @@ class HandoverTest {
   }
 
   @Test
-  void shouldBeginAfterAMomentWithoutAWord() {
+  void shouldStartAfterATimeoutWithoutAStoppedMessage() {
     handover.onStopped(new PeerMessage.Stopped(0, 1, 2, 1));
-    assertTrue(handover.isToWait(MOVED, PRESENT, SELF, 0));
-    assertTrue(handover.isToWait(MOVED, PRESENT, SELF, 4 * MS));
+    assertTrue(handover.mustDelay(MOVED, PRESENT, SELF, 0));
+    assertTrue(handover.mustDelay(MOVED, PRESENT, SELF, 4 * MS));
     assertNull(handover.due(100, 9 * MS));
     assertEquals(MOVED, handover.due(100, 10 * MS));
   }
 
   @Test
-  void shouldGoOnAsPrimaryUntilTheNewOneIsReadyAndClientsHaveTheirAnswers() {
+  void shouldRemainPrimaryUntilShortlyAfterTheReadyMessage() {
     handover.onReady(new PeerMessage.Ready(1, 0, 2));
-    assertTrue(handover.isToWait(MOVED, PRESENT, OLD, 0));
+    assertTrue(handover.mustDelay(MOVED, PRESENT, OLD, 0));
     assertNull(handover.due(100, MS));
     handover.onReady(new PeerMessage.Ready(1, 0, 3));
     assertNull(handover.due(100, 2 * MS - 1));
@@ -50,33 +50,33 @@ class HandoverTest {
   }
 
   @Test
-  void shouldGoOnAsLongIfTheNewOneWasReadyFirst() {
+  void shouldRemainPrimaryAsLongIfReadyArrivesBeforeTheView() {
     handover.onReady(new PeerMessage.Ready(1, 0, 3));
-    assertTrue(handover.isToWait(MOVED, PRESENT, OLD, MS));
+    assertTrue(handover.mustDelay(MOVED, PRESENT, OLD, MS));
     assertNull(handover.due(100, 2 * MS - 1));
     assertEquals(MOVED, handover.due(100, 2 * MS));
   }
 
   @Test
-  void shouldStopBeforeTheNewOneBeginsIfNeitherHearsTheOther() {
-    assertTrue(handover.isToWait(MOVED, PRESENT, OLD, 0));
+  void shouldStopBeforeTheNewPrimaryStartsIfMessagesAreLost() {
+    assertTrue(handover.mustDelay(MOVED, PRESENT, OLD, 0));
     assertNull(handover.due(100, 4 * MS));
     assertEquals(MOVED, handover.due(100, 5 * MS));
   }
 
   @Test
-  void shouldNotWaitWhereAnotherOneTakesOver() {
+  void shouldNotWaitForASwitchoverBetweenOtherNodes() {
     Member third = new Member(2, 5);
     View present = new View(7, 2, 0, List.of(OLD, SELF, third));
     View moved = new View(8, 3, 1, List.of(OLD, SELF, third));
-    assertFalse(handover.isToWait(moved, present, third, 0));
+    assertFalse(handover.mustDelay(moved, present, third, 0));
   }
 
   @Test
   void shouldNotWaitForAPrimaryThatIsNoMemberAnyMore() {
-    assertFalse(handover.isToWait(new View(8, 3, 1, List.of(SELF)), PRESENT, SELF, 0));
+    assertFalse(handover.mustDelay(new View(8, 3, 1, List.of(SELF)), PRESENT, SELF, 0));
     Member restarted = new Member(0, 5);
-    assertFalse(handover.isToWait(new View(8, 3, 1, List.of(restarted, SELF)), PRESENT, SELF, 0));
+    assertFalse(handover.mustDelay(new View(8, 3, 1, List.of(restarted, SELF)), PRESENT, SELF, 0));
     assertNull(handover.due(100, 100 * MS));
   }
 }

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Problems that a single client can cause are tested in {@link ClientsStopNobodyTest}. */
+/** Problems that a single client can cause are tested in {@link ClientIsolationTest}. */
 class IngressFeedTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
@@ -35,7 +35,7 @@ class IngressFeedTest {
   }
 
   @Test
-  void shouldTakeNothingWhileTheRingIsFullAndGoOnWithTheSameOperation() {
+  void shouldApplyBackPressureWhileTheRingIsFull() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
@@ -68,7 +68,7 @@ class IngressFeedTest {
 
   /** An operation in flight survives the primary's failure without any action by its client. */
   @Test
-  void shouldSequenceWhatItRemembersOnceItIsPromoted() {
+  void shouldSequencePendingOperationsWhenPromoted() {
     try (LonePrimary node = new LonePrimary(directory, service)) {
       node.open(5);
       node.pass(LonePrimary.TURN_NS);

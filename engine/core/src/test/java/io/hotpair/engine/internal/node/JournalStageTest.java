@@ -21,7 +21,7 @@ class JournalStageTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldJournalWhatNobodyElseHoldsYet() {
+  void shouldJournalARecordBeforeAnyStandbyHasIt() {
     ScriptedService service = new ScriptedService();
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.adoptWith(OTHER);

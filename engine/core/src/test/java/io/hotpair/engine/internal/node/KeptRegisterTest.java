@@ -24,25 +24,25 @@ class KeptRegisterTest implements KeptRegister.Store {
   }
 
   @Test
-  void shouldKeepThePlaceOfWhoIsBeingAdmittedUntilAViewAnswers() {
+  void shouldKeepAJoiningReplicasStorageIdentityUntilTheNextView() {
     assertTrue(register.note(NEWCOMER));
-    register.onTold(told(2));
+    register.onView(told(2));
     assertEquals(HOME, register.kept().home(NEWCOMER));
-    register.onTold(told(3));
+    register.onView(told(3));
     assertEquals(told(3), register.kept());
   }
 
   @Test
-  void shouldNotAskForOneWhoseSuccessorCouldProveNothing() {
-    register.onTold(told(2));
+  void shouldNotRequestAdmissionWithoutAStorageIdentity() {
+    register.onView(told(2));
     assertFalse(register.note(NEWCOMER));
   }
 
   @Test
   void shouldTakeOnlyANewerViewFromAnotherMember() {
-    assertFalse(register.onPassedOn(told(2)));
+    assertFalse(register.onRelayedView(told(2)));
     assertEquals(HOME, register.kept().home(NEWCOMER));
-    assertTrue(register.onPassedOn(told(3)));
+    assertTrue(register.onRelayedView(told(3)));
     assertTrue(register.isOutdated(3, 0), "the register has the last word on what is beside it");
   }
 

@@ -81,7 +81,7 @@ class LinkFeedTest {
   }
 
   @Test
-  void shouldTakeEachOutputOnceAndGoOnBehindTheLastAfterARestart() {
+  void shouldApplyEachOutputOnceAcrossARestart() {
     Stream stream = new Stream(1, 3);
     try (LonePrimary node = new LonePrimary(directory, service)) {
       node.node.linkTo("risk.orders", stream);
@@ -101,7 +101,7 @@ class LinkFeedTest {
   }
 
   @Test
-  void shouldBeginWhereTheStreamsLogDoes() {
+  void shouldStartAtTheFirstRetainedOutput() {
     try (LonePrimary node = new LonePrimary(directory, service)) {
       node.node.linkTo("risk.orders", new Stream(6, 7));
       turn(node);
@@ -110,7 +110,7 @@ class LinkFeedTest {
   }
 
   @Test
-  void shouldRememberOnAHotNodeWhatThePrimaryHasNotSequenced() {
+  void shouldQueueUnsequencedOutputsOnAStandby() {
     Stream stream = new Stream(1, 3);
     try (LonePrimary node = new LonePrimary(directory, service)) {
       node.node.linkTo("risk.orders", stream);

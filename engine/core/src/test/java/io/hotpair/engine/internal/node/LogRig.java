@@ -33,7 +33,7 @@ final class LogRig {
 
   LogRig start(ProtocolSettings settings) {
     protocol = new ReplicaProtocol(SELF, epochs, settings);
-    protocol.letIn(INCARNATION);
+    protocol.onRegistered(INCARNATION);
     return this;
   }
 
@@ -59,8 +59,8 @@ final class LogRig {
   }
 
   void view(View view) {
-    if (protocol.isNews(SELF, INCARNATION, view.version(), nowNs)) {
-      protocol.adopt(view);
+    if (protocol.isNewerView(SELF, INCARNATION, view.version(), nowNs)) {
+      protocol.installView(view);
       startEpoch();
     }
   }

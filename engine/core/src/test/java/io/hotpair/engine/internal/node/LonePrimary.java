@@ -104,7 +104,7 @@ final class LonePrimary implements AutoCloseable {
             Silent.except(PeerOutput.class, this::send),
             Silent.except(NodeEvents.class, this::onEvent),
             new NodeClocks(() -> hostNs, () -> nowNs += readingNs));
-    node.letIn(INCARNATION);
+    node.onRegistered(INCARNATION);
     long epoch = journal.epochs().lastEpoch() + 1;
     adopt(new View(epoch, epoch, 0, members));
     pass(4 * TURN_NS);
@@ -142,7 +142,7 @@ final class LonePrimary implements AutoCloseable {
   /** Delivers a view from the watchdog. */
   void adopt(View next) {
     view = next;
-    if (node.isViewNews(0, INCARNATION, next.version(), nowNs)) {
+    if (node.isNewerView(0, INCARNATION, next.version(), nowNs)) {
       node.onView(next);
     }
   }
@@ -221,7 +221,7 @@ final class LonePrimary implements AutoCloseable {
     node.onAck(peer.nodeId(), peer.incarnation(), epoch, journal.lastSequence(), 0, nowNs);
     node.protocol().peers().onBeat(peer.nodeId(), peer.incarnation(), nowNs, view.version());
     node.protocol().peers().onRules(peer.nodeId(), peer.incarnation(), hotpairRules, 1);
-    node.isViewNews(0, INCARNATION, view.version(), nowNs); // also a heartbeat from the watchdog
+    node.isNewerView(0, INCARNATION, view.version(), nowNs); // also a heartbeat from the watchdog
   }
 
   /** Delivers a client message. */

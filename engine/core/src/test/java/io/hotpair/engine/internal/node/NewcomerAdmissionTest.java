@@ -26,19 +26,19 @@ class NewcomerAdmissionTest {
   }
 
   @Test
-  void shouldAdmitANewcomerThatHasKeptCloseForAWhile() {
+  void shouldAdmitAReplicaThatHasKeptUpForAWhile() {
     assertAdmittedAfterAWhile(11);
   }
 
   @Test
-  void shouldSendNewRecordsToANewcomerThatIsClose() {
+  void shouldSendLiveRecordsToAReplicaThatIsNearlyCaughtUp() {
     assertFalse(rig.protocol.hasListener());
     keepClose(1, 11, 1);
     assertTrue(rig.protocol.hasListener());
   }
 
   @Test
-  void shouldBeginAnewWithANewcomerThatFellFarBehind() {
+  void shouldRestartTheWaitIfTheReplicaFallsFarBehind() {
     keepClose(1, 11, STEPS);
     journal(16 * SETTINGS.admitLag() + 1);
     rig.tick(STEP_NS);
@@ -47,7 +47,7 @@ class NewcomerAdmissionTest {
   }
 
   @Test
-  void shouldWaitForANewcomerThatFellALittleBehindWithoutBeginningAnew() {
+  void shouldNotRestartTheWaitIfTheReplicaFallsSlightlyBehind() {
     keepClose(1, 11, STEPS);
     journal(SETTINGS.admitLag() + 1);
     rig.tick(2 * STEP_NS);
@@ -57,13 +57,13 @@ class NewcomerAdmissionTest {
   }
 
   @Test
-  void shouldBeginAnewWithANewcomerThatCameBackInAnotherIncarnation() {
+  void shouldRestartTheWaitForANewIncarnation() {
     keepClose(1, 11, STEPS);
     assertAdmittedAfterAWhile(12);
   }
 
   @Test
-  void shouldBeginAnewWithANewcomerWhoseAdmitWasTakenBack() {
+  void shouldRestartTheWaitAfterACancelledAdmit() {
     assertAdmittedAfterAWhile(11);
     rig.journalAdmit(1, 1, 11, 1);
     rig.tick(SETTINGS.admitTimeoutNs());
@@ -75,7 +75,7 @@ class NewcomerAdmissionTest {
   }
 
   @Test
-  void shouldNotLetAnotherNewcomerTakeTheTurnOfOneThatIsClose() {
+  void shouldNotLetASecondReplicaDisplaceOneThatKeepsUp() {
     keepClose(2, 21, STEPS);
     rig.ack(1, 11, 1, rig.epochs.lastSequence());
     keepClose(2, 21, 2);
@@ -98,7 +98,7 @@ class NewcomerAdmissionTest {
   private void keepClose(int nodeId, long incarnation, int steps) {
     for (int i = 0; i < steps; i++) {
       rig.ack(nodeId, incarnation, 1, rig.epochs.lastSequence());
-      rig.protocol.isNews(SELF, INCARNATION, 1, rig.nowNs);
+      rig.protocol.isNewerView(SELF, INCARNATION, 1, rig.nowNs);
       rig.tick(STEP_NS);
     }
   }

@@ -22,7 +22,7 @@ class NodeViewTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldSendAtOnceWhatClientsSaidBeforeANodeBecamePrimary() {
+  void shouldFlushPendingOperationsOnPromotion() {
     try (LonePrimary node =
         new LonePrimary(
             directory, new ScriptedService(), SnapshotDepot.NONE, List.of(SELF, OTHER))) {
@@ -43,7 +43,7 @@ class NodeViewTest {
   }
 
   @Test
-  void shouldNotRestForAMomentWhileANewPrimaryIsAboutToBegin() {
+  void shouldNotIdleWhileANewPrimaryIsAboutToStart() {
     try (LonePrimary node =
         new LonePrimary(
             directory, new ScriptedService(), SnapshotDepot.NONE, List.of(SELF, OTHER))) {

@@ -44,7 +44,7 @@ class OperationRingTest {
   }
 
   @Test
-  void shouldCarryTheLongestOperationInAnySlotAndShortOnesBehindIt() {
+  void shouldFitLongAndShortOperationsInAnySlot() {
     for (int i = 0; i < bytes.capacity(); i++) {
       bytes.putByte(i, (byte) i);
     }

@@ -16,7 +16,7 @@ class PeerTableTest {
   private final PeerTable peers = new PeerTable();
 
   @Test
-  void shouldKnowTheLastHeartbeatThatItHeard() {
+  void shouldKeepTheLatestHeartbeat() {
     peers.onHeard(1, 7, 0);
     assertEquals(0, peers.beat(1));
     peers.onBeat(1, 7, 5, 1);
@@ -25,7 +25,7 @@ class PeerTableTest {
   }
 
   @Test
-  void shouldCountANewIncarnationsHeartbeatsAnew() {
+  void shouldResetTheHeartbeatCountForANewIncarnation() {
     peers.onHeard(1, 7, 0);
     peers.onBeat(1, 7, 5_000, 1);
     peers.onHeard(1, 8, 1);
@@ -37,7 +37,7 @@ class PeerTableTest {
   }
 
   @Test
-  void shouldHearOnlyTheProcessThatTheLastViewNames() {
+  void shouldAcceptOnlyTheIncarnationInTheView() {
     Member other = new Member(0, 1);
     PeerTable table = new PeerTable();
     table.onView(new View(1, 1, 0, List.of(other, new Member(1, 3))));
@@ -47,24 +47,24 @@ class PeerTableTest {
   }
 
   @Test
-  void shouldHearWhomTheRegisterHasLetInAfterAProcessOfAnotherRegister() {
+  void shouldPreferARegisteredProcessToOneOfAnotherRegister() {
     peers.onHeard(1, OF_HIGHER_BALLOT, 0);
     assertFalse(peers.onHeard(1, OF_LOWER_BALLOT, 1), "the register has not said so yet");
-    peers.letIn(process -> process.incarnation() == OF_LOWER_BALLOT);
+    peers.registrationTest(process -> process.incarnation() == OF_LOWER_BALLOT);
     assertTrue(peers.onHeard(1, OF_LOWER_BALLOT, 2));
     assertEquals(OF_LOWER_BALLOT, peers.incarnation(1));
   }
 
   @Test
   void shouldIgnoreTheOlderOfTwoThatTheRegisterKnows() {
-    peers.letIn(process -> true);
+    peers.registrationTest(process -> true);
     peers.onHeard(1, OF_HIGHER_BALLOT, 0);
     assertFalse(peers.onHeard(1, OF_LOWER_BALLOT, 1));
   }
 
   @Test
   void shouldIgnoreTheOlderOfOneBallotBeforeTheRegisterHasNamedTheNewer() {
-    peers.letIn(process -> process.incarnation() == OF_LOWER_BALLOT);
+    peers.registrationTest(process -> process.incarnation() == OF_LOWER_BALLOT);
     peers.onHeard(1, OF_LOWER_BALLOT + 1, 0);
     assertFalse(peers.onHeard(1, OF_LOWER_BALLOT, 1));
   }

@@ -63,7 +63,7 @@ class PendingOperationsTest {
   }
 
   @Test
-  void shouldForgetWhatRecordsHaveCarried() {
+  void shouldDiscardSequencedOperations() {
     add(1, 5);
     clientSequences.onTaken(RecordKind.OPERATION, SESSION, 3);
     pending.trim(Integer.MAX_VALUE);
@@ -72,7 +72,7 @@ class PendingOperationsTest {
   }
 
   @Test
-  void shouldForgetWhatFindsNoRoom() {
+  void shouldDropOperationsWhenFull() {
     add(1, 40);
     assertTrue(pending.drain(this::take, Integer.MAX_VALUE));
     assertTrue(!taken.isEmpty() && taken.size() <= CAPACITY / 32, "taken " + taken);

@@ -61,7 +61,7 @@ class RecordFeedTest {
   }
 
   @Test
-  void shouldTakeOnlyWholeRecordsThatFollowItsJournal() {
+  void shouldAcceptOnlyIntactRecordsThatFollowItsJournal() {
     assertTrue(give(encode(held + 2)), "done with, not to be given again");
     int length = encode(held + 1);
     record.putByte(

@@ -96,7 +96,7 @@ final class RelayPair implements AutoCloseable {
             Silent.except(PeerOutput.class, id == 0 ? this::fromPrimary : this::fromStandby),
             Silent.except(NodeEvents.class, this::onEvent),
             new NodeClocks(() -> nowNs, () -> nowNs));
-    node.letIn(1);
+    node.onRegistered(1);
     return node;
   }
 

@@ -53,15 +53,15 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldAdoptOnlyHigherViewsAddressedToThisIncarnation() {
+  void shouldInstallOnlyHigherViewsAddressedToThisIncarnation() {
     rig.start();
-    assertFalse(protocol().isNews(SELF, INCARNATION - 1, 5, 1));
-    assertFalse(protocol().isNews(1, INCARNATION, 5, 1));
+    assertFalse(protocol().isNewerView(SELF, INCARNATION - 1, 5, 1));
+    assertFalse(protocol().isNewerView(1, INCARNATION, 5, 1));
     View first = view(5, 2, SELF, SELF, INCARNATION);
-    assertTrue(protocol().isNews(SELF, INCARNATION, 5, 1));
-    protocol().adopt(first);
-    assertFalse(protocol().isNews(SELF, INCARNATION, 5, 1));
-    assertThrows(IllegalArgumentException.class, () -> protocol().adopt(first));
+    assertTrue(protocol().isNewerView(SELF, INCARNATION, 5, 1));
+    protocol().installView(first);
+    assertFalse(protocol().isNewerView(SELF, INCARNATION, 5, 1));
+    assertThrows(IllegalArgumentException.class, () -> protocol().installView(first));
   }
 
   @Test
@@ -75,7 +75,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldSequenceOnlyBehindItsOwnEpochStart() {
+  void shouldSequenceOnlyAfterItsOwnEpochStart() {
     rig.start();
     rig.view(view(1, 1, SELF, SELF, INCARNATION));
     assertEquals("epochStart v1", rig.output.last());
@@ -109,13 +109,13 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldCommitByItsOwnHoldWhenHotBehindThePrimary() {
+  void shouldCommitAtItsOwnAppendPositionAsTheHotStandby() {
     hot(3);
     assertEquals(3, protocol().committed());
   }
 
   @Test
-  void shouldNotCountItsOwnHoldBeforeItIsAligned() {
+  void shouldIgnoreItsOwnAppendPositionBeforeItIsAligned() {
     rig.with(1, 5).start();
     rig.view(view(4, 2, 1, SELF, INCARNATION, 1, 11));
     protocol().onJournaled();
@@ -137,7 +137,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldCommitWhatItFoundAtOnceWhenItStartsAnew() {
+  void shouldCommitItsJournalImmediatelyAfterAColdStart() {
     rig.with(1, 5).start();
     rig.view(view(3, 2, SELF, SELF, INCARNATION));
     assertEquals(5, protocol().committed());
@@ -167,7 +167,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldCutItsTailToTheCommonPrefixByEpochNotByLength() {
+  void shouldTruncateToTheCommonPrefixByEpochNotByLength() {
     // The primary has as many records, but its epoch 2 began at 4. Records 4 and 5 here belong to a
     // different history.
     rig.with(1, 5).start();
@@ -195,7 +195,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldIgnoreAnAlignReplyThatAnswersAnOlderQuestion() {
+  void shouldIgnoreAnAlignReplyToAnOlderRequest() {
     rig.with(1, 5).start();
     rig.view(view(4, 2, 1, SELF, INCARNATION, 1, 11));
     rig.tick(1);
@@ -242,7 +242,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldNotAskAgainWhileRecordsOutOfThePrimarysJournalComeInItsView() {
+  void shouldNotRepeatARequestWhileCatchUpRecordsOfItsEpochArrive() {
     hot(3);
     protocol().judge(1, 60, NOT_AN_EPOCH_START);
     rig.tick(1);
@@ -272,7 +272,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldSeeAGapByThePrimarysOwnWordWhenNoRecordFollows() {
+  void shouldDetectAGapFromThePrimarysHeartbeat() {
     hot(3);
     rig.output.said.clear();
     rig.ack(1, 11, 1, 5);
@@ -283,7 +283,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldCommitOnAMemberThoughALaterProcessOfThatNodeWasHeardAndWent() {
+  void shouldCommitOnAMembersAckDespiteALaterIncarnation() {
     primaryAlone();
     rig.ack(1, 12, 1, 1);
     rig.view(view(2, 1, SELF, SELF, INCARNATION, 1, 11));
@@ -326,7 +326,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldAdmitANewcomerThatIsClose() {
+  void shouldAdmitAReplicaThatIsNearlyCaughtUp() {
     primaryAlone();
     rig.ack(1, 11, 1, 1);
     rig.tick(1);
@@ -342,7 +342,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldNotAdmitANodeThatWasDroppedBeforeItHasSpokenAgain() {
+  void shouldNotAdmitARemovedNodeBeforeItsNextHeartbeat() {
     primaryAlone();
     rig.view(view(2, 1, SELF, SELF, INCARNATION, 1, 11));
     rig.ack(1, 11, 1, 1);
@@ -357,10 +357,10 @@ class ReplicaProtocolTest {
 
   @Test
   void shouldAskTheWatchdogUntilAHigherViewAnswers() {
-    shouldAdmitANewcomerThatIsClose();
+    shouldAdmitAReplicaThatIsNearlyCaughtUp();
     rig.output.said.clear();
     rig.nowNs += A_WHILE_NS;
-    protocol().isNews(SELF, INCARNATION, 1, rig.nowNs);
+    protocol().isNewerView(SELF, INCARNATION, 1, rig.nowNs);
     rig.tick(1);
     assertEquals("admit? v1 1.11", rig.output.last());
     rig.view(view(2, 1, SELF, SELF, INCARNATION));
@@ -370,8 +370,8 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldNotGiveUpANewcomerOnceItAskedForIt() {
-    shouldAdmitANewcomerThatIsClose();
+  void shouldNotCancelAnAdmitAfterAskingTheWatchdog() {
+    shouldAdmitAReplicaThatIsNearlyCaughtUp();
     rig.journal(1);
     rig.output.said.clear();
     protocol().peers().onHeard(1, 12, rig.nowNs);
@@ -381,7 +381,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldTakeAnAdmitBackWhenTheNewcomerComesBackInAnotherIncarnation() {
+  void shouldCancelAnAdmitWhenTheReplicaRestarts() {
     primaryAlone();
     rig.ack(1, 11, 1, 1);
     rig.tick(1);
@@ -396,7 +396,7 @@ class ReplicaProtocolTest {
   }
 
   @Test
-  void shouldTakeAnAdmitBackWhenTheNewcomerDoesNotHoldItInTime() {
+  void shouldCancelAnAdmitThatTheReplicaDoesNotAppendInTime() {
     primaryAlone();
     rig.ack(1, 11, 1, 1);
     rig.tick(1);

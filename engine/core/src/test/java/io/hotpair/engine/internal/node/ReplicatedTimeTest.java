@@ -16,7 +16,7 @@ class ReplicatedTimeTest {
   private final ScriptedService service = new ScriptedService();
 
   @Test
-  void shouldGoOnWhileTheHostClockIsBehind() {
+  void shouldAdvanceWhileTheHostClockIsBehind() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.offer(5, 1, ScriptedService.operation(8, 10 * MS));
@@ -40,7 +40,7 @@ class ReplicatedTimeTest {
   }
 
   @Test
-  void shouldComeBackToTheHostClock() {
+  void shouldConvergeToTheHostClock() {
     long[] hostNs = {HOUR_NS};
     ReplicatedClock clock = new ReplicatedClock(() -> hostNs[0], 0);
     clock.onRecord(2 * HOUR_NS);
@@ -56,7 +56,7 @@ class ReplicatedTimeTest {
   }
 
   @Test
-  void shouldNotFireATimerAtItsOldTimeThatIsMovedShortlyBefore() {
+  void shouldNotFireAPostponedTimerAtItsOldDeadline() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.offer(5, 1, ScriptedService.operation(8, 10 * MS));

@@ -24,7 +24,7 @@ class RulesInForceTest {
   private final ScriptedService service = new ScriptedService();
 
   @Test
-  void shouldAdmitOnlyWhoCanApplyTheRulesInForce() {
+  void shouldAdmitOnlyReplicasThatSupportTheCurrentVersion() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       assertEquals(new RuleVersions(ReplicatedState.RULES, 1), primary.node.replicated().rules());
       for (int i = 0; i < 10; i++) {
@@ -44,14 +44,14 @@ class RulesInForceTest {
   }
 
   @Test
-  void shouldBeginANewPairWithTheNewestRules() {
+  void shouldStartANewClusterWithTheNewestVersion() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       assertEquals(List.of(RecordKind.EPOCH_START, RecordKind.RULES), primary.kinds());
     }
   }
 
   @Test
-  void shouldWaitForANodeThatIsAwayUntilAnOperatorGivesItUp() {
+  void shouldWaitForAMissingNodeUntilAnOperatorDeclaresItLost() {
     new LonePrimary(directory, service).close();
     RuleVersions next = new RuleVersions(ReplicatedState.RULES, 2);
     List<Member> both = List.of(new Member(0, LonePrimary.INCARNATION), OLD);

@@ -48,7 +48,7 @@ class SecondAnswersTest {
   }
 
   @Test
-  void shouldAnswerAtOnceUntilTheClientSaysThatItHearsTheHotNodeFirst() {
+  void shouldAnswerImmediatelyUntilTheClientReportsThatTheStandbyIsFaster() {
     apply(1);
     has(1, PRIMARY);
     apply(2);
@@ -59,7 +59,7 @@ class SecondAnswersTest {
   }
 
   @Test
-  void shouldGiveOnlyWhatTheClientHasNotConfirmedInTime() {
+  void shouldSendOnlyAnswersThatWereNotAcknowledgedInTime() {
     has(0, HOT.nodeId());
     apply(1);
     apply(2);
@@ -77,7 +77,7 @@ class SecondAnswersTest {
   }
 
   @Test
-  void shouldGiveAllThatIsUnconfirmedAtOnceWhenItIsLeftAlone() {
+  void shouldSendAllUnacknowledgedAnswersWhenItIsLeftAlone() {
     has(0, HOT.nodeId());
     apply(1);
     apply(2);
@@ -92,7 +92,7 @@ class SecondAnswersTest {
 
   /** A client that has missed the hot standby's answer retransmits the operation. */
   @Test
-  void shouldAnswerAnOperationThatIsOfferedAgainWhileItsAnswerIsKeptBack() {
+  void shouldAnswerARetransmissionWhileItsAnswerIsDelayed() {
     has(0, HOT.nodeId());
     apply(1);
     primary.offer(SESSION, 1, OPERATION);

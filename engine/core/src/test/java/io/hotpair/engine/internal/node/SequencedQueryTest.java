@@ -29,7 +29,7 @@ class SequencedQueryTest {
 
   /** A deposed primary never gets these acks, so it cannot return a stale answer. */
   @Test
-  void shouldBeAnsweredOnceEveryMemberHoldsThem() {
+  void shouldBeAnsweredOnceEveryMemberHasAppendedThem() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);

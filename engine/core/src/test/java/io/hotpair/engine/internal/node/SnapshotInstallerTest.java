@@ -70,7 +70,7 @@ class SnapshotInstallerTest {
 
   /** The apply thread may also send heartbeats, including those of other components. */
   @Test
-  void shouldGoOnWhileALargeStateIsRestored() {
+  void shouldKeepRunningWhileALargeStateIsRestored() {
     StateSnapshot snapshot = received;
     received = null;
     isRestoringLater = true;

@@ -50,7 +50,7 @@ class UpgradeRuleTest {
   }
 
   @Test
-  void shouldRaiseThemOnceAllNodesAreMembersThatCanApplyThem() {
+  void shouldUpgradeOnceAllNodesAreMembersThatSupportTheVersion() {
     hear(1, OLD);
     assertHighest(OLD, view(0, 1), PAIR, 0, 0b10);
     hear(1, NEW);
@@ -58,18 +58,18 @@ class UpgradeRuleTest {
   }
 
   @Test
-  void shouldWaitForANodeThatWasNeverHeard() {
+  void shouldWaitForANodeThatWasNeverSeen() {
     assertHighest(OLD, view(0), PAIR, 0b10, 0);
   }
 
   @Test
-  void shouldNotBelieveWhatWasHeardOfANodeThatIsAway() {
+  void shouldIgnoreTheVersionOfANodeOutsideTheView() {
     hear(1, NEW);
     assertHighest(OLD, view(0), PAIR, 0b10, 0);
   }
 
   @Test
-  void shouldNotBelieveWhatAnEarlierProcessOfAMemberSaid() {
+  void shouldIgnoreTheVersionOfAnEarlierIncarnation() {
     hear(1, NEW);
     View restarted = new View(5, 2, 0, List.of(new Member(0, 10), new Member(1, 12)));
     assertHighest(OLD, restarted, PAIR, 0, 0b10);
@@ -86,7 +86,7 @@ class UpgradeRuleTest {
   }
 
   @Test
-  void shouldRaiseWhatAllCanApply() {
+  void shouldUpgradeToTheHighestCommonVersion() {
     RuleVersions some = new RuleVersions(6, 1);
     hear(1, some);
     assertHighest(some, view(0, 1), PAIR, 0, 0b10);

@@ -108,7 +108,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
     Feed back = null;
     for (int turns = 0; back == null && turns < COUNT; turns++) {
       late.work();
-      back = late.giveBack();
+      back = late.pollFinished();
     }
     assertEquals(feed, back);
     return feed;
@@ -129,20 +129,20 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   }
 
   @Test
-  void shouldFindItsPlaceAmongThousands() {
+  void shouldFindTheStartAmongThousandsOfOutputs() {
     follow(STREAM, 2_345, 3);
     assertEquals(2_346, sent.get(0));
   }
 
   @Test
-  void shouldPickTheFewOfAnOwner() {
+  void shouldSelectTheFewOutputsOfAnOwner() {
     Feed feed = follow(OWNER, 40, 5);
     assertSent(41, 50);
     assertEquals(COUNT, feed.position());
   }
 
   @Test
-  void shouldLeaveAtOnceWhereAFollowerGoesElsewhere() {
+  void shouldRestartImmediatelyWhenASubscriberChangesPosition() {
     OutputSender sender = newSender();
     sender.onFollow(new FollowRequest(1, 1, 1, STREAM, "", 0, 0, 1, ""));
     sender.poll(0, true, null);
@@ -158,30 +158,30 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   }
 
   @Test
-  void shouldSayWhichNumberIsTheFirstThatIsLeft() {
+  void shouldReportTheFirstRetainedNumber() {
     journal.prune(2 * SEGMENT_RECORDS);
     Feed feed = follow(STREAM, 7, 3);
     assertTrue(feed.isStopped());
     assertTrue(sent.isEmpty());
-    feed.say(0);
+    feed.sendStatus(0);
     // Of the first 2,000 outputs 21 were to owners.
     assertEquals(List.of(-1_980L), sent);
   }
 
   @Test
-  void shouldSayThatAllOfAStreamIsGone() {
+  void shouldReportThatAnEntireStreamIsPruned() {
     journal.prune(2 * SEGMENT_RECORDS);
     Feed feed = follow(SILENT_OWNER, 0, 0);
     assertTrue(feed.isStopped());
-    feed.say(0);
+    feed.sendStatus(0);
     assertEquals(List.of(-2L), sent);
   }
 
   @Test
-  void shouldSayFromWhichNumberOnHistoryDiffers() {
+  void shouldReportTheFirstNumberAtWhichHistoryDiffers() {
     Feed feed = follow(OWNER, 40, 4);
     assertTrue(feed.isStopped());
-    feed.say(0);
+    feed.sendStatus(0);
     assertEquals(List.of(-26L), sent);
   }
 
@@ -189,7 +189,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   @ParameterizedTest
   @ValueSource(longs = {50, 70})
   void shouldNameTheFirstDifferentOutputToASubscriberAtOrBeyondTheEnd(long taken) {
-    follow(OWNER, taken, 4).say(0);
+    follow(OWNER, taken, 4).sendStatus(0);
     assertEquals(List.of(-26L), sent);
     assertTrue(refusal.endsWith("resume after output 25"), refusal);
   }
@@ -203,7 +203,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
 
   @Test
   void shouldNotAdviseToKeepAnOutputOfADiscardedHigherEpoch() {
-    follow(OWNER, 40, 9).say(0);
+    follow(OWNER, 40, 9).sendStatus(0);
     assertTrue(refusal.contains("from output 40 on, or from an earlier one"), refusal);
   }
 
@@ -260,7 +260,7 @@ class LateFeedsTest implements AnswerOutput, AnswerChannel, ReplicatedService {
     switch (status) {
       case OUTPUT -> {
         assertNotNull(output.wrap(buffer, offset, length));
-        assertTrue(output.isWhole());
+        assertTrue(output.isValid());
         sent.add(output.number());
       }
       case OUTPUTS_GONE -> sent.add(-number);

@@ -13,7 +13,7 @@ class LinkHoldsTest {
   private final long clearing = LinkHolds.newFollowerId(CLEARING);
 
   @Test
-  void shouldKeepAllUntilEachLinkWasHeard() {
+  void shouldRetainEverythingUntilEachLinkHasReported() {
     assertEquals(1, holds.heldFrom());
     holds.onFollow(risk, 0, 50, 100);
     holds.onFollow(risk, 50, 60, 120);
@@ -21,7 +21,7 @@ class LinkHoldsTest {
   }
 
   @Test
-  void shouldLetGoWhatEachLinkHadWhenItWasHeardBefore() {
+  void shouldReleaseWhatEveryLinkHasReceived() {
     holds.onFollow(risk, 0, 50, 100);
     holds.onFollow(clearing, 0, 50, 100);
     holds.onFollow(risk, 70, 80, 160);
@@ -37,7 +37,7 @@ class LinkHoldsTest {
   }
 
   @Test
-  void shouldGoOnWithTheNextProcessOfALink() {
+  void shouldContinueWithTheNextProcessOfALink() {
     LinkHolds one = new LinkHolds(List.of(RISK));
     one.onFollow(risk, 0, 10, 10);
     one.onFollow(LinkHolds.newFollowerId(RISK), 10, 20, 20);
@@ -45,7 +45,7 @@ class LinkHoldsTest {
   }
 
   @Test
-  void shouldHoldNothingForOtherFollowers() {
+  void shouldRetainNothingForOtherSubscribers() {
     LinkHolds none = new LinkHolds(List.of());
     none.onFollow(risk, 0, 10, 10);
     none.onFollow(7, 0, 10, 10);

@@ -56,7 +56,7 @@ class OutputLogTest {
   }
 
   @Test
-  void shouldKeepWhatIsMadeAgainAfterARestartAndAppendWhatIsNew() {
+  void shouldKeepReproducedOutputsAfterARestartAndAppendNewOnes() {
     make(1, 20, 3);
     restart();
     make(1, 10, 3);
@@ -68,7 +68,7 @@ class OutputLogTest {
   }
 
   @Test
-  void shouldCutWhatIsOfAnotherHistory() {
+  void shouldTruncateOutputsOfADifferentHistory() {
     make(1, 20, 3);
     restart();
     make(1, 12, 3);
@@ -78,9 +78,9 @@ class OutputLogTest {
     assertEquals(5, epochAt(13));
   }
 
-  private void takeOver(long number, long epoch) {
+  private void appendCopy(long number, long epoch) {
     UnsafeBuffer record = OutputRecords.record(number, epoch, epoch);
-    log.takeOver(OutputRecords.output(number, epoch, epoch), record, 0, record.capacity());
+    log.appendCopy(OutputRecords.output(number, epoch, epoch), record, 0, record.capacity());
   }
 
   @Test
@@ -89,30 +89,30 @@ class OutputLogTest {
     restart();
     assertEquals(19, log.copied(100));
     assertEquals(11, log.copied(12));
-    takeOver(21, 3);
+    appendCopy(21, 3);
     assertEquals(20, journal.lastSequence());
-    takeOver(20, 4);
+    appendCopy(20, 4);
     assertEquals(0, log.copied(100));
     for (long number = 1; number <= 9; number++) {
-      takeOver(number, 3);
+      appendCopy(number, 3);
     }
-    takeOver(10, 4);
+    appendCopy(10, 4);
     assertEquals(10, log.copied(100));
     assertEquals(10, journal.lastSequence());
   }
 
   @Test
-  void shouldTakeOverWhatAnotherNodeHas() {
+  void shouldCopyAnotherNodesOutputs() {
     make(1, 5, 3);
     for (long number = 6; number <= 9; number++) {
-      takeOver(number, 3);
+      appendCopy(number, 3);
     }
     assertEquals(9, log.copied(100));
     assertEquals(5, log.end());
-    takeOver(11, 3);
+    appendCopy(11, 3);
     assertEquals(9, log.copied(100));
-    log.firstToTakeOver(100);
-    takeOver(100, 4);
+    log.firstCopyPosition(100);
+    appendCopy(100, 4);
     assertEquals(100, log.first());
     assertEquals(100, journal.lastSequence());
   }

@@ -56,7 +56,7 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldLeaveOutWhatThereWasWhenItBegan() {
+  void shouldSkipExistingOutputsWhenStartingAtNow() {
     OutputMerge merge = new OutputMerge(OutputMerge.NOW, 0, this);
     assertEquals(0, merge.number());
     merge.onUpTo(0, 7, nowNs);
@@ -67,7 +67,7 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldAskAgainForWhatIsMissingAndEverMoreSeldom() {
+  void shouldRequestMissingOutputsWithBackoff() {
     OutputMerge merge = merge(0, 0);
     merge.onUpTo(0, 5, nowNs);
     int asked = merge.ask();
@@ -81,7 +81,7 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldSayThatTheNodesDiffer() {
+  void shouldReportThatTheNodesDiffer() {
     OutputMerge merge = merge(0, 0);
     send(merge, 0, 1, 1, 0);
     send(merge, 1, 1, 2, 0);
@@ -90,7 +90,7 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldNotTakeANumberBehindOneOfAnotherHistory() {
+  void shouldRejectAnOutputThatContinuesADifferentHistory() {
     OutputMerge merge = merge(7, 3);
     send(merge, 0, 8, 5, 4);
     assertTrue(taken.isEmpty());
@@ -99,7 +99,7 @@ class OutputMergeTest implements OutputMerge.Taker {
   }
 
   @Test
-  void shouldNameWhatNobodyHasOnlyOnceAllNodesSaidSo() {
+  void shouldReportAGapOnlyAfterAllNodesConfirmIt() {
     isGoingOn = true;
     OutputMerge merge = merge(10, 1);
     merge.onUpTo(1, 90, nowNs);

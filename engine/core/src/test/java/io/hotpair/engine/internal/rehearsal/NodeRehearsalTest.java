@@ -67,9 +67,9 @@ class NodeRehearsalTest {
   }
 
   private NodeRehearsal rehearsal(Path stage, EpochNanoClock epochClock) {
-    NodeRehearsal.ViewHearing hearing =
+    NodeRehearsal.ViewDelivery hearing =
         (node, member, view) -> {
-          if (node.isViewNews(
+          if (node.isNewerView(
               member.nodeId(), member.incarnation(), view.version(), System.nanoTime())) {
             node.onView(view);
           }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class AnswerBuffersTest {
   @Test
-  void shouldKeepABufferThatFitsAndGiveBackOneThatDoesNot() {
+  void shouldKeepABufferThatFitsAndReleaseOneThatDoesNot() {
     AnswerBuffers buffers = new AnswerBuffers();
     UnsafeBuffer small = buffers.exchange(null, 1);
     assertEquals(64, small.capacity());
@@ -28,7 +28,7 @@ final class AnswerBuffersTest {
   }
 
   @Test
-  void shouldNotMakeEveryEntryLongForALongAnswerNowAndThen() {
+  void shouldNotEnlargeEveryEntryForOccasionalLongAnswers() {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     AnswerBuffers buffers = new AnswerBuffers();

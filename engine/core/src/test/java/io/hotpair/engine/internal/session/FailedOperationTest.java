@@ -65,7 +65,7 @@ class FailedOperationTest {
   }
 
   @Test
-  void shouldAnswerWithARejectionAndGoOnWhereTheServiceCan() {
+  void shouldContinueIfTheServiceRejectsAFailedOperation() {
     ReplicatedState state = state(new CarefulDivider());
     state.onOperation(operation(1, 0));
     assertEquals(REJECTED, answered.getByte(0));

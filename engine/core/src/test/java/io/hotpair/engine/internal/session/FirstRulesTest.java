@@ -63,14 +63,14 @@ class FirstRulesTest {
   }
 
   @Test
-  void shouldReplayToWhatWasAnsweredThen() {
+  void shouldReplayToTheOriginalDigest() {
     replay(1);
     assertEquals(DIGEST, node.state.digest());
     assertEquals(RuleVersions.FIRST, node.state.rules());
   }
 
   @Test
-  void shouldGoOnFromASnapshotOfThen() throws IOException {
+  void shouldContinueFromASnapshotOfTheFirstRelease() throws IOException {
     Path path = directory.resolve("state-" + SNAPSHOT_AT);
     try (DataInputStream frames = new DataInputStream(Files.newInputStream(path))) {
       node.state.readSnapshot(
@@ -91,7 +91,7 @@ class FirstRulesTest {
   }
 
   @Test
-  void shouldAnswerOtherwiseByTheRulesOfToday() {
+  void shouldAnswerDifferentlyUnderTheCurrentRules() {
     node.state.onRules(new RuleVersions(ReplicatedState.RULES, 1));
     replay(1);
     assertNotEquals(DIGEST, node.state.digest());

@@ -74,7 +74,7 @@ class LinkSessionTest {
   }
 
   @Test
-  void shouldKnowAfterASnapshotHowFarItHasCome() {
+  void shouldRestoreItsPositionFromASnapshot() {
     ReplicatedState state = new ReplicatedState(new Listener(), AnswerOutput.NONE, 16);
     state.onSessionOpen(LINK, 0, SOURCE, 0);
     state.onOperation(operation(LINK, 40, "sold", 3));

@@ -26,7 +26,7 @@ class OutputStreamsTest {
   private static final int TRADES = 1;
 
   /** Publishes outputs on the test's request. */
-  private static final class Crier implements ReplicatedService {
+  private static final class Publisher implements ReplicatedService {
     private Outputs outputs;
 
     @Override
@@ -34,12 +34,12 @@ class OutputStreamsTest {
       outputs = context.outputs("trades", "book");
     }
 
-    long tell(long owner, long value) {
+    long toOwner(long owner, long value) {
       outputs.buffer().putLong(0, value);
       return outputs.toOwner(owner, Long.BYTES);
     }
 
-    long cry(int stream, long value) {
+    long toStream(int stream, long value) {
       outputs.buffer().putLong(0, value);
       return outputs.toStream(stream, Long.BYTES);
     }
@@ -58,8 +58,8 @@ class OutputStreamsTest {
 
   /** A node's state, and the records of its output log. */
   private static final class Node implements AnswerOutput {
-    private final Crier crier = new Crier();
-    private final ReplicatedState state = new ReplicatedState(crier, this, 8);
+    private final Publisher publisher = new Publisher();
+    private final ReplicatedState state = new ReplicatedState(publisher, this, 8);
     private final List<RecordFlyweight> log = new ArrayList<>();
 
     @Override
@@ -82,9 +82,9 @@ class OutputStreamsTest {
   @Test
   void shouldNumberEachStreamByItself() {
     Node node = node();
-    assertEquals(1, node.crier.tell(OWNER, 5));
-    assertEquals(1, node.crier.cry(TRADES, 6));
-    assertEquals(2, node.crier.tell(OWNER, 7));
+    assertEquals(1, node.publisher.toOwner(OWNER, 5));
+    assertEquals(1, node.publisher.toStream(TRADES, 6));
+    assertEquals(2, node.publisher.toOwner(OWNER, 7));
     RecordFlyweight last = node.log.get(2);
     assertEquals(OWNER, last.sessionId());
     assertEquals(2, last.clientSequence());
@@ -96,28 +96,28 @@ class OutputStreamsTest {
   }
 
   @Test
-  void shouldSayNothingBeforeAllNodesCan() {
+  void shouldPublishNothingBeforeAllNodesSupportOutputs() {
     Node node = new Node();
     node.state.at(1, 1, 1);
-    assertEquals(0, node.crier.tell(OWNER, 5));
+    assertEquals(0, node.publisher.toOwner(OWNER, 5));
     assertTrue(node.log.isEmpty());
     assertEquals(0, node.state.outputStreams().position());
   }
 
   @Test
-  void shouldGoOnBehindASnapshotWithTheSameBytes() {
+  void shouldProduceTheSameBytesAfterASnapshot() {
     Node node = node();
     for (int i = 0; i < 3 * OutputStreams.MARK_INTERVAL; i++) {
-      node.crier.cry(TRADES, i);
+      node.publisher.toStream(TRADES, i);
     }
-    node.crier.tell(OWNER, 1);
+    node.publisher.toOwner(OWNER, 1);
     Node restored = new Node();
     Frames.copy(node.state, restored.state);
     assertEquals(node.state.digest(), restored.state.digest());
     node.state.at(4, 50, 2_000);
     restored.state.at(4, 50, 2_000);
-    node.crier.cry(TRADES, 9);
-    restored.crier.cry(TRADES, 9);
+    node.publisher.toStream(TRADES, 9);
+    restored.publisher.toStream(TRADES, 9);
     RecordFlyweight expected = node.log.get(node.log.size() - 1);
     RecordFlyweight actual = restored.log.get(0);
     assertEquals(0, expected.buffer().compareTo(actual.buffer()));
@@ -125,20 +125,21 @@ class OutputStreamsTest {
   }
 
   @Test
-  void shouldShowInTheDigestWhatWasSaid() {
+  void shouldIncludeOutputsInTheDigest() {
     Node node = node();
     Node other = node();
-    node.crier.tell(OWNER, 5);
-    other.crier.tell(OWNER, 6);
+    node.publisher.toOwner(OWNER, 5);
+    other.publisher.toOwner(OWNER, 6);
     assertNotEquals(node.state.digest(), other.state.digest());
   }
 
   @Test
-  void shouldRefuseWhatCannotBeSaid() {
-    Crier crier = node().crier;
-    assertThrows(IllegalArgumentException.class, () -> crier.cry(3, 1));
-    assertThrows(IllegalArgumentException.class, () -> crier.tell(-1, 1));
+  void shouldRejectInvalidOutputs() {
+    Publisher publisher = node().publisher;
+    assertThrows(IllegalArgumentException.class, () -> publisher.toStream(3, 1));
+    assertThrows(IllegalArgumentException.class, () -> publisher.toOwner(-1, 1));
     assertThrows(
-        IllegalArgumentException.class, () -> crier.outputs.toOwner(OWNER, Outputs.MAX_LENGTH + 1));
+        IllegalArgumentException.class,
+        () -> publisher.outputs.toOwner(OWNER, Outputs.MAX_LENGTH + 1));
   }
 }

@@ -94,7 +94,7 @@ class RestoredStateTest {
   }
 
   @Test
-  void shouldKeepTheRulesInForceAndTheSessionsThatAreOver() {
+  void shouldKeepTheRulesVersionAndTheClosedSessions() {
     AlarmNode first = opened();
     first.state.onRules(new RuleVersions(2, 1));
     first.state.onSessionClose(2, START_NS);
@@ -108,9 +108,9 @@ class RestoredStateTest {
   void shouldBehaveAsANodeThatWasNeverRestored() {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
-    AlarmNode whole = opened();
+    AlarmNode reference = opened();
     AlarmNode restored = opened();
-    whole.out.clear();
+    reference.out.clear();
     restored.out.clear();
     long[] last = new long[SESSIONS + 1];
     for (int step = 0; step < STEPS; step++) {
@@ -123,19 +123,19 @@ class RestoredStateTest {
             restored.out.add(left);
           }
         }
-        case 1, 2 -> fire(whole, restored);
-        case 3 -> closeAndOpen(1 + random.nextInt(SESSIONS), last, whole, restored);
+        case 1, 2 -> fire(reference, restored);
+        case 3 -> closeAndOpen(1 + random.nextInt(SESSIONS), last, reference, restored);
         default -> {
           int session = 1 + random.nextInt(SESSIONS);
           Operation next = random(random, session, last);
-          whole.apply(next);
+          reference.apply(next);
           restored.apply(next);
         }
       }
-      assertEquals(whole.state.digest(), restored.state.digest(), "step " + step);
+      assertEquals(reference.state.digest(), restored.state.digest(), "step " + step);
     }
-    assertEquals(String.join("\n", whole.out), String.join("\n", restored.out));
-    assertArrayEquals(Frames.of(whole.state).toArray(), Frames.of(restored.state).toArray());
+    assertEquals(String.join("\n", reference.out), String.join("\n", restored.out));
+    assertArrayEquals(Frames.of(reference.state).toArray(), Frames.of(restored.state).toArray());
   }
 
   /** Returns a new operation or a recent duplicate. Some of the duplicates are no longer cached. */
@@ -150,19 +150,19 @@ class RestoredStateTest {
     return alarm(session, ++last[session], timer, deadlineNs);
   }
 
-  private void fire(AlarmNode whole, AlarmNode restored) {
+  private void fire(AlarmNode reference, AlarmNode restored) {
     // Deadlines are whole milliseconds, so poll between two of them.
-    List<Long> due = whole.due(nowNs + MS / 2);
+    List<Long> due = reference.due(nowNs + MS / 2);
     assertEquals(due, restored.due(nowNs + MS / 2));
     for (long timer : due) {
-      whole.state.onTimer(timer, nowNs);
+      reference.state.onTimer(timer, nowNs);
       restored.state.onTimer(timer, nowNs);
     }
   }
 
-  private void closeAndOpen(int session, long[] last, AlarmNode whole, AlarmNode restored) {
+  private void closeAndOpen(int session, long[] last, AlarmNode reference, AlarmNode restored) {
     last[session] = 0;
-    for (AlarmNode node : List.of(whole, restored)) {
+    for (AlarmNode node : List.of(reference, restored)) {
       node.state.onSessionClose(session, nowNs);
       node.state.onSessionOpen(session, 7, "aeron:ipc?" + session, nowNs);
     }

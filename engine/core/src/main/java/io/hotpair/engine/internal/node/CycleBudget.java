@@ -11,12 +11,12 @@ import org.agrona.concurrent.NanoClock;
  * and so on. A nearly idle cycle never reads the clock, and a busy cycle rarely does. Not
  * thread-safe.
  */
-final class TurnLimit {
+final class CycleBudget {
   private static final int WORK_SHARES = 2;
   private static final int BACKLOG_SHARES = 20;
 
   /** The most work items between two clock reads. The limit is low because any item may be slow. */
-  private static final int MOST_UNWATCHED = 16;
+  private static final int MAX_CHECK_INTERVAL = 16;
 
   private final NanoClock clock;
   private final long shareNs;
@@ -24,11 +24,11 @@ final class TurnLimit {
   private long endNs;
 
   /** The current number of work items between two clock reads, or 0 before the first read. */
-  private int unwatched;
+  private int checkInterval;
 
   private int left;
 
-  TurnLimit(NanoClock clock, long shareNs) {
+  CycleBudget(NanoClock clock, long shareNs) {
     this.clock = clock;
     this.shareNs = shareNs;
   }
@@ -48,7 +48,7 @@ final class TurnLimit {
 
   private void begin(int shares) {
     stageNs = shares * shareNs;
-    unwatched = 0;
+    checkInterval = 0;
     left = 1;
   }
 
@@ -62,14 +62,14 @@ final class TurnLimit {
   }
 
   private boolean isTimeOver(long nowNs) {
-    if (unwatched == 0) {
+    if (checkInterval == 0) {
       endNs = nowNs + stageNs;
-      unwatched = 1;
+      checkInterval = 1;
       left = 1;
       return false;
     }
-    unwatched = Math.min(2 * unwatched, MOST_UNWATCHED);
-    left = unwatched;
+    checkInterval = Math.min(2 * checkInterval, MAX_CHECK_INTERVAL);
+    left = checkInterval;
     return nowNs - endNs >= 0;
   }
 }

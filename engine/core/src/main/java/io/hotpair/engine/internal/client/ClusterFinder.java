@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * clusters respond to the same name, guessing could send orders to the wrong market. This class has
  * no network and no clock. Not thread-safe.
  */
-public final class PairFinder {
+public final class ClusterFinder {
   /**
    * How long to wait for other clusters after the first response. A running cluster responds within
    * a few milliseconds, and the request is repeated during the wait.

@@ -16,21 +16,21 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>The sequencing thread queues the notifications, and the apply thread sends them.
  */
-final class Standstill {
-  private static final int MOST_ASKING = 64;
+final class IntakePauseNotifier {
+  private static final int MAX_REQUESTERS = 64;
 
   private final AnswerChannel.Opener opener;
   private final SharedRole sharedRole;
-  private final ManyToOneConcurrentArrayQueue<Asking> asking =
-      new ManyToOneConcurrentArrayQueue<>(MOST_ASKING);
+  private final ManyToOneConcurrentArrayQueue<Requester> requesters =
+      new ManyToOneConcurrentArrayQueue<>(MAX_REQUESTERS);
   private final Map<Long, AnswerChannel> channels = new LinkedHashMap<>();
   private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
-  private volatile boolean isAnybodyToBeTold;
+  private volatile boolean isNotificationDue;
   private volatile boolean isReminderDue;
 
-  private record Asking(long sessionId, int responseStreamId, String responseChannel) {}
+  private record Requester(long sessionId, int responseStreamId, String responseChannel) {}
 
-  Standstill(AnswerChannel.Opener opener, SharedRole sharedRole) {
+  IntakePauseNotifier(AnswerChannel.Opener opener, SharedRole sharedRole) {
     this.opener = opener;
     this.sharedRole = sharedRole;
   }
@@ -40,25 +40,25 @@ final class Standstill {
    * notified when it repeats the request.
    */
   void onSessionOpen(long sessionId, int responseStreamId, String responseChannel) {
-    asking.offer(new Asking(sessionId, responseStreamId, responseChannel));
-    isAnybodyToBeTold = true;
+    requesters.offer(new Requester(sessionId, responseStreamId, responseChannel));
+    isNotificationDue = true;
   }
 
   /** Schedules a notification for all clients that have a session. */
   void remind() {
     isReminderDue = true;
-    isAnybodyToBeTold = true;
+    isNotificationDue = true;
   }
 
   /** Sends the pending notifications. Call this on the apply thread. */
   void poll(Iterable<SessionEgress> sessions) {
-    if (!isAnybodyToBeTold) {
+    if (!isNotificationDue) {
       return;
     }
     String why = sharedRole.whyIntakeIsStopped();
     if (why == null) {
-      isAnybodyToBeTold = false;
-      asking.clear();
+      isNotificationDue = false;
+      requesters.clear();
       close();
       return;
     }
@@ -67,15 +67,15 @@ final class Standstill {
       isReminderDue = false;
       sessions.forEach(session -> session.send(Status.TAKES_NOTHING, 0, 0, text, text.capacity()));
     }
-    for (Asking client; (client = asking.poll()) != null; ) {
-      tell(client);
+    for (Requester client; (client = requesters.poll()) != null; ) {
+      sendReason(client);
     }
   }
 
-  private void tell(Asking client) {
+  private void sendReason(Requester client) {
     AnswerChannel channel = channels.get(client.sessionId());
     if (channel == null) {
-      if (channels.size() == MOST_ASKING) {
+      if (channels.size() == MAX_REQUESTERS) {
         closeOldest();
       }
       channel = opener.open(client.responseStreamId(), client.responseChannel());

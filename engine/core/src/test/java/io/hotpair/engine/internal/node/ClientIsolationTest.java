@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A problem that one client causes affects only that client, even after a restart. */
-class ClientsStopNobodyTest {
+class ClientIsolationTest {
   private static final int TOO_LONG = ReplicatedService.MAX_ANSWER_LENGTH + 1;
   private static final UnsafeBuffer SHORT = ScriptedService.operation(8, 0);
 
@@ -46,7 +46,7 @@ class ClientsStopNobodyTest {
   }
 
   @Test
-  void shouldNotKeepMoreOfLongAnswersThanASessionMay() {
+  void shouldEvictLongAnswersAtTheSessionsByteLimit() {
     int window = 16;
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
@@ -64,7 +64,7 @@ class ClientsStopNobodyTest {
   }
 
   @Test
-  void shouldNotOpenASessionAgainThatIsOver() {
+  void shouldNotReopenAClosedSession() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.offer(5, 1, SHORT);
@@ -102,7 +102,7 @@ class ClientsStopNobodyTest {
   }
 
   @Test
-  void shouldRefuseNewcomersAndNobodyElseWhileTheNodeLacksSomethingForThem() {
+  void shouldRefuseOnlyNewClientsWhileResourcesAreShort() {
     try (LonePrimary primary = new LonePrimary(directory, service)) {
       primary.open(5);
       primary.pass(LonePrimary.TURN_NS);
@@ -122,7 +122,7 @@ class ClientsStopNobodyTest {
   }
 
   @Test
-  void shouldLetRemoteClientsInHoweverManyInProcessOnesThereAre() {
+  void shouldNotCountInProcessClientsAgainstTheSessionLimit() {
     int many = 3 * LonePrimary.MAX_SESSIONS;
     List<InProcessIngress> unclosed = new ArrayList<>();
     try (LonePrimary primary = new LonePrimary(directory, service)) {
@@ -148,7 +148,7 @@ class ClientsStopNobodyTest {
         primary.hear(ingress -> ingress.onKeepAlive(5));
       }
       assertEquals(many / 2, service.count("close -"));
-      unclosed.forEach(ClientsStopNobodyTest::offer);
+      unclosed.forEach(ClientIsolationTest::offer);
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(many + unclosed.size(), answers.count);
     }

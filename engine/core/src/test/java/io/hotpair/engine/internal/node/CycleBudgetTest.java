@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Duty cycles must stay short under any load, because the next heartbeat waits for the cycle to
  * end.
  */
-class TurnLimitTest {
+class CycleBudgetTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
   private static final int MANY = 700;
@@ -81,7 +81,7 @@ class TurnLimitTest {
   }
 
   @Test
-  void shouldLeaveARestOfAFullRingToLaterTurns() {
+  void shouldProcessAFullRingInSeveralCycles() {
     try (LonePrimary node = primary) {
       fillTheRing();
       node.stageNs = SLOW_NS;
@@ -125,7 +125,7 @@ class TurnLimitTest {
 
   /** An in-process client may be offering at full speed while the membership changes. */
   @Test
-  void shouldTakeUpAViewWithoutTakingAllThatIsInTheRing() {
+  void shouldInstallAViewWithoutDrainingTheRing() {
     try (LonePrimary node = primary) {
       fillTheRing();
       node.stageNs = SLOW_NS;
@@ -142,7 +142,7 @@ class TurnLimitTest {
   }
 
   @Test
-  void shouldSendAFollowerALittleAtATimeWhereTheJournalIsSlow() {
+  void shouldLimitCatchUpPerCycleWhenTheJournalIsSlow() {
     try (LonePrimary node = primary) {
       fillTheRing();
       assertAllAnswered();

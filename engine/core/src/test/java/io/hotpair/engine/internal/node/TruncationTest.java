@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a standby whose uncommitted records differ from those of the new primary. */
-class CutTest {
+class TruncationTest {
   private static final Member OTHER = new Member(1, 3);
   private static final UnsafeBuffer OPERATION = ScriptedService.operation(8, 0);
   private static final long UNCOMMITTED = 700;
@@ -26,7 +26,7 @@ class CutTest {
   private final UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
 
   @Test
-  void shouldFindRoomForWhatComesInPlaceOfWhatWasCut() {
+  void shouldHaveRoomForTheRecordsThatReplaceTruncatedOnes() {
     try (LonePrimary node = new LonePrimary(directory, service)) {
       node.open(5);
       node.pass(LonePrimary.TURN_NS);

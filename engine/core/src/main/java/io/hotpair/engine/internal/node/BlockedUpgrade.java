@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
  * @param away the blocking nodes that are not members.
  * @param older the members that run an older build.
  */
-public record RulesAwaited(RuleVersions next, RuleVersions inForce, long away, long older) {
+public record BlockedUpgrade(RuleVersions next, RuleVersions inForce, long away, long older) {
   /** No upgrade is blocked. */
-  public static final RulesAwaited NOTHING =
-      new RulesAwaited(RuleVersions.FIRST, RuleVersions.FIRST, 0, 0);
+  public static final BlockedUpgrade NOTHING =
+      new BlockedUpgrade(RuleVersions.FIRST, RuleVersions.FIRST, 0, 0);
 
   /** Returns a message for the operator with the blocking nodes and the remedy. */
   public String text() {

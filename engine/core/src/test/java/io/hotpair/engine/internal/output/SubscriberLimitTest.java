@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that has no room for more subscribers. */
-class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedService {
+class SubscriberLimitTest implements AnswerOutput, AnswerChannel, ReplicatedService {
   private static final String STREAM = "trades";
   private static final int MOST = 1024;
   private static final long LATER_NS = 1_000_000_000;
@@ -77,7 +77,7 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
   }
 
   @Test
-  void shouldServeAsManyAsItCanAndTellTheNextOneWhy() {
+  void shouldRefuseASubscriberBeyondTheLimitWithAReason() {
     for (int id = 1; id <= MOST + 1; id++) {
       follow(id, 0);
     }
@@ -92,7 +92,7 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
   }
 
   @Test
-  void shouldServeThoseWhoAreThereAndRefuseTheNewcomerWhileSomethingIsLacking() {
+  void shouldRefuseOnlyNewSubscribersWhileResourcesAreShort() {
     follow(1, 0);
     sender.poll(0, true, null);
     follow(2, 0);
@@ -133,9 +133,9 @@ class FollowerLimitTest implements AnswerOutput, AnswerChannel, ReplicatedServic
     sent = 0;
 
     sender.poll(0, true, null);
-    assertTrue(sent > 0 && sent < OutputSender.MOST_IN_TURN + burst, sent + " in one turn");
+    assertTrue(sent > 0 && sent < OutputSender.MAX_PER_CYCLE + burst, sent + " in one turn");
 
-    for (int turn = 1; turn < MOST * burst / OutputSender.MOST_IN_TURN; turn++) {
+    for (int turn = 1; turn < MOST * burst / OutputSender.MAX_PER_CYCLE; turn++) {
       sender.poll(0, true, null);
     }
     assertEquals(MOST * burst, sent);
