@@ -122,8 +122,14 @@ class WhoIsWhoIT {
       Files.delete(pair.directoryOf(WATCHDOG).resolve("register"));
     }
     observer = new PairObserver(site.pair());
+    long restartNs = System.nanoTime();
     pair.fleet().start(A);
     pair.fleet().start(B);
+    await(
+        "both nodes listen, because a watchdog without a register waits only for seconds",
+        () ->
+            observer.events().stream().filter(e -> e.atNs() >= restartNs && e.is("serving")).count()
+                == 2);
     String options = "--accept 0@" + version + " --accept 1@" + version;
     ChildProcess waiting = startWith(WATCHDOG);
     await("it names the command", () -> said(waiting).contains("If the data of nodes 0, 1"));

@@ -4,6 +4,7 @@ import io.hotpair.engine.internal.protocol.identity.Home;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.internal.protocol.identity.WireVersions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -92,7 +93,8 @@ public final class BlockerTexts {
     }
     if (reason instanceof Reason.RegisterMissing) {
       return "The register is missing from hotpair.dir, and no node has answered. If the cluster"
-          + " has run before, the watchdog rebuilds the register from the running nodes.";
+          + " has run before, start the nodes and then the watchdog, which rebuilds the register"
+          + " from them.";
     }
     if (reason instanceof Reason.NoStoredView) {
       return "The register has no view, and no running node has stored one to rebuild it from.";
@@ -145,7 +147,7 @@ public final class BlockerTexts {
 
   private static String action(Remedy remedy) {
     if (remedy instanceof Remedy.StartNodes start) {
-      return start.nodes().stream().map(BlockerTexts::start).collect(Collectors.joining(" "));
+      return start(start.nodes());
     }
     if (remedy instanceof Remedy.RestoreDirectory restore) {
       return format("Restore the newest directory of node %d, and restart it.", restore.nodeId());
@@ -183,16 +185,26 @@ public final class BlockerTexts {
     throw new AssertionError(remedy);
   }
 
-  private static String start(AwaitedNode node) {
-    if (node.found() != null) {
-      return format(
-          "Node %d last served as %s, but is running as %s: restart it in its original directory,"
-              + " with its volume mounted.",
-          node.nodeId(), label(node.served()), label(node.found()));
+  private static String start(List<AwaitedNode> nodes) {
+    List<String> sentences = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    for (AwaitedNode node : nodes) {
+      if (node.found() != null) {
+        sentences.add(
+            format(
+                "Node %d last served as %s, but is running as %s: restart it in its original"
+                    + " directory, with its volume mounted.",
+                node.nodeId(), label(node.served()), label(node.found())));
+      } else {
+        String last = node.served() == null ? "" : ", which last ran as " + label(node.served());
+        silent.add("node " + node.nodeId() + last);
+      }
     }
-    String last = node.served() == null ? "" : " (it last ran as " + label(node.served()) + ")";
-    return format(
-        "Start node %d%s. If it is running, check its network and its disk.", node.nodeId(), last);
+    if (!silent.isEmpty()) {
+      sentences.add("Start " + String.join(" and ", silent) + ".");
+      sentences.add("If a node is running already, check its network and its disk.");
+    }
+    return String.join(" ", sentences);
   }
 
   static String nodes(List<Integer> nodeIds) {
