@@ -56,7 +56,12 @@ public class OperatorRequests {
       write(request, text);
       while (!Files.exists(answer)) {
         if (System.nanoTime() - deadlineNs >= 0) {
-          takeBack();
+          if (!Files.deleteIfExists(request)) {
+            throw new NotDoneException(
+                "the outcome is unknown: the process has taken the request, but has not answered within "
+                    + seconds
+                    + " s. Check 'hotpair status'");
+          }
           throw new NotDoneException(
               "not "
                   + done

@@ -24,17 +24,16 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * What people learn of the watchdog's events: a line in the log, a count, and a notice for as long
- * as a node is missing, refused or unknown. One thread.
+ * Turns the watchdog's events into log lines, counters and notices. Runs on the watchdog's thread.
  */
 final class LoggedEvents implements WatchdogEvents {
-  /** On a shared machine shorter stalls are so many that the counter must do. */
+  /** Shorter stalls are so frequent on a shared machine that they are only counted. */
   private static final long LOGGED_STALL_NS = 50_000_000;
 
-  /** More than it takes a node that was dropped wrongly to come back. */
+  /** Longer than a wrongly dropped node needs to rejoin. */
   private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A process that has not asked to be let in for so long has ended. */
+  /** A rejected process that has not asked again for this long has ended. */
   private static final long GIVEN_UP_NS = TimeUnit.SECONDS.toNanos(2);
 
   private static final String DECISION = "decision";
@@ -71,7 +70,7 @@ final class LoggedEvents implements WatchdogEvents {
     noteMissingNodes(register.read(), Notices.SETTLING_NS);
   }
 
-  /** Time passes; to be called now and then. */
+  /** Expires notices. Call it regularly. */
   void onTime(int pairsWireVersion, long nowNs) {
     if (!refusals.isEmpty()) {
       forgetWhoHasGivenUp(nowNs);
@@ -93,9 +92,9 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   /**
-   * Told also while another watchdog decides, as this one would be no spare. Its own register may
-   * be behind, until the nodes have answered. The objection is null if it can decide with its
-   * build.
+   * A standby reports this too, because it could not take over. The notice is delayed, because its
+   * register may be behind until the nodes have answered. The objection is null if the build is
+   * supported.
    */
   private void noteOwnBuild(String objection) {
     if (objection == null) {
@@ -117,7 +116,7 @@ final class LoggedEvents implements WatchdogEvents {
     }
   }
 
-  /** Said once, though the process asks a hundred times a second. */
+  /** Logs each reason once, although the process asks a hundred times a second. */
   @Override
   public void turnedAway(int nodeId, String why, long atNs) {
     Refusal before = refusals.put(nodeId, new Refusal(why, atNs));
@@ -226,7 +225,7 @@ final class LoggedEvents implements WatchdogEvents {
         atNs,
         "forceNs",
         register.lastForceNs());
-    // A node that fails is told soon, one that has yet to come in only if it does not.
+    // Report a failed node soon, but give a joining node time to catch up.
     boolean isFailure = why == GrantReason.MEMBER_DROPPED || why == GrantReason.PRIMARY_REPLACED;
     noteMissingNodes(view, isFailure ? RETURN_NS : Notices.SETTLING_NS);
   }
