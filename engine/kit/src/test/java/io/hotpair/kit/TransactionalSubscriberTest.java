@@ -79,6 +79,22 @@ class TransactionalSubscriberTest {
     assertThrows(IllegalStateException.class, () -> subscribe(""));
   }
 
+  @Test
+  void shouldStopAtAPositionFromAnUnrelatedCluster() {
+    submit(pair.client(), 5);
+    try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
+      await(subscriber::status, status -> status.isHealthy() && status.position().number() == 5);
+    }
+    database.clusterId ^= 1L << Integer.SIZE;
+    submit(pair.client(), 5);
+
+    try (TransactionalSubscriber subscriber = subscribe(LedgerService.STREAM)) {
+      String problem = await(subscriber::status, s -> s.state() == State.STOPPED).problem();
+      assertTrue(problem.contains("history differs from output 1 on"), problem);
+    }
+    assertEquals(5, database.rows.size());
+  }
+
   private TransactionalSubscriber subscribe(String stream) {
     return TransactionalSubscriber.start(
         new SubscriberContext()
@@ -102,6 +118,7 @@ class TransactionalSubscriberTest {
     final Queue<Fault> faults = new ArrayDeque<>();
     volatile boolean isDown;
     volatile int largestBatch;
+    volatile long clusterId;
     private volatile StreamPosition position = StreamPosition.START;
 
     @Override
@@ -113,6 +130,11 @@ class TransactionalSubscriberTest {
     }
 
     @Override
+    public long clusterId() {
+      return clusterId;
+    }
+
+    @Override
     public void commit(OutputBatch batch) throws SQLException {
       assertEquals(position, batch.after());
       Fault fault = faults.isEmpty() ? Fault.NONE : faults.remove();
@@ -121,6 +143,7 @@ class TransactionalSubscriberTest {
       }
       batch.outputs().forEach(output -> rows.add(output.buffer().getLong(output.offset())));
       position = batch.end();
+      clusterId = batch.clusterId();
       largestBatch = Math.max(largestBatch, batch.outputs().size());
       if (fault == Fault.COMMITTED_BUT_THROWS) {
         throw new SQLException("connection reset");

@@ -54,7 +54,7 @@ final class PointChoice {
     if (!stored.equals(clusterName)) {
       throw BackupException.refusal(
           "%s is a backup of the cluster '%s', but hotpair.cluster is '%s'. Nothing was written."
-              + " Use the original name: the restored cluster is told apart by its new id.",
+              + " Use the original name. The restored cluster still gets a new id.",
           backup, stored, clusterName);
     }
   }

@@ -147,6 +147,9 @@ final class RestoreCommand extends Subcommand {
 
   private void report(RestoreResult result) {
     result.clusters().forEach(this::report);
+    if (options.isOfSystem() && !result.clusters().isEmpty()) {
+      say("Each component ends before the first output that its sender's restore point lacks.");
+    }
     result.directories().forEach(directory -> say("filled " + directory));
     say("restore id: " + result.restoreId());
     if (restoreId == null || restoreId.equals(RestoreContext.NEW_ID)) {

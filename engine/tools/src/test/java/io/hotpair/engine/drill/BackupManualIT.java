@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the numbered steps of docs/backup.md with real processes. On the way it kills a backup, and
- * in the end it creates the cluster anew under a subscriber.
+ * in the end it re-creates the cluster under a subscriber.
  */
 @SuppressWarnings("try") // closing the processes can be interrupted
 class BackupManualIT {

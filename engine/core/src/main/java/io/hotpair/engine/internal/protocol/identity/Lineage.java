@@ -2,7 +2,7 @@ package io.hotpair.engine.internal.protocol.identity;
 
 /**
  * The upper half of a cluster id. A restored cluster inherits it from the original, and epochs tell
- * the histories of one lineage apart (O6). A cluster that is created anew gets another lineage. Its
+ * the histories of one lineage apart (O6). A cluster that is re-created gets another lineage. Its
  * epochs count from 1 again, so only the lineage shows that its history is unrelated.
  */
 public final class Lineage {
