@@ -158,9 +158,10 @@ public final class ClientRelay {
       return false;
     }
     return switch (kind) {
-      // Skip what was forwarded on arrival, and what follows a gap: the primary would drop it.
+      // Skip only what was forwarded on arrival. An apparent gap may be operations that are still
+      // in flight from before the relay was last stopped.
       case OPERATION ->
-          number != nextToForward(sessionId) || forward(sessionId, number, buffer, offset, length);
+          number < nextToForward(sessionId) || forward(sessionId, number, buffer, offset, length);
       case QUERY -> note(output.relayQuery(sessionId, number, buffer, offset, length));
       case CLOSE -> note(output.relaySessionClose(sessionId));
     };

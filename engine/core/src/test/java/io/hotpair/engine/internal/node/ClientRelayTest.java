@@ -199,6 +199,21 @@ class ClientRelayTest {
   }
 
   @Test
+  void shouldResumeAfterAStopWhileRelayedOperationsAreInFlight() {
+    pair.isCut = true;
+    pair.isRelayDelayed = true;
+    pair.offer(1, 1);
+    pair.pass(DELAY_NS + HOPS_NS);
+    pair.standby.relay().onRequest(0, 1, false);
+    pair.offer(1, 2);
+    pair.pass(DELAY_NS + HOPS_NS);
+    pair.isRelayDelayed = false;
+    pair.pass(HOPS_NS);
+
+    assertAnswered("OK 1.2");
+  }
+
+  @Test
   void shouldKeepTheOrderUnderBackPressure() {
     pair.isCut = true;
     for (int i = 1; i <= 1_000; i++) {

@@ -58,6 +58,7 @@ final class RelayPair implements AutoCloseable {
   boolean isPrimaryStalled;
   boolean isRelayFull;
   boolean isRelayLosing;
+  boolean isRelayDelayed;
   long nowNs = 5_000_000_000L;
 
   private final List<ChronicleJournal> journals = new ArrayList<>();
@@ -157,7 +158,8 @@ final class RelayPair implements AutoCloseable {
     relayed++;
     if (!isRelayLosing) {
       BooleanSupplier delivery = delivery(message, parts);
-      relayStream.add(() -> primary.relayInbox().onRelayed(1, (long) parts[0], delivery));
+      relayStream.add(
+          () -> !isRelayDelayed && primary.relayInbox().onRelayed(1, (long) parts[0], delivery));
     }
     return true;
   }
