@@ -125,7 +125,7 @@ final class SimulateCommand extends Subcommand {
   @Option(
       names = "--breaks",
       description =
-          "Inject one bug after another, and show which invariant detects each and after how many seeds. --seeds is the most that are tried for each bug.")
+          "Inject one bug after another, and show which invariant detects each and after how many seeds. --seeds is the most that are tried for each bug, which has its own faults and cluster size.")
   private boolean isBreaks;
 
   @Override
@@ -247,20 +247,14 @@ final class SimulateCommand extends Subcommand {
   }
 
   private boolean showBreaks() {
-    int[] counts = nodes.stream().mapToInt(n -> n).toArray();
-    printf("%-50s %-12s %-7s  %6s  %s%n", "break", "rule", "worlds", "seeds", "caught by");
+    say(BreakResult.HEADING);
     boolean isEachCaught = true;
     for (Break what : Break.values()) {
-      int[] fitting = Arrays.stream(counts).filter(n -> n >= what.leastNodes()).toArray();
-      boolean isCaught = fitting.length == 0;
-      for (int count : fitting) {
-        BreakResult result = BreakResult.search(what, count, from, seeds);
-        isCaught |= result.isCaught();
-        say(result);
-      }
-      isEachCaught &= isCaught;
+      BreakResult result = BreakResult.search(what, from, seeds);
+      isEachCaught &= result.isCaught();
+      say(result);
     }
-    say(isEachCaught ? "each break is caught" : "NOT EVERY BREAK IS CAUGHT");
+    say(isEachCaught ? "every injected bug was detected" : "SOME INJECTED BUGS WERE NOT DETECTED");
     return isEachCaught;
   }
 }

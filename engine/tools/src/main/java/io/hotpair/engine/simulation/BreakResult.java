@@ -1,44 +1,48 @@
 package io.hotpair.engine.simulation;
 
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Whether, and how soon, a deliberate break was caught.
+ * Whether, and how soon, the simulator detected an injected bug.
  *
- * @param what was broken.
- * @param nodes how many nodes the worlds had.
- * @param seeds how many worlds it took; the limit if it was not caught.
- * @param caught the world that caught it; null if none did.
+ * @param what the bug.
+ * @param seeds how many runs it took, or the limit if none detected the bug.
+ * @param caught the run that detected the bug, or null.
+ * @param others how often each other invariant failed on the way.
  */
-public record BreakResult(Break what, int nodes, long seeds, WorldResult caught) {
+public record BreakResult(Break what, long seeds, WorldResult caught, Map<String, Integer> others) {
+  /** The heading of a table of results. */
+  public static final String HEADING = row("injected bug", "rule", "seeds", "detected by");
+
   /**
-   * Looks for the first world that fails with a break, and only with it.
+   * Finds the first run in which the expected invariant fails with the bug, and nothing fails
+   * without it.
    *
-   * @param what is broken.
-   * @param nodes 2 or 3.
+   * @param what the bug.
    * @param from the first seed.
-   * @param limit how many seeds at most.
+   * @param limit the most seeds to try.
    * @return the result.
    */
-  public static BreakResult search(Break what, int nodes, long from, long limit) {
+  public static BreakResult search(Break what, long from, long limit) {
+    Focus focus = Focuses.of(what);
+    Map<String, Integer> others = new TreeMap<>();
     for (long seed = from; seed < from + limit; seed++) {
-      WorldResult result = run(seed, nodes, what, what.newSabotage());
-      if (result.isFailed() && !run(seed, nodes, what, Sabotage.NONE).isFailed()) {
-        return new BreakResult(what, nodes, seed - from + 1, result);
+      WorldResult result = Simulator.run(seed, focus, what.newSabotage());
+      String invariant = result.isFailed() ? result.violation().invariant() : "";
+      if (focus.expects(invariant) && !Simulator.run(seed, focus, Sabotage.NONE).isFailed()) {
+        return new BreakResult(what, seed - from + 1, result, others);
+      }
+      if (result.isFailed()) {
+        others.merge(invariant, 1, Integer::sum);
       }
     }
-    return new BreakResult(what, nodes, limit, null);
-  }
-
-  private static WorldResult run(long seed, int nodes, Break what, Sabotage sabotage) {
-    SimulationOptions options =
-        new SimulationOptions(
-            seed, 1, nodes, what.faults(), 1, false, Guest.NONE, what.watchdogs(), what.kind());
-    return Simulator.run(seed, options, Extent.ALL, sabotage, 0);
+    return new BreakResult(what, limit, null, others);
   }
 
   /**
-   * Whether it was caught.
+   * Whether the bug was detected.
    *
    * @return true if so.
    */
@@ -49,8 +53,12 @@ public record BreakResult(Break what, int nodes, long seeds, WorldResult caught)
   @Override
   public String toString() {
     String name = what.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    String by = isCaught() ? caught.violation().invariant() : "NOT CAUGHT";
-    return String.format(
-        Locale.ROOT, "%-50s %-12s %d nodes  %6d  %s", name, what.rule(), nodes, seeds, by);
+    String by =
+        isCaught() ? caught.violation().invariant() : "NOT DETECTED; other failures: " + others;
+    return row(name, what.rule(), Long.toString(seeds), by);
+  }
+
+  private static String row(String name, String rule, String seeds, String invariant) {
+    return String.format(Locale.ROOT, "%-50s %-18s %5s  %s", name, rule, seeds, invariant);
   }
 }

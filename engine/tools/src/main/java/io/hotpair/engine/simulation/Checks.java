@@ -63,7 +63,24 @@ final class Checks {
     }
     View last = views.get(view.version() - 1);
     if (last != null) {
+      checkAdded(last, view);
       world.faults().onRegister(last, view);
+    }
+  }
+
+  /** A node that is added to the newest view has appended all that is committed (P8). */
+  private void checkAdded(View last, View next) {
+    if (next.epoch() != last.epoch() || next.version() < world.watchdog().view().version()) {
+      return;
+    }
+    for (Member member : next.members()) {
+      SimNode node = world.processOf(member);
+      long held = node.past().heldMost(member.incarnation(), node.disk().last());
+      if (!last.members().contains(member) && held < world.history().committed()) {
+        throw new Violation(
+            "members-hold-what-is-committed",
+            member + " is added with " + held + " of " + world.history().committed() + " records");
+      }
     }
   }
 
@@ -298,7 +315,7 @@ final class Checks {
       text.append(" #").append(node.incarnation()).append(' ').append(protocol.role());
       text.append(" version ").append(protocol.view().version());
       text.append(" last epoch ").append(node.journal().epochs().lastEpoch());
-      text.append(" held ").append(node.disk().last());
+      text.append(" appended ").append(node.disk().last());
       text.append(" committed ").append(protocol.committed());
       text.append(" applied ").append(node.pipeline().applied());
       text.append(" uncommitted").append(tail(node));
@@ -313,10 +330,10 @@ final class Checks {
   private static String tail(SimNode node) {
     StringBuilder text = new StringBuilder(" [");
     RecordFlyweight record = new RecordFlyweight();
-    for (long at = node.protocol().committed() + 1; at <= node.disk().last(); at++) {
-      if (at < node.disk().first() || at <= node.disk().last() - TAIL_SHOWN) {
-        continue;
-      }
+    long first = Math.max(node.disk().first(), node.disk().last() - TAIL_SHOWN + 1);
+    for (long at = Math.max(first, node.protocol().committed() + 1);
+        at <= node.disk().last();
+        at++) {
       byte[] bytes = node.disk().bytes(at);
       record.wrap(new UnsafeBuffer(bytes), 0, bytes.length);
       text.append(at).append(':').append(record.kind()).append('@').append(record.epoch());

@@ -286,13 +286,13 @@ final class FaultPlan {
     if (ways != 2) {
       world.network().cut(second, first, isLost);
     }
-    world.event(NAME, "cuts endpoints # and #, ways #", first, second, ways);
+    world.event(NAME, "partitions endpoints # and #, directions #", first, second, ways);
     later(
         forNs,
         () -> {
           world.network().mend(first, second);
           world.network().mend(second, first);
-          world.event(NAME, "mends endpoints # and #", first, second);
+          world.event(NAME, "reconnects endpoints # and #", first, second);
         });
   }
 
@@ -338,7 +338,7 @@ final class FaultPlan {
     for (SimClient client : world.clients()) {
       client.heal();
     }
-    world.event(NAME, "everything heals");
+    world.event(NAME, "repairs all faults");
     new SimOperator(world).start();
   }
 

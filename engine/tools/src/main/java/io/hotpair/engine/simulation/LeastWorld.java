@@ -125,7 +125,7 @@ public record LeastWorld(Set<Fault> kinds, WorldResult result) {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "what it takes: %s; %d operations; %.1f ms",
+        "minimized to:  %s; %d operations; %.1f ms",
         kinds.isEmpty()
             ? "no fault at all"
             : kinds.stream().map(this::times).collect(Collectors.joining(", ")),

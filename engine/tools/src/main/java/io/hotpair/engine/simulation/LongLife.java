@@ -48,9 +48,17 @@ final class LongLife {
         disturbNodes();
       }
     }
+    // Each new primary restarts the session timeouts, and closes one ring of sessions per second.
+    world.require(world.checks()::isRedundant);
+    world.await(this::haveSessionsExpired, 2 * EXPIRY_NS);
     world.runFor(EXPIRY_NS);
     limits.checkWatchdogs();
     limits.checkNodes();
+  }
+
+  private boolean haveSessionsExpired() {
+    SimNode primary = world.node(world.watchdog().view().primaryId());
+    return primary.isUp() && primary.pipeline().sessions() <= 2 * world.clients().length;
   }
 
   private void replaceSession() {

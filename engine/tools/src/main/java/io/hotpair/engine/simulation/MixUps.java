@@ -45,7 +45,7 @@ final class MixUps {
   /** A second process is stopped, unless it has become the one that serves. */
   void endSecond(SimNode second) {
     if (!second.isEnded() && !isMember(second)) {
-      say(second, "ends the other node-# on host #");
+      say(second, "stops the other node-# on host #");
       second.end();
     }
   }
@@ -79,17 +79,22 @@ final class MixUps {
     if (copy == null || chance.happens(0.3)) {
       copies.set(node.id(), disk.copy(disk.host()));
     } else if (!node.isEnded() && world.checks().hasIntactOther(node) && isMissed(node, copy)) {
-      isDestroyed = true;
-      world.watchdogs().forEach(SimWatchdog::dropCopy);
-      node.restartOn(disk);
-      node.past().onDestroyed();
-      if (chance.happens(0.3)) {
-        say(node, "empties the directory of node-# on host #");
-        disk.empty();
-      } else {
-        say(node, "puts back a copy of the directory of node-# on host #");
-        disk.putBack(copy);
-      }
+      restore(node, chance.happens(0.3) ? null : copy);
+    }
+  }
+
+  /** Replaces the content of a node's directory with a copy, or with nothing if that is null. */
+  void restore(SimNode node, SimDisk copy) {
+    isDestroyed = true;
+    world.watchdogs().forEach(SimWatchdog::dropCopy);
+    node.restartOn(node.disk());
+    node.past().onDestroyed();
+    if (copy == null) {
+      say(node, "empties the directory of node-# on host #");
+      node.disk().empty();
+    } else {
+      say(node, "restores an old copy of the directory of node-# on host #");
+      node.disk().putBack(copy);
     }
   }
 

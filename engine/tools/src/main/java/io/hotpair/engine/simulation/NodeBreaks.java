@@ -17,6 +17,7 @@ import io.hotpair.journal.sbe.RecordKind;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.IngressHandler;
 import io.hotpair.transport.sbe.AnswerStatus;
+import io.hotpair.transport.sbe.RelayedDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -153,6 +154,11 @@ final class NodeBreaks {
         });
   }
 
+  /** The primary receives nothing that the standby relays. */
+  static Frame withoutRelay(SimNode node, Frame frame) {
+    return frame.is(RelayedDecoder.TEMPLATE_ID) ? frame.from(Swarm.CLUSTER_ID + 1) : frame;
+  }
+
   /** A retried operation gets no answer. */
   static Frame withoutRepeats(SimNode node, Frame frame) {
     return FrameEdits.isAnswer(frame, AnswerStatus.REPEAT) ? null : frame;
@@ -241,7 +247,7 @@ final class NodeBreaks {
    * A follower takes the primary's first answer for the last word: it keeps all that it has of
    * epochs up to the one that the answer names, as KIP-101 alone has it.
    */
-  static final class AskForThePrefixOnce extends PrimaryMoves {
+  static final class AskForThePrefixOnce implements Sabotage {
     @Override
     public Frame arriving(SimNode node, Frame frame) {
       return FrameEdits.peer(

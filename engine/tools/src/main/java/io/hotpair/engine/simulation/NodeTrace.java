@@ -31,7 +31,7 @@ final class NodeTrace implements NodeEvents {
     adoptedVersion = view.version();
 
     world.checks().onAdopted(node, view);
-    event("adopts version # epoch #", view.version(), view.epoch());
+    event("installs version # epoch #", view.version(), view.epoch());
     world.line(node.name(), "  " + role + " in " + view);
   }
 
@@ -53,7 +53,7 @@ final class NodeTrace implements NodeEvents {
   @Override
   public void onCut(long lastSequence, long formerLastSequence) {
     node.past().onCut(lastSequence, formerLastSequence);
-    event("cuts to # from #", lastSequence, formerLastSequence);
+    event("truncates to # from #", lastSequence, formerLastSequence);
   }
 
   @Override
@@ -64,7 +64,7 @@ final class NodeTrace implements NodeEvents {
           node.name() + " got a snapshot of uncommitted records: " + sequence);
     }
     snapshots.onInstalled();
-    event("goes on behind a snapshot of #", sequence);
+    event("continues from a snapshot at #", sequence);
   }
 
   @Override

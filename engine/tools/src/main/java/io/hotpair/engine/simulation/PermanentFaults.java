@@ -68,7 +68,14 @@ final class PermanentFaults {
     }
     startNs = world.nowNs();
     world.faults().freeze();
-    breakTheRest();
+    if (chance.happens(0.2)) {
+      // With healthy nodes there is no failover, so only the relay can help (L4).
+      world
+          .processes()
+          .forEach(node -> maybePartition(1, core.client().endpoint(), node.endpoint()));
+    } else {
+      breakTheRest();
+    }
     repairCore();
     if (awaitProgress()) {
       world.count("cores that kept committing");
@@ -245,7 +252,7 @@ final class PermanentFaults {
     }
     boolean isTiming =
         world.nowNs() < settledNs
-            || core.watchdog().suspectedAtNs(core.member().nodeId()) >= startNs;
+            || core.watchdog().trace().suspectedAtNs(core.member().nodeId()) >= startNs;
     return (isTiming && world.watchdog() == core.watchdog()) || isServed(view);
   }
 

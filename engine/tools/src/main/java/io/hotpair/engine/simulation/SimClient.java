@@ -391,7 +391,7 @@ final class SimClient {
               + atLeast[slot(clientSequence)]);
     }
     world.onHeardAnswer(answer.sequence());
-    world.event(name, "hears # answered at #", clientSequence, answer.sequence());
+    world.event(name, "receives answer # with sequence #", clientSequence, answer.sequence());
     while (oldest < next && isAnswered[slot(oldest)]) {
       oldest++;
       sendAgain.onProgress(world.nowNs());

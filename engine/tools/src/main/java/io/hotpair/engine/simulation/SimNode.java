@@ -136,7 +136,7 @@ final class SimNode {
       crash(false, chance.about(world.swarm().stepNs()));
       return;
     } catch (OtherHistoryException e) {
-      world.event(name, "gives its history up");
+      world.event(name, "discards its diverged history");
       crash(false, chance.about(world.swarm().stepNs()));
       disk.giveUp();
       return;
@@ -149,7 +149,7 @@ final class SimNode {
         return;
       }
       world.checks().afterStep(this);
-      world.event(name, "stops: its disk refuses");
+      world.event(name, "stops: a disk write failed");
       crash(false, chance.about(world.swarm().meanDownNs()));
       return;
     } catch (Violation e) {

@@ -1,30 +1,18 @@
 package io.hotpair.engine.simulation;
 
-import io.hotpair.engine.internal.protocol.identity.Claim;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
-import io.hotpair.engine.internal.protocol.identity.Welcome;
-import io.hotpair.engine.internal.protocol.watchdog.Blocker;
-import io.hotpair.engine.internal.protocol.watchdog.BlockerTexts;
-import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
 import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision;
-import io.hotpair.engine.internal.protocol.watchdog.Reason;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.SpentDecisionException;
-import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
-import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.AdmitRequestDecoder;
-import io.hotpair.transport.sbe.ViewDecoder;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 
 /** The watchdog: its register for good, and the production protocol as long as it lives. */
-final class SimWatchdog implements WatchdogEvents, ViewSender {
+final class SimWatchdog {
   private static final int LIMIT = 64;
 
   private final World world;
@@ -32,6 +20,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private final int endpoint;
   private final String name;
   private final Chance chance;
+  private final WatchdogTrace trace;
   private final StepPoints points = new StepPoints();
   private SimRegister register;
   private SimRegister newest;
@@ -47,8 +36,9 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
   private Station station;
   private SimScheduler scheduler;
   private WatchdogWire wire;
-  private Frame lastView;
-  private final Map<Integer, Long> suspectedAtNs = new HashMap<>();
+
+  private Frame lastAdmitRequest;
+
   private IntPredicate isListed = id -> true;
   private WatchdogProtocol protocol;
 
@@ -58,6 +48,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     name = "watchdog" + (turn == 0 ? "" : "'" + turn);
     this.world = world;
     this.chance = chance;
+    trace = new WatchdogTrace(world, this);
     register =
         new SimRegister(
             world.swarm().nodes(),
@@ -128,7 +119,16 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     points.disarm();
     register.list(isListed);
     roster = world.builds().roster(turn, world.builds().start(endpoint));
-    wire = new WatchdogWire(world, register, roster, clock, this::send);
+    wire =
+        new WatchdogWire(
+            world,
+            register,
+            roster,
+            clock,
+            frame -> {
+              points.pass();
+              world.sendToNodes(station, World.NOBODY, frame, world.nowNs());
+            });
     isUp = true;
     world.event(name, "starts at version #", register.read().version());
     begin();
@@ -141,7 +141,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     isAccepted = !isOfCopy;
     protocol =
         new WatchdogProtocol(
-            register, roster, this, this, world.swarm().watchdogTimings(), monotonicNs());
+            register, roster, wire, trace, world.swarm().watchdogTimings(), monotonicNs());
     wire.deliverTo(protocol);
     scheduler =
         world.swarm().has(Fault.MOVE) ? new SimScheduler(this, world.swarm().nodes()) : null;
@@ -156,23 +156,6 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
       world.event(name, "drains the host of node #", nodeId);
       scheduler.drain(nodeId);
     }
-  }
-
-  private void send(Frame frame) {
-    points.pass();
-    lastView = frame.is(ViewDecoder.TEMPLATE_ID) ? frame : lastView;
-    world.sendToNodes(station, World.NOBODY, frame, world.nowNs());
-  }
-
-  @Override
-  public void tell(View view, int nodeId, long incarnation) {
-    wire.sender().tell(view, nodeId, incarnation);
-  }
-
-  @Override
-  public void ask(long registerId) {
-    world.checks().onBallot(registerId);
-    wire.sender().ask(registerId);
   }
 
   void crash(long downNs) {
@@ -288,6 +271,7 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
    * A watchdog of another pair, which has a node of the same id and incarnation, names it primary.
    */
   void speakAsOther(SimNode node) {
+    Frame lastView = wire == null ? null : wire.lastViewTo(node.id());
     if (isUp && node.incarnation() != 0 && lastView != null) {
       long version = register.read().version() + 1 + chance.below(5);
       Member member = new Member(node.id(), node.incarnation());
@@ -383,13 +367,26 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     return register.nodeIds().size() == world.swarm().nodes() && !hasWrongBuild();
   }
 
-  /** When it last suspected a node, or -1. */
-  long suspectedAtNs(int nodeId) {
-    return suspectedAtNs.getOrDefault(nodeId, -1L);
-  }
-
   String name() {
     return name;
+  }
+
+  Frame lastAdmitRequest() {
+    return lastAdmitRequest;
+  }
+
+  /** Makes another member the primary whatever its journal contains, which is safe (P5, P6). */
+  void reassignPrimary(SimNode node) {
+    View view = register.read();
+    if (view.incarnationOf(node.id()) != 0 && view.primaryId() != node.id()) {
+      View next = new View(view.version() + 1, view.epoch() + 1, node.id(), view.members());
+      register.compareAndSet(view.version(), next, register.former());
+      begin();
+    }
+  }
+
+  WatchdogTrace trace() {
+    return trace;
   }
 
   WatchdogWire wire() {
@@ -401,18 +398,11 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
   }
 
-  @Override
-  public void answer(Claim claim, Welcome answer) {
-    if (answer.isLetIn() && claim.incarnation() == 0) {
-      world.builds().onLetIn(claim, register.ledger().wireVersion());
-    }
-    wire.sender().answer(claim, answer);
-  }
-
   private boolean take(Frame sent) {
     Frame frame = world.sabotage().arriving(this, sent);
     if (frame.is(AdmitRequestDecoder.TEMPLATE_ID)) {
       world.checks().onAdmitRequest(frame);
+      lastAdmitRequest = frame;
     }
     wire.receive(frame);
     if (second != null) {
@@ -421,50 +411,10 @@ final class SimWatchdog implements WatchdogEvents, ViewSender {
     return true;
   }
 
-  @Override
-  public void suspected(int nodeId, long incarnation, long silentNs, long patienceNs, long atNs) {
-    suspectedAtNs.put(nodeId, world.nowNs());
-    world.event(
-        name, "suspects node-#, incarnation #, silent for # ns", nodeId, incarnation, silentNs);
-  }
-
-  @Override
-  public void turnedAway(int nodeId, String why, long atNs) {
-    world.line(name, "turns away: " + why);
-  }
-
-  @Override
-  public void granted(View view, GrantReason why, int nodeId, long atNs) {
-    world.event(name, "grants version # epoch #", view.version(), view.epoch(), nodeId);
-    world.line(name, "  " + why + " " + view);
-  }
-
-  @Override
-  public void blocked(Blocker blocker, long atNs) {
-    world.line(name, "is blocked: " + blocker);
-    // Crashes, restarts and partitions alone never need more than the return of a node (I7).
-    Reason reason = blocker.reason();
-    boolean isJustified =
-        !reason.awaitedNodeIds().isEmpty()
-            || hasMoved()
-            || (reason instanceof Reason.RegisterSuperseded && world.watchdogs().size() > 1)
-            || world.faults().mixUps().isDestroyed()
-            || hasWrongBuild();
-    if (!isJustified) {
-      throw new Violation(
-          "register-is-newest", name + " is blocked: " + BlockerTexts.describe(blocker));
-    }
-  }
-
   /** Whether it does not speak the pair's version of the wire. */
   boolean hasWrongBuild() {
     return roster.objection(register.ledger().wireVersion()) != null
         || roster.objection(protocol.wireVersion()) != null;
-  }
-
-  @Override
-  public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
-    world.line(name, "  is " + to);
   }
 
   /** The last view that it granted, also if its register is lost. */

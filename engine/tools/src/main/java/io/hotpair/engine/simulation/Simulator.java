@@ -96,7 +96,7 @@ public final class Simulator {
   }
 
   static WorldResult trace(long seed, SimulationOptions options, Extent extent, int events) {
-    return run(seed, options, extent, Sabotage.NONE, events);
+    return run(seed, options, extent, null, Sabotage.NONE, events);
   }
 
   /** Runs one world with one watchdog in which a rule may be broken on purpose. */
@@ -108,13 +108,23 @@ public final class Simulator {
       long seed, int nodes, int watchdogs, Set<Fault> faults, Sabotage sabotage, int events) {
     SimulationOptions options =
         new SimulationOptions(seed, 1, nodes, faults, 1, false, Guest.NONE, watchdogs);
-    return run(seed, options, Extent.ALL, sabotage, events);
+    return run(seed, options, Extent.ALL, null, sabotage, events);
   }
 
-  static WorldResult run(
-      long seed, SimulationOptions options, Extent extent, Sabotage sabotage, int events) {
+  /** Runs one seed of the runs that provoke an injected bug. */
+  static WorldResult run(long seed, Focus focus, Sabotage sabotage) {
+    return run(seed, focus.options(seed), Extent.ALL, focus, sabotage, 0);
+  }
+
+  private static WorldResult run(
+      long seed,
+      SimulationOptions options,
+      Extent extent,
+      Focus focus,
+      Sabotage sabotage,
+      int events) {
     Trace trace = new Trace(events);
-    World world = new World(seed, options, extent, sabotage, trace);
+    World world = new World(seed, options, extent, focus, sabotage, trace);
     Violation violation = null;
     try {
       world.run();

@@ -68,7 +68,12 @@ final class Swarm {
    */
   record Snapshots(int kept, int heldRecords, int padding) {}
 
-  Swarm(SimulationOptions options, boolean isWireMixed, Sabotage sabotage, Chance chance) {
+  Swarm(
+      SimulationOptions options,
+      boolean isWireMixed,
+      Focus focus,
+      Sabotage sabotage,
+      Chance chance) {
     nodes = options.nodes();
     boolean isLong = options.kind() == RunKind.LONG_LIFE;
     Set<Fault> allowed = new HashSet<>(options.faults());
@@ -76,9 +81,11 @@ final class Swarm {
       allowed.retainAll(LONG_LIFE_FAULTS);
     }
     clients = 1 + chance.below(3);
-    durability = chance.oneOf(Durability.values());
-    double share = chance.between(0.1, 0.7);
-    long frequencyNs = chance.scaled(25 * MS, 250 * MS);
+    boolean isFocused = focus != null && !isLong;
+    Durability drawn = chance.oneOf(Durability.values());
+    durability = focus == null || focus.durability() == null ? drawn : focus.durability();
+    double share = isFocused ? 1 : chance.between(0.1, 0.7);
+    long frequencyNs = chance.scaled(25 * MS, isFocused ? 80 * MS : 250 * MS);
     for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.MIXED_WIRE))) {
       draw(fault, allowed, isLong && fault == Fault.SNAPSHOT ? 1 : share, frequencyNs, chance);
     }
@@ -92,8 +99,12 @@ final class Swarm {
             has(Fault.REPEAT) ? chance.between(0.0005, 0.02) : 0,
             chance.between(0, 0.02),
             chance.scaled(MS, 20 * MS));
-    thinkNs = chance.scaled(isLong ? 5 * MS : MS / 2, 20 * MS);
-    meanDownNs = chance.scaled(2 * MS, isLong ? 20 * MS : 150 * MS);
+    // A higher focused load would outrun a joining replica, which has a ring of only 64 slots.
+    thinkNs =
+        isFocused
+            ? chance.scaled(2 * MS, 4 * MS)
+            : chance.scaled(isLong ? 5 * MS : MS / 2, 20 * MS);
+    meanDownNs = chance.scaled(2 * MS, isLong || isFocused ? 20 * MS : 150 * MS);
     meanFaultNs = chance.scaled(5 * MS, 150 * MS);
     boolean isExpiring =
         (isLong || chance.happens(0.2)) && !sabotage.breaks(Break.NEVER_EXPIRE_SESSIONS);
@@ -113,7 +124,7 @@ final class Swarm {
             (int) chance.scaled(1, 200),
             chance.happens(0.5) ? (int) chance.scaled(8, 40_000) : 0);
     secondAnswerNs = chance.happens(0.8) ? chance.scaled(MS, 15 * MS) : 0;
-    draw(Fault.CORRUPTION, allowed, share, frequencyNs, chance);
+
     if (isWireMixed) {
       draw(Fault.MIXED_WIRE, allowed, 1, 40 * MS, chance);
     }

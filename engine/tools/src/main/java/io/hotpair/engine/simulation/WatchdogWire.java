@@ -2,31 +2,42 @@ package io.hotpair.engine.simulation;
 
 import io.hotpair.engine.events.Notices;
 import io.hotpair.engine.internal.host.HostClocks;
+import io.hotpair.engine.internal.protocol.identity.Claim;
+import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.engine.internal.protocol.watchdog.Register;
 import io.hotpair.engine.internal.protocol.watchdog.Roster;
 import io.hotpair.engine.internal.protocol.watchdog.ViewSender;
 import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.internal.watchdog.ViewWriter;
 import io.hotpair.engine.internal.watchdog.WatchdogInbox;
+import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ControlAdapter;
 import io.hotpair.transport.ControlPublisher;
 import io.hotpair.transport.FrameReceiver;
 import io.hotpair.transport.SendResult;
 import io.hotpair.transport.Topology;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.concurrent.NanoClock;
 
 /** The production encoder and decoder of one simulated watchdog process. */
-final class WatchdogWire {
+final class WatchdogWire implements ViewSender {
+  private final World world;
+  private final Register register;
+  private final Map<Integer, Frame> lastViews = new HashMap<>();
   private final WatchdogInbox inbox;
   private final FrameReceiver receiver;
   private final ControlPublisher control;
   private final ViewWriter writer;
+  private Frame lastSent;
 
   /** Creates both. The frames that the watchdog sends go to {@code network}. */
   WatchdogWire(
       World world, Register register, Roster roster, SimClock clock, Consumer<Frame> network) {
+    this.world = world;
+    this.register = register;
     NanoClock monotonic = () -> clock.monotonicNs(world.nowNs());
     HostClocks clocks =
         new HostClocks(Topology.WATCHDOG_ID, () -> clock.wallNs(world.nowNs()), monotonic);
@@ -43,6 +54,7 @@ final class WatchdogWire {
             StreamType.CONTROL,
             cluster,
             frame -> {
+              lastSent = frame;
               network.accept(frame);
               return SendResult.SENT;
             });
@@ -58,8 +70,29 @@ final class WatchdogWire {
     receiver.receive(frame.clusterId(), frame.buffer());
   }
 
-  ViewSender sender() {
-    return writer;
+  @Override
+  public void tell(View view, int nodeId, long incarnation) {
+    writer.tell(view, nodeId, incarnation);
+    lastViews.put(nodeId, lastSent);
+  }
+
+  @Override
+  public void ask(long registerId) {
+    world.checks().onBallot(registerId);
+    writer.ask(registerId);
+  }
+
+  @Override
+  public void answer(Claim claim, Welcome answer) {
+    if (answer.isLetIn() && claim.incarnation() == 0) {
+      world.builds().onLetIn(claim, register.ledger().wireVersion());
+    }
+    writer.answer(claim, answer);
+  }
+
+  /** The last view that this process sent to a node, or null. */
+  Frame lastViewTo(int nodeId) {
+    return lastViews.get(nodeId);
   }
 
   ControlPublisher control() {

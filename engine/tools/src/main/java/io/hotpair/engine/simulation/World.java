@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Everything that one seed makes, and the time in it. */
 final class World {
@@ -42,6 +43,7 @@ final class World {
 
   private final long seed;
   private final RunKind kind;
+  private final Consumer<Scenarios> scenario;
   private final Extent extent;
   private final Swarm swarm;
   private final Trace trace;
@@ -68,7 +70,15 @@ final class World {
   private long lastHeardAnswer;
   private long lastHeardCount;
 
-  World(long seed, SimulationOptions options, Extent extent, Sabotage sabotage, Trace trace) {
+  /** The focus is null except in the search for an injected bug. */
+  World(
+      long seed,
+      SimulationOptions options,
+      Extent extent,
+      Focus focus,
+      Sabotage sabotage,
+      Trace trace) {
+    scenario = focus == null ? null : focus.scenario();
     this.seed = seed;
     kind = options.kind();
     this.extent = extent;
@@ -77,7 +87,13 @@ final class World {
     Chance chance = new Chance(Mix.of(nodeCount, seed));
     this.sabotage = sabotage;
     this.trace = trace;
-    swarm = new Swarm(options, seed % ONE_WITH_MIXED_WIRE == 0, sabotage, chance.split());
+    swarm =
+        new Swarm(
+            options,
+            seed % ONE_WITH_MIXED_WIRE == 0 || focus != null,
+            focus,
+            sabotage,
+            chance.split());
     network = new SimNetwork(mostEndpoints() + options.watchdogs() - 1, swarm, chance.split());
     checks = new Checks(this);
     builds = new SimBuilds(this, mostEndpoints() + options.watchdogs() - 1);
@@ -184,6 +200,8 @@ final class World {
   void run() {
     if (kind == RunKind.LONG_LIFE) {
       new LongLife(this, others.split()).run();
+    } else if (scenario != null) {
+      scenario.accept(new Scenarios(this, others.split()));
     } else {
       runFor(Math.min(swarm.safetyNs(), extent.lengthNs()));
     }

@@ -98,7 +98,7 @@ class GuestTest {
     String[] lines = failure.getMessage().split("\n", 3);
     assertTrue(lines[0].matches("seed \\d+ with 2 nodes: one-state-of-the-service.+"), lines[0]);
     assertTrue(
-        lines[1].matches("what it takes: .*SNAPSHOT x \\d.*; \\d+ operations; .+"), lines[1]);
+        lines[1].matches("minimized to:  .*SNAPSHOT x \\d.*; \\d+ operations; .+"), lines[1]);
   }
 
   /** What is left out in vain is not needed: only worlds with snapshots can show it. */

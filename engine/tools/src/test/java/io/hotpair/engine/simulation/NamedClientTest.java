@@ -32,7 +32,7 @@ class NamedClientTest {
 
   @Test
   void shouldNoticeWhenALateOpenEvictsTheLiveClient() {
-    BreakResult result = BreakResult.search(Break.SKIP_THE_GENERATION_CHECK, 2, 1, 500);
+    BreakResult result = BreakResult.search(Break.SKIP_THE_GENERATION_CHECK, 1, 500);
     assertTrue(result.toString().contains("live-clients-keep-their-name"), result::toString);
   }
 }

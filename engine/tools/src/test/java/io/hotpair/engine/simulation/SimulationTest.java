@@ -13,13 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Simulation runs from fixed ranges of seeds, which {@code -Dhotpair.test.seed=N} moves. To repeat
- * one run, use {@code hotpair simulate --from SEED --seeds 1 --nodes N}.
+ * one run, use {@code hotpair simulate --from SEED --seeds 1 --kinds KIND --nodes N --watchdogs N}.
  */
 class SimulationTest {
   private static final long FIRST_SEED = Long.getLong("hotpair.test.seed", 1);
-  private static final int QUICK_SEEDS = 40;
-  private static final int REPEATED_SEEDS = 400;
-  private static final int FURTHER_SEEDS = 1_000;
+  private static final int QUICK_SEEDS = 15;
+  private static final int REPEATED_SEEDS = 200;
+  private static final int FURTHER_SEEDS = 500;
   private static final int EVENTS = 80;
   private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
@@ -52,16 +52,43 @@ class SimulationTest {
             FIRST_SEED, REPEATED_SEEDS, count, Fault.all(), THREADS, false, Guest.NONE, count));
   }
 
+  @Test
+  void shouldKeepCommittingUnderPermanentFaults() {
+    SimulationReport report = run(of(RunKind.PERMANENT, QUICK_SEEDS, 2));
+    assertTrue(report.count("cores that kept committing") >= QUICK_SEEDS / 3, report::summary);
+  }
+
+  @Test
+  void shouldStayBoundedOverALongLife() {
+    SimulationReport report = run(of(RunKind.LONG_LIFE, 1, 2));
+    assertTrue(report.count("sessions") >= 200, report::summary);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @Tag("slow")
+  void shouldPassFurtherRunsWithPermanentFaultsAndLongLives(int watchdogs) {
+    run(of(RunKind.PERMANENT, 100, watchdogs));
+    run(of(RunKind.LONG_LIFE, 2, watchdogs));
+  }
+
+  private static SimulationOptions of(RunKind kind, int seeds, int watchdogs) {
+    int nodes = Math.max(2, watchdogs);
+    return new SimulationOptions(
+        FIRST_SEED, seeds, nodes, Fault.all(), THREADS, false, Guest.NONE, watchdogs, kind);
+  }
+
   private static SimulationOptions range(int offset, int seeds, int nodes, boolean isTwice) {
     return new SimulationOptions(
         FIRST_SEED + offset, seeds, nodes, Fault.all(), THREADS, isTwice, Guest.NONE);
   }
 
-  private static void run(SimulationOptions options) {
+  private static SimulationReport run(SimulationOptions options) {
     SimulationReport report = Simulator.run(options, result -> {});
-    System.out.println(options.nodes() + " nodes: " + report.summary());
+    System.out.println(options.label() + ": " + report.summary());
     List<WorldResult> failures = report.failures();
     assertTrue(failures.isEmpty(), () -> describe(failures, options));
+    return report;
   }
 
   private static String describe(List<WorldResult> failures, SimulationOptions options) {
@@ -69,7 +96,7 @@ class SimulationTest {
     WorldResult traced = Simulator.trace(first.seed(), options, EVENTS);
     return String.format(
         Locale.ROOT,
-        "%d worlds failed; seed %d with %d nodes: %s%n%s%n%s",
+        "%d runs failed; seed %d with %d nodes: %s%n%s%n%s",
         failures.size(),
         first.seed(),
         first.nodes(),

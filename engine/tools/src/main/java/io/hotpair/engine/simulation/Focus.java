@@ -1,0 +1,60 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.node.Durability;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The runs that provoke an injected bug, and the invariant that must detect it. A focused run has a
+ * high load, and all of its faults occur frequently.
+ *
+ * @param durability of every run, or null if each seed draws one.
+ * @param scenario that replaces the fault phase, or null. The random faults occur during it, too.
+ */
+record Focus(
+    String invariant,
+    RunKind kind,
+    int nodes,
+    int watchdogs,
+    Set<Fault> faults,
+    Durability durability,
+    Consumer<Scenarios> scenario) {
+  /** Diverging histories violate all of these, and timing decides which check comes first. */
+  private static final Set<String> DIVERGENCE =
+      Set.of("one-operation-per-sequence", "one-history", "exactly-once");
+
+  /** Transient faults in a cluster of two nodes and one watchdog. */
+  static Focus detectedBy(String invariant, Fault... faults) {
+    return new Focus(invariant, RunKind.TRANSIENT, 2, 1, Set.of(faults), null, null);
+  }
+
+  /** Whether a failure of this invariant is the expected one. */
+  boolean expects(String failed) {
+    return failed.equals(invariant)
+        || (DIVERGENCE.contains(invariant) && DIVERGENCE.contains(failed));
+  }
+
+  Focus kind(RunKind other) {
+    return new Focus(invariant, other, nodes, watchdogs, faults, durability, scenario);
+  }
+
+  Focus nodes(int count) {
+    return new Focus(invariant, kind, count, watchdogs, faults, durability, scenario);
+  }
+
+  Focus watchdogs(int count) {
+    return new Focus(invariant, kind, nodes, count, faults, durability, scenario);
+  }
+
+  Focus durability(Durability mode) {
+    return new Focus(invariant, kind, nodes, watchdogs, faults, mode, scenario);
+  }
+
+  Focus scenario(Consumer<Scenarios> script) {
+    return new Focus(invariant, kind, nodes, watchdogs, faults, durability, script);
+  }
+
+  SimulationOptions options(long seed) {
+    return new SimulationOptions(seed, 1, nodes, faults, 1, false, Guest.NONE, watchdogs, kind);
+  }
+}

@@ -1,0 +1,70 @@
+package io.hotpair.engine.simulation;
+
+import io.hotpair.engine.internal.protocol.watchdog.Blocker;
+import io.hotpair.engine.internal.protocol.watchdog.BlockerTexts;
+import io.hotpair.engine.internal.protocol.watchdog.GrantReason;
+import io.hotpair.engine.internal.protocol.watchdog.Reason;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogEvents;
+import io.hotpair.engine.internal.protocol.watchdog.WatchdogState;
+import io.hotpair.engine.protocol.View;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Traces a watchdog's events, and fails the run if it is blocked without cause. */
+final class WatchdogTrace implements WatchdogEvents {
+  private final World world;
+  private final SimWatchdog watchdog;
+  private final String name;
+  private final Map<Integer, Long> suspectedAtNs = new HashMap<>();
+
+  WatchdogTrace(World world, SimWatchdog watchdog) {
+    this.world = world;
+    this.watchdog = watchdog;
+    name = watchdog.name();
+  }
+
+  /** When the watchdog last suspected a node, or -1. */
+  long suspectedAtNs(int nodeId) {
+    return suspectedAtNs.getOrDefault(nodeId, -1L);
+  }
+
+  @Override
+  public void suspected(int nodeId, long incarnation, long silentNs, long patienceNs, long atNs) {
+    suspectedAtNs.put(nodeId, world.nowNs());
+    world.event(
+        name, "suspects node-#, incarnation #, silent for # ns", nodeId, incarnation, silentNs);
+  }
+
+  @Override
+  public void turnedAway(int nodeId, String why, long atNs) {
+    world.line(name, "rejects a process: " + why);
+  }
+
+  @Override
+  public void granted(View view, GrantReason why, int nodeId, long atNs) {
+    world.event(name, "grants version # epoch #", view.version(), view.epoch(), nodeId);
+    world.line(name, "  " + why + " " + view);
+  }
+
+  @Override
+  public void blocked(Blocker blocker, long atNs) {
+    world.line(name, "is blocked: " + blocker);
+    // Crashes, restarts and partitions alone never need more than the return of a node (I7).
+    Reason reason = blocker.reason();
+    boolean isJustified =
+        !reason.awaitedNodeIds().isEmpty()
+            || watchdog.hasMoved()
+            || (reason instanceof Reason.RegisterSuperseded && world.watchdogs().size() > 1)
+            || world.faults().mixUps().isDestroyed()
+            || watchdog.hasWrongBuild();
+    if (!isJustified) {
+      throw new Violation(
+          "register-is-newest", name + " is blocked: " + BlockerTexts.describe(blocker));
+    }
+  }
+
+  @Override
+  public void stateChanged(WatchdogState from, WatchdogState to, long atNs) {
+    world.line(name, "  is " + to);
+  }
+}
