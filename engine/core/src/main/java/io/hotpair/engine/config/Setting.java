@@ -120,8 +120,9 @@ public enum Setting {
       "hotpair.port.base",
       whole(1024, 65_000),
       "20400",
-      "First of 100 UDP ports. The offsets are +0 for the feeds, +50 for the watchdog, +60 for"
-          + " ingress and +61 for records. Liveness connections use TCP +50.",
+      "First of 100 UDP ports. The offsets are +0 for the nodes' control streams, +50"
+          + " for the watchdog, +60 for client ingress and +61 for records. Liveness"
+          + " connections use TCP +50.",
       "another program uses these ports; stay below `net.ipv4.ip_local_port_range`"),
   MTU(
       Task.NETWORK,
@@ -201,17 +202,19 @@ public enum Setting {
       "20000",
       "Minimum failure-detection timeout: how long a node must be silent before the watchdog"
           + " suspects it.",
-      "the duty threads have dedicated cores: a few hundred to 2000 then shortens a failover"
-          + " accordingly"),
+      "the duty threads have dedicated cores. You can then shorten a failover by"
+          + " lowering the timeout to between a few hundred and 2000 microseconds"),
   HEARTBEAT_INTERVAL_US(
       Task.FAILOVER,
       "hotpair.heartbeat.interval.us",
       time(MICROSECONDS, 10, 10_000_000),
       "200",
-      "Interval between a node's heartbeats. Use the same value on the nodes and the watchdog. It"
-          + " can be at most a quarter of `hotpair.patience.floor.us`, and is lowered to that if"
-          + " only the timeout is set.",
-      "the watchdog's timeout is below 800 microseconds and is not in the nodes' settings"),
+      "Interval between a node's heartbeats. Use the same value on the nodes and the"
+          + " watchdog. The interval must not exceed a quarter of"
+          + " `hotpair.patience.floor.us`. If you do not set the interval, Hotpair lowers"
+          + " the default to meet this limit.",
+      "you set `hotpair.patience.floor.us` only on the watchdog, and to less than 800"
+          + " (four default intervals)"),
   DURABILITY(
       Task.DURABILITY,
       "hotpair.durability",
@@ -329,9 +332,9 @@ public enum Setting {
       "hotpair.patience.ceiling.us",
       time(MICROSECONDS, 1, 60_000_000),
       "100000",
-      "Maximum failure-detection timeout. It also applies during the first five seconds of"
-          + " measurement, and to a node that has just joined. It must be at least"
-          + " `hotpair.patience.floor.us`."),
+      "Maximum failure-detection timeout. The watchdog uses this value until it has"
+          + " measured heartbeat gaps for five seconds, and for a node that has just joined."
+          + " It must be at least `hotpair.patience.floor.us`."),
   PATIENCE_MARGIN(
       Task.EXPERT,
       "hotpair.patience.margin",
@@ -363,8 +366,9 @@ public enum Setting {
       "hotpair.ack.hold.us",
       time(MICROSECONDS, 0, 100_000),
       "1000",
-      "How long the hot standby of a two-node cluster delays acknowledgments that nothing waits"
-          + " for, so that one covers many records."),
+      "How long the hot standby may delay an acknowledgment, so that one"
+          + " acknowledgment covers many records. It applies only with two nodes, where the"
+          + " standby answers clients without waiting for the primary to commit."),
   FORCE_RECORDS(
       Task.EXPERT,
       "hotpair.force.records",
@@ -429,10 +433,10 @@ public enum Setting {
       "hotpair.snapshot.replay.records",
       whole(0, UNLIMITED),
       "200000",
-      "Target for the number of records that a node replays at startup. If a snapshot is cheaper"
-          + " than that replay, each member takes one after this many records, and at a clean"
-          + " shutdown. This trigger is off if it is 0, or if the other three snapshot triggers are"
-          + " all 0."),
+      "Target for the number of records that a node replays at startup. If the state"
+          + " is small (at most 64 bytes per record to replay), each member takes a snapshot"
+          + " at this interval, and at a clean shutdown. This trigger is off if the value is"
+          + " 0, or if the other three snapshot triggers are all 0."),
   SNAPSHOT_PRIMARY_FACTOR(
       Task.EXPERT,
       "hotpair.snapshot.primary.factor",
@@ -445,9 +449,9 @@ public enum Setting {
       "hotpair.snapshot.cpu.percent",
       whole(1, 100),
       "25",
-      "Percentage of one core that taking a snapshot may use. It must be enough to keep up with the"
-          + " journal. A snapshot that only `hotpair.snapshot.replay.records` triggers uses two"
-          + " fifths of it."),
+      "Percentage of one core that taking a snapshot may use. It must be enough to"
+          + " keep up with the journal. Snapshots that are due only because of"
+          + " `hotpair.snapshot.replay.records` get two fifths of this percentage."),
   SNAPSHOT_KEEP(
       Task.EXPERT,
       "hotpair.snapshot.keep",
@@ -486,8 +490,18 @@ public enum Setting {
       TEXT,
       "256",
       "The operating system decides how much of the journal stays in memory."),
-  STAND_IN_US(Task.GONE, "hotpair.stand.in.us", TEXT, "100", "Each duty cycle has one thread."),
-  CPU_STAND_IN(Task.GONE, "hotpair.cpu.stand.in", TEXT, "-1", "Each duty cycle has one thread."),
+  STAND_IN_US(
+      Task.GONE,
+      "hotpair.stand.in.us",
+      TEXT,
+      "100",
+      "Hotpair no longer runs a second, stand-in thread for a duty thread."),
+  CPU_STAND_IN(
+      Task.GONE,
+      "hotpair.cpu.stand.in",
+      TEXT,
+      "-1",
+      "Hotpair no longer runs a second, stand-in thread for a duty thread."),
   REHEARSAL_INTERVAL_MS(
       Task.GONE,
       "hotpair.rehearsal.interval.ms",

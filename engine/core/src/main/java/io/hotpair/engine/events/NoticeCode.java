@@ -91,8 +91,9 @@ public enum NoticeCode {
           + "watchdog. As a last resort, run `hotpair promote` on the watchdog's host: committed "
           + "operations that the promoted node lacks are LOST."),
   PROMISES_MISSING(
-      "A standby watchdog cannot take over, because a member of the last view, or a node "
-          + "that was being added to it, does not answer from its original directory.",
+      "A standby watchdog cannot take over, because a required node is not responding"
+          + " or has restarted in a different directory. A takeover requires every member of"
+          + " the last view, and any node that was about to become a member.",
       "There is no failover. If that node is down, clients wait.",
       "Start the previous watchdog, or the nodes that the notice names, each in its "
           + "original directory. If a directory has moved, run `hotpair accept` on the watchdog's"
@@ -104,8 +105,8 @@ public enum NoticeCode {
           + " keep serving.",
       "Add the node to `hotpair.nodes`, and restart this watchdog."),
   DIRECTORY_RECREATED(
-      "At a cold start, the directory of the most advanced node is empty although that node"
-          + " has served.",
+      "At a cold start, the watchdog chose a node as primary, but that node's"
+          + " directory was emptied or replaced after the node last served.",
       "Committed operations may be lost. The watchdog chooses no primary, so clients wait.",
       "Mount or restore the node's directory, and restart the node. As a last resort, run "
           + "`hotpair promote` on the watchdog's host: committed operations that the promoted "
@@ -149,8 +150,8 @@ public enum NoticeCode {
           + "make sure that the register's previous watchdog is stopped, and run `hotpair accept`"
           + " on this host."),
   REGISTER_SUPERSEDED(
-      "A node has promised to follow another watchdog, which is not active, and no node has"
-          + " reported a view.",
+      "A node accepts views only from another watchdog, but that watchdog is not"
+          + " active. This watchdog cannot take over, because no node has reported a view.",
       "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
           + " keep serving.",
       "Start the nodes and the other watchdog. As a last resort, run `hotpair promote` on "
