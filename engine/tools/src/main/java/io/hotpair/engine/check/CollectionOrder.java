@@ -5,15 +5,17 @@ import java.util.List;
 import org.agrona.UnsafeApi;
 
 /**
- * The order of {@code Set.of}, {@code Map.of} and their copies. Each JVM salts it by its clock, and
- * has no option for it; so it is set where the JDK keeps it, before anything that is tried goes
- * through such a collection.
+ * Fixes the iteration order of {@code Set.of}, {@code Map.of} and their copies. Each JVM derives a salt for that order from its clock, and has no option to set it. This class therefore overwrites the JDK's field before the service under test iterates over such a collection.
  */
 final class CollectionOrder {
-  /** Said of a process in which they are gone through the other way round. */
+  /**
+   * The JVM option that reverses the iteration order.
+   */
   static final String REVERSED = "-Dcheck.reversed=true";
 
-  /** What reads the salt stays uncompiled: compiled code would keep the one that it has found. */
+  /**
+   * JVM options that keep the methods that read the salt interpreted. Compiled code would keep using the original salt.
+   */
   static final List<String> JVM_OPTIONS =
       List.of(
           "-XX:CompileCommand=quiet",
@@ -28,8 +30,7 @@ final class CollectionOrder {
   private CollectionOrder() {}
 
   /**
-   * Sets it for this process. Where another JDK keeps it elsewhere each run has an order of its
-   * own, which {@link DeterminismCheck} then finds by runs without a change.
+   * Sets the iteration order for this process. On a JDK that stores the salt elsewhere, each run keeps its own order, and {@link DeterminismCheck} reports that identical runs differ.
    */
   static void set() {
     boolean isReversed = Boolean.getBoolean("check.reversed");
@@ -44,7 +45,7 @@ final class CollectionOrder {
       UnsafeApi.putBoolean(
           UnsafeApi.staticFieldBase(reverse), UnsafeApi.staticFieldOffset(reverse), isReversed);
     } catch (ReflectiveOperationException e) {
-      return; // it stays as it is
+      return; // This JDK has no such fields, so keep its order.
     }
   }
 }

@@ -22,11 +22,15 @@ import java.util.Optional;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Runs a service again and again, each time with one thing different, and compares the runs. */
+/**
+ * Runs a service repeatedly, changes one environmental factor in each run, and compares the runs.
+ */
 public final class DeterminismCheck {
   private static final int LONGEST_VALUE = 300;
 
-  /** What is left to chance may be the same twice; hardly so often. */
+  /**
+   * The number of extra identical runs. A random result may repeat once, but rarely this often.
+   */
   private static final int MORE_RUNS = 3;
 
   private static final String ROW = "%-40s %s%n";
@@ -42,7 +46,9 @@ public final class DeterminismCheck {
   private int tried;
   private int different;
 
-  /** From this call of the service on runs differ in which nothing was changed. */
+  /**
+   * The index of the first service call at which two identical runs differed.
+   */
   private long chanceFrom = Long.MAX_VALUE;
 
   private int moreRuns = MORE_RUNS;
@@ -62,9 +68,11 @@ public final class DeterminismCheck {
   }
 
   /**
-   * Checks a service, whose class may be on a class path beside this process's own, with all
-   * operations of a source; with snapshots, what it writes of its state must be the same, too.
-   * Returns whether nothing made a difference.
+   * Checks a service with all operations of a source.
+   *
+   * @param classPath an additional class path that may contain the service class
+   * @param hasSnapshots whether the service's snapshots must also match
+   * @return true if all runs agree
    */
   public static boolean run(
       ServiceKind service,
@@ -84,7 +92,9 @@ public final class DeterminismCheck {
     }
   }
 
-  /** Every run reads the same file. */
+  /**
+   * Writes the operations to the file that every run reads.
+   */
   private void write(OperationSource source) throws IOException {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
     try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations))) {
@@ -130,7 +140,9 @@ public final class DeterminismCheck {
     out.flush();
   }
 
-  /** Looks whether runs differ there in which nothing was changed, as they may at times only. */
+  /**
+   * Repeats the first run unchanged, to detect intermittent nondeterminism up to the given call.
+   */
   private void leaveToChance(long index) throws IOException, InterruptedException {
     for (; moreRuns > 0 && index < chanceFrom; moreRuns--) {
       Optional<Difference> found = differenceTo(Variation.AGAIN);
@@ -216,7 +228,9 @@ public final class DeterminismCheck {
     return text.length() <= LONGEST_VALUE ? text : text.substring(0, LONGEST_VALUE) + "...";
   }
 
-  /** Runs the service once, in a process of its own; returns what it wrote down. */
+  /**
+   * Runs the service once in a separate process, and returns the directory with its trace.
+   */
   private Path trial(Variation variation) throws IOException, InterruptedException {
     Path trace = Files.createTempDirectory(directory, "trace");
     Path output = trace.resolve("output");
@@ -238,7 +252,9 @@ public final class DeterminismCheck {
     return trace;
   }
 
-  /** The line that tells people why, or else the first. */
+  /**
+   * Returns the error message in a process's output, or the first line if there is no such message.
+   */
   private static String reason(Path output) throws IOException {
     List<String> lines = Files.readAllLines(output, StandardCharsets.ISO_8859_1);
     return lines.stream()

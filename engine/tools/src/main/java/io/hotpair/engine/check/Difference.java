@@ -9,14 +9,17 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The first call at which two runs differ, by its index in the first run; its event and number are
- * as a {@link Step} has them.
+ * The first service call at which two runs differ. The index refers to the first run. The event and the number have the same meaning as in {@link Step}.
  */
 record Difference(long index, String event, long number, String what, String first, String second) {
-  /** What differs where the states do that two runs have written. */
+  /**
+   * The value of {@link #what} when the snapshots of two runs differ.
+   */
   static final String SNAPSHOT = "snapshot";
 
-  /** Finds the first difference between two traces. One thread. */
+  /**
+   * Finds the first difference between two traces. Not thread-safe.
+   */
   static final class Search {
     private final Path first;
     private final Path second;
@@ -24,7 +27,9 @@ record Difference(long index, String event, long number, String what, String fir
     private final ServiceCodec codec;
     private long index;
 
-    /** Also between the states that they wrote, or not. */
+    /**
+     * Creates a search that compares snapshots only if {@code hasSnapshots} is true.
+     */
     Search(Path first, Path second, boolean hasSnapshots, ServiceCodec codec) {
       this.first = first;
       this.second = second;
@@ -32,7 +37,11 @@ record Difference(long index, String event, long number, String what, String fir
       this.codec = codec;
     }
 
-    /** The second one may begin with the snapshot that the first one wrote half way. */
+    /**
+     * Returns the first difference, if any.
+     *
+     * @param isFromSnapshot whether the second run started from the snapshot that the first run wrote halfway through
+     */
     Optional<Difference> run(boolean isFromSnapshot) throws IOException {
       try (DataInputStream one = StateFrames.open(TrialTrace.steps(first));
           DataInputStream other = StateFrames.open(TrialTrace.steps(second))) {

@@ -10,9 +10,8 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a service answered and said unasked at one call, to be held against what another run or
- * build did. Of each output there are its stream (below 0) or owner, its length and its bytes.
- * Takes them without allocating. One thread.
+ * Records the answer and the outputs of one service call, for comparison with another run or build. Recording does not allocate. Not thread-safe.
+ * <p>Each output is stored as its destination, its length and its bytes. The destination is a stream if it is negative, and an owner otherwise.
  */
 public final class Effects implements AnswerOutput {
   private static final int HEADER = Long.BYTES + Integer.BYTES;
@@ -23,7 +22,9 @@ public final class Effects implements AnswerOutput {
   private int answerLength;
   private int saidLength;
 
-  /** Before the next call. */
+  /**
+   * Discards the recorded answer and outputs. Call this before each service call.
+   */
   public void clear() {
     answerLength = 0;
     saidLength = 0;
@@ -45,17 +46,23 @@ public final class Effects implements AnswerOutput {
     saidLength += HEADER + output.length();
   }
 
-  /** Empty if there was none. */
+  /**
+   * Returns a copy of the answer, or an empty array if there was no answer.
+   */
   public byte[] answer() {
     return Arrays.copyOf(answer.byteArray(), answerLength);
   }
 
-  /** All outputs, one behind the other. */
+  /**
+   * Returns a copy of all outputs, concatenated.
+   */
   public byte[] said() {
     return Arrays.copyOf(said.byteArray(), saidLength);
   }
 
-  /** Whether answer and outputs are those of the other. */
+  /**
+   * Returns whether both instances recorded the same answer and the same outputs.
+   */
   public boolean isSameAs(Effects other) {
     return Arrays.equals(
             answer.byteArray(), 0, answerLength, other.answer.byteArray(), 0, other.answerLength)
@@ -63,7 +70,9 @@ public final class Effects implements AnswerOutput {
             said.byteArray(), 0, saidLength, other.said.byteArray(), 0, other.saidLength);
   }
 
-  /** An answer as text. */
+  /**
+   * Formats an answer as text.
+   */
   public static String describe(byte[] answer, ServiceCodec codec) {
     StringBuilder text = new StringBuilder();
     codec.describeAnswer(new UnsafeBuffer(answer), 0, answer.length, text);
@@ -71,8 +80,7 @@ public final class Effects implements AnswerOutput {
   }
 
   /**
-   * The first output in which two {@link #said} differ: both as text, "none" for one that has no
-   * more.
+   * Finds the first output that differs between two results of {@link #said}, and returns both versions as text. The text is "none" for a result that has no more outputs.
    */
   public static String[] firstDifferentOutput(byte[] one, byte[] other, ServiceCodec codec) {
     int at = 0;

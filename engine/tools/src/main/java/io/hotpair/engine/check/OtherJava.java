@@ -8,13 +8,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Finds a JDK of another release beside the one that runs this. */
+/**
+ * Finds an installed JDK whose feature release differs from that of the running JDK.
+ */
 final class OtherJava {
   private static final int OLDEST = 17;
 
   private OtherJava() {}
 
-  /** The newest one that is installed in the same place, if there is any. */
+  /**
+   * Returns the newest JDK of another release that is installed in the same parent directory as the running JDK.
+   */
   static Optional<Path> find() {
     Path own = Path.of(System.getProperty("java.home"));
     Path newest = null;
@@ -28,12 +32,14 @@ final class OtherJava {
         }
       }
     } catch (IOException e) {
-      return Optional.empty(); // what cannot be looked at is none
+      return Optional.empty(); // Treat an unreadable directory as empty.
     }
     return Optional.ofNullable(newest);
   }
 
-  /** As the JDK's own file says it; 0 if there is none. */
+  /**
+   * Returns the feature version in a JDK's {@code release} file, or 0 if the directory is not a usable JDK.
+   */
   private static int releaseOf(Path home) {
     Path file = home.resolve("release");
     if (!Files.isReadable(file) || !Files.isExecutable(home.resolve("bin/java"))) {

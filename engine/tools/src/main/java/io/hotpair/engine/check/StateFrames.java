@@ -14,9 +14,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The frames of a snapshot in a file, and a fingerprint of them. Equal states may be written in
- * another order, as a hash map's depends on its past; so the fingerprint says which bytes there
- * are, and not where.
+ * Writes the frames of a snapshot to a file, and computes their fingerprint.
+ * <p>Equal states may be written in different orders, because the iteration order of a hash map depends on its history. The fingerprint therefore counts how often each byte value occurs, and ignores positions.
  */
 final class StateFrames implements SnapshotOutput, AutoCloseable {
   private static final int SHOWN_BYTES = 24;
@@ -58,7 +57,9 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
     return new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
   }
 
-  /** The next frame; null at the end. */
+  /**
+   * Returns the next frame, or null at the end of the file.
+   */
   static byte[] read(DataInputStream in) {
     try {
       return in.available() == 0 ? null : in.readNBytes(in.readInt());
@@ -67,7 +68,9 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
     }
   }
 
-  /** Where the first of two files begins to differ from the other, and how each goes on there. */
+  /**
+   * Describes the first difference between two snapshot files. Returns one text for each file, with the position and the bytes that follow.
+   */
   static String[] difference(Path first, Path second) throws IOException {
     try (DataInputStream one = open(first);
         DataInputStream other = open(second)) {

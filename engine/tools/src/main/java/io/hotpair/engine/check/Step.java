@@ -5,11 +5,13 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * What a call of the service led to. The event is {@link
- * io.hotpair.engine.process.ServiceRun#OPERATION} or what else it was called for, the number that
- * of the operation or of the last one before. The failure is empty if it threw nothing, and the
- * answer of a snapshot is its fingerprint. Of each thing that it said unasked there are to whom (a
- * stream below 0), length and bytes.
+ * The result of one call to the service.
+ *
+ * @param event the reason for the call, such as {@link io.hotpair.engine.process.ServiceRun#OPERATION}
+ * @param number the number of this operation, or of the previous operation if the call has another reason
+ * @param failure the exception as text, or an empty string if the service did not throw
+ * @param answer the answer to an operation, or the fingerprint of a snapshot
+ * @param said the outputs, in the format of {@link Effects}
  */
 record Step(String event, long number, String failure, byte[] answer, byte[] said, long digest) {
   void write(DataOutputStream out) throws IOException {
@@ -23,12 +25,16 @@ record Step(String event, long number, String failure, byte[] answer, byte[] sai
     out.writeLong(digest);
   }
 
-  /** The end of a trace. */
+  /**
+   * Writes the marker that ends a trace.
+   */
   static void writeEnd(DataOutputStream out) throws IOException {
     out.writeUTF("");
   }
 
-  /** The next one; null at the end. */
+  /**
+   * Returns the next step, or null at the end of the trace.
+   */
   static Step read(DataInputStream in) throws IOException {
     String event = in.readUTF();
     return event.isEmpty()

@@ -13,17 +13,24 @@ import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One run of a service over operations, in the process that is to be tried. It writes down what
- * each call led to, and its state half way and at the end.
+ * Runs a service over a file of operations in the current process. Records the result of each call, and takes a snapshot halfway through and at the end.
  */
 public final class Trial {
-  /** Where a run begins. */
+  /**
+   * The starting point of a run.
+   */
   public enum Begin {
-    /** With the first operation. */
+    /**
+     * The run starts with the first operation.
+     */
     FIRST,
-    /** With the first operation, after another instance was served in the same process. */
+    /**
+     * The run starts with the first operation, after another service instance has run in the same process.
+     */
     SECOND_INSTANCE,
-    /** With the snapshot that another run has written. */
+    /**
+     * The run starts from the snapshot that another run wrote.
+     */
     SNAPSHOT
   }
 
@@ -35,9 +42,12 @@ public final class Trial {
   private ServiceRun run;
 
   /**
-   * Prepares a run over a file of operations, each behind its length. So many are applied; each
-   * lies at an offset in its buffer, and what lies around it is no zero then. The snapshot is
-   * written, or begun with.
+   * Prepares a run.
+   *
+   * @param operations a file of length-prefixed operations
+   * @param count the number of operations to apply
+   * @param offset the offset of each operation in its buffer. If the offset is not 0, the surrounding bytes are nonzero.
+   * @param snapshot the snapshot file that the run writes or starts from
    */
   public Trial(ServiceKind kind, Path operations, long count, int offset, Path snapshot) {
     this.kind = kind;
@@ -47,7 +57,9 @@ public final class Trial {
     this.snapshot = snapshot;
   }
 
-  /** Runs to the end, or to where the service fails; the trace is a directory to write to. */
+  /**
+   * Runs until the operations end or the service fails, and writes the results to the {@code trace} directory.
+   */
   public void run(Begin begin, Path trace) throws IOException {
     CollectionOrder.set();
     if (begin == Begin.SECOND_INSTANCE) {
@@ -80,7 +92,7 @@ public final class Trial {
       run.end();
       steps.snapshot(TrialTrace.AT_THE_END);
     } catch (TrialTrace.Stopped e) {
-      return; // the last step says why
+      return; // The last step of the trace records the failure.
     }
   }
 

@@ -10,7 +10,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Writes down what each call of a service led to. One thread. */
+/**
+ * Records the result of each call to a service. Not thread-safe.
+ */
 final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   static final String BEGINNING = "the beginning";
   static final String HALF_WAY = "half way";
@@ -27,12 +29,16 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private byte[] fingerprint;
   private long number;
 
-  /** The service has failed, and a replica would go no further. */
+  /**
+   * Thrown when the service has failed. A replica would stop at this point.
+   */
   static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Begins it; operations up to a number were applied by another run. */
+  /**
+   * Starts a trace. {@code number} is the number of operations that another run has already applied.
+   */
   TrialTrace(Path directory, long number) throws IOException {
     this.directory = directory;
     this.number = number;
@@ -43,12 +49,16 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     return directory.resolve(STEPS);
   }
 
-  /** Frames of the service's state at one of the two moments. */
+  /**
+   * Returns the snapshot file for {@link #HALF_WAY} or {@link #AT_THE_END}.
+   */
   static Path snapshot(Path directory, String moment) {
     return directory.resolve(moment);
   }
 
-  /** A run of a service whose calls are written down here. */
+  /**
+   * Creates a service instance, and returns a run whose calls are recorded in this trace.
+   */
   ServiceRun start(ServiceKind kind) {
     service = kind.newService();
     return new ServiceRun(service, kind.link(), effects, this);
@@ -79,7 +89,9 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     }
   }
 
-  /** Has the service write its state, which changes nothing. */
+  /**
+   * Takes a snapshot of the service and records its fingerprint. The service's state does not change.
+   */
   void snapshot(String moment) {
     call(
         moment,

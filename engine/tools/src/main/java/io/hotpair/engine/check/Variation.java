@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that may differ between two nodes, and must make no difference; the advice is what a
- * service that it makes one to may be looking at. JVM options go over those of the first run, the
- * Java home is null for this one, and operations lie at the offset in their buffer.
+ * An environmental factor that may differ between two nodes, and must not affect a service's results.
+ *
+ * @param advice the likely cause if this variation changes the results
+ * @param jvmOptions JVM options that override those of the first run
+ * @param javaHome the JDK to use, or null for the running JDK
+ * @param offset the offset of each operation in its buffer
  */
 record Variation(
     String name,
@@ -19,13 +22,14 @@ record Variation(
     int offset) {
   private static final int ELSEWHERE = 64;
 
-  /** Changes nothing. */
+  /**
+   * Repeats the first run without any change.
+   */
   static final Variation AGAIN =
       of("the same again", "a clock, a random source, other threads, the process id");
 
   /**
-   * The first run. All objects have the same identity hash code, so that only the run which has
-   * others shows that they matter; and the date is one that no other place has at that moment.
+   * The baseline run. All objects have the same identity hash code, so a dependency on those codes shows only in the run that varies them. The time zone is at the edge of the date line, so that its date differs from that of the other tested zone.
    */
   static final Variation FIRST =
       of(
@@ -40,7 +44,9 @@ record Variation(
           "-Duser.country=US",
           "-Dfile.encoding=UTF-8");
 
-  /** All that are tried here. */
+  /**
+   * Returns all variations to test on this machine.
+   */
   static List<Variation> all(Optional<Path> otherJava) {
     List<Variation> all = new ArrayList<>();
     all.add(AGAIN);

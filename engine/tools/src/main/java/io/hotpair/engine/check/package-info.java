@@ -1,5 +1,4 @@
 /**
- * Finds what is not deterministic in a service: runs it over the same operations in processes that
- * differ in one thing each. It must know nothing of replicas.
+ * Detects nondeterminism in a service. The same operations run in several processes, and each process differs in one environmental factor. This package must not depend on replicas.
  */
 package io.hotpair.engine.check;

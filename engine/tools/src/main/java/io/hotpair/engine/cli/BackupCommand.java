@@ -199,7 +199,9 @@ final class BackupCommand extends Subcommand implements BackupListener {
     warn(problem.getMessage());
   }
 
-  /** While a node is down, every run fails with the same message. */
+  /**
+   * Prints a warning unless it repeats the previous warning. While a node is down, every run fails with the same message.
+   */
   private void warn(String message) {
     if (!message.equals(lastWarning)) {
       lastWarning = message;

@@ -12,7 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Finds what is not deterministic in a service. */
+/**
+ * Checks that a service is deterministic.
+ */
 @Command(
     name = "check",
     description = {

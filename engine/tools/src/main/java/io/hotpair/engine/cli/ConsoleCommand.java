@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows this host's processes in a browser, and to Prometheus. */
+/**
+ * Serves a status page and Prometheus metrics for this host's processes.
+ */
 @Command(
     name = "console",
     description = {

@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** A command that can lose data: it shows the watchdog's plan, and asks for confirmation. */
+/**
+ * Base class for commands that can lose data. Shows the watchdog's plan, and asks for confirmation.
+ */
 abstract class DecisionCommand extends WatchdogRequestCommand {
   @Parameters(
       arity = "0..1",
@@ -39,7 +41,9 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
 
   abstract DecisionRequests requests(Path directory);
 
-  /** The nodes that the operator named; empty to let the watchdog choose. */
+  /**
+   * Returns the nodes that the operator named, or an empty list to let the watchdog choose.
+   */
   abstract List<String> nodes();
 
   @Override
@@ -65,7 +69,9 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
     }
   }
 
-  /** Returns the version that the operator has confirmed. */
+  /**
+   * Asks the operator for confirmation, and returns the confirmed view version.
+   */
   private long prompt(DecisionRequests.Plan plan, NodeNames names) {
     String version = ViewNumbers.format(plan.version());
     if (!isInputATerminal()) {

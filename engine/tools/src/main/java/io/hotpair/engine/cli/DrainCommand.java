@@ -8,7 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Frees a host of primaries, before a reboot or an upgrade. */
+/**
+ * Moves all primaries away from a host before a reboot or an upgrade.
+ */
 @Command(
     name = "drain",
     description = {

@@ -29,7 +29,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Runs the main job: a pair of real processes, a load, a kill, and the proof. */
+/**
+ * Runs a drill: starts real processes, kills one of them under load, and verifies the result.
+ */
 @Command(
     name = "drill",
     description = {
@@ -233,7 +235,9 @@ final class DrillCommand extends Subcommand {
     return options.systemName().isPresent();
   }
 
-  /** The system that the drill brings, or one out of a file. */
+  /**
+   * Returns the layout of the built-in trading system, or the layout from a system file.
+   */
   private SystemLayout layout(String name) {
     if (name.equals(TradingSystem.NAME)) {
       return TradingSystem.layout(onHosts(options.settingsOfAll()));
@@ -359,7 +363,9 @@ final class DrillCommand extends Subcommand {
     return settings;
   }
 
-  /** Observers run elsewhere; the drill has one of its own if that is to be killed. */
+  /**
+   * Removes the configured observers, which run on other hosts. Adds a local observer if the drill is going to kill an observer.
+   */
   private Settings observed(Settings settings, KillTarget killed) {
     if (killed != KillTarget.OBSERVER) {
       return settings.with(Setting.OBSERVERS, "");

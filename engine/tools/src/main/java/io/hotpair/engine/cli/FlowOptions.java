@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** What is played to any service. */
+/**
+ * Options that select the input file for any service, including the order book.
+ */
 final class FlowOptions extends OperationsOption {
   @Option(
       names = "--orders",

@@ -24,7 +24,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Prints the outputs of a running pair's service. */
+/**
+ * Subscribes to the outputs of a running cluster, and prints them.
+ */
 @Command(
     name = "follow",
     description = {
@@ -130,7 +132,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
     while (!isEnding && printed < count) {
       idle.idle(follower.poll((int) Math.min(Integer.MAX_VALUE, count - printed)));
       if (!flush()) {
-        return; // whoever reads it has seen enough
+        return; // The reader has closed standard output.
       }
       if (stopped != null) {
         throw new CommandException(stopped);
@@ -151,7 +153,9 @@ final class FollowCommand extends Subcommand implements OutputListener {
     }
   }
 
-  /** One a line: as {@code hotpair journal dump} shows records, or as JSON. */
+  /**
+   * Formats an output as one line, either as JSON or in the style of {@code hotpair journal dump}.
+   */
   @Override
   public void onOutput(Output output) {
     String time = Moments.text(output.timestampNs());
@@ -174,7 +178,9 @@ final class FollowCommand extends Subcommand implements OutputListener {
     printed++;
   }
 
-  /** The cluster does not publish which service it runs, so the settings may name another. */
+  /**
+   * Appends an output as text, or in hex if the codec cannot decode it. The cluster does not publish which service it runs, so the settings may name the wrong service.
+   */
   private void describe(Output output, StringBuilder text) {
     int start = text.length();
     codec.describeOutput(output.buffer(), output.offset(), output.length(), text);
@@ -202,7 +208,9 @@ final class FollowCommand extends Subcommand implements OutputListener {
     stopped = reason;
   }
 
-  /** Prints what has come; false if nobody reads it any more. */
+  /**
+   * Prints the buffered lines. Returns false if standard output has been closed.
+   */
   private boolean flush() {
     if (lines.isEmpty()) {
       return true;

@@ -7,7 +7,9 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The command {@code hotpair}. */
+/**
+ * The entry point of the {@code hotpair} command.
+ */
 @Command(
     name = "hotpair",
     description =
@@ -51,8 +53,7 @@ public final class Hotpair {
   private Hotpair() {}
 
   /**
-   * The same with the processes that others wait for only: to read the options of all commands
-   * would hold them up.
+   * A reduced root command for the processes whose startup time matters. Loading the options of all commands would delay their start.
    */
   @Command(
       name = "hotpair",
@@ -60,8 +61,7 @@ public final class Hotpair {
   private static final class Serving {}
 
   /**
-   * Runs a command and ends the process with its exit code: 0 if all is well, 1 if something
-   * failed, 2 if an option or a setting is wrong.
+   * Runs a command and exits the process. The exit code is 0 on success, 1 on failure, and 2 if an option or a setting is invalid.
    */
   public static void main(String[] arguments) {
     System.exit(
@@ -78,7 +78,9 @@ public final class Hotpair {
     return command;
   }
 
-  /** Runs a command; returns its exit code. Errors are one line each. */
+  /**
+   * Runs a command and returns its exit code. Each error is printed as one line.
+   */
   static int execute(PrintWriter out, PrintWriter err, String... arguments) {
     boolean isServing = arguments.length > 0 && SERVING.contains(arguments[0]);
     CommandLine command =

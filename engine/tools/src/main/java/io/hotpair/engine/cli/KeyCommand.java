@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes and changes the keys by which processes of a pair know each other. */
+/**
+ * Creates and rotates the keys with which a cluster's processes authenticate each other.
+ */
 @Command(
     name = "key",
     description = {
@@ -41,7 +43,9 @@ final class KeyCommand extends Subcommand {
 
   @ArgGroup private Change change;
 
-  /** One step of a change. */
+  /**
+   * The options for the steps of a key rotation.
+   */
   private static final class Change {
     @Option(
         names = "--add",

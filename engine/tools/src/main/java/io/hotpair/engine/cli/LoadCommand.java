@@ -19,7 +19,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Loads a running pair as a remote client. */
+/**
+ * Sends load to a running cluster as a remote client.
+ */
 @Command(
     name = "load",
     description = {
@@ -84,7 +86,9 @@ final class LoadCommand extends Subcommand {
     }
   }
 
-  /** What is in flight is still answered; whoever cannot wait for that says it twice. */
+  /**
+   * Handles a termination signal. The first signal waits for the answers to operations in flight. A second signal stops the load immediately.
+   */
   private void end(LoadRunner load) {
     if (isEnding) {
       load.stop();

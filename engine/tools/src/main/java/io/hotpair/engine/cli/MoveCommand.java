@@ -26,7 +26,9 @@ final class MoveCommand extends WatchdogRequestCommand {
   @ArgGroup(multiplicity = "1")
   private Which which;
 
-  /** Which node. */
+  /**
+   * The mutually exclusive options that select the node.
+   */
   private static final class Which {
     @Option(
         names = "--to",

@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a node, or the nodes of a host. */
+/**
+ * Runs one node, or all of a system's replicas on one host.
+ */
 @Command(
     name = "node",
     description = {
@@ -35,7 +37,7 @@ final class NodeCommand extends Subcommand {
       SystemSettings system = options.system();
       String host = options.requireHost();
       List<String> components = options.chosen(system.componentsOn(host));
-      // Before anything is written: settings that cannot be used must leave no trace.
+      // Validate first, so that invalid settings leave no files behind.
       components.forEach(each -> Host.of(system.replica(each, host)));
       Lifetime lifetime = new Lifetime(isTied);
       try (ReplicaHost process = ReplicaHost.launch(system.common(), components.size())) {

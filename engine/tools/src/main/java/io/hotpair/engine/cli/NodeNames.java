@@ -5,8 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What people call nodes: by their ids, and in a system of several components by their hosts, which
- * are listed by node id.
+ * Formats node names for display. A node is shown by its id. In a system with several components, the host name is shown too.
+ *
+ * @param hosts the host names, indexed by node id
  */
 record NodeNames(List<String> hosts) {
   private static final Pattern NODE = Pattern.compile("node (\\d{1,2})\\b");
@@ -15,7 +16,9 @@ record NodeNames(List<String> hosts) {
     return nodeId < hosts.size() ? nodeId + " (" + hosts.get(nodeId) + ")" : "" + nodeId;
   }
 
-  /** A text in which nodes have ids only. */
+  /**
+   * Adds the host name after each node id in a text.
+   */
   String in(String text) {
     return NODE.matcher(text)
         .replaceAll(

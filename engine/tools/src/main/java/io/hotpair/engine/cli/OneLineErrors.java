@@ -12,21 +12,29 @@ import io.hotpair.journal.JournalException;
 import io.hotpair.transport.TransportException;
 import picocli.CommandLine;
 
-/** Tells people what went wrong in one line; a stack trace only where the program is at fault. */
+/**
+ * Prints each error as one line. A stack trace is added only for unexpected errors, which indicate a bug.
+ */
 public final class OneLineErrors {
-  /** What shells give for a process that SIGINT has ended. */
+  /**
+   * The exit code that shells report for a process terminated by SIGINT.
+   */
   private static final int INTERRUPTED_EXIT = 130;
 
   private OneLineErrors() {}
 
-  /** A wrong option. */
+  /**
+   * Reports an invalid option, and returns the exit code.
+   */
   public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
     print(command, line(error) + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
     return CommandLine.ExitCode.USAGE;
   }
 
-  /** A failure. */
+  /**
+   * Reports an exception from a command, and returns the exit code.
+   */
   public static int onFailure(
       Exception error, CommandLine command, CommandLine.ParseResult parseResult) {
     if (error instanceof SettingsException) {
@@ -46,7 +54,9 @@ public final class OneLineErrors {
     return CommandLine.ExitCode.SOFTWARE;
   }
 
-  /** A failure that picocli does not catch; any that has no known remedy is thrown on. */
+  /**
+   * Reports an {@link Error}, which picocli does not catch. Rethrows the error if it has no known remedy.
+   */
   static int onError(Error error, CommandLine command) {
     if (error instanceof OutOfMemoryError) {
       print(command, describe(error));
@@ -61,7 +71,9 @@ public final class OneLineErrors {
     throw error;
   }
 
-  /** The error itself or its direct cause; null if neither ran out of memory. */
+  /**
+   * Returns the error or its direct cause if either is an {@link OutOfMemoryError}, and null otherwise.
+   */
   private static OutOfMemoryError outOfMemoryIn(Throwable error) {
     if (error instanceof OutOfMemoryError itself) {
       return itself;
@@ -80,7 +92,9 @@ public final class OneLineErrors {
         || error instanceof TransportException;
   }
 
-  /** An error's message on one line; its kind as well if the message was not meant for people. */
+  /**
+   * Formats an error's message as one line. Adds the class name if the message was not written for users.
+   */
   static String describe(Throwable error) {
     OutOfMemoryError memory = outOfMemoryIn(error);
     if (memory == null) {
@@ -97,7 +111,7 @@ public final class OneLineErrors {
 
   private static String line(Throwable error) {
     String line = String.valueOf(error.getMessage()).replaceAll("\\s*[\\r\\n]+\\s*", " ");
-    // What Java says of a file name with letters that the locale's encoding does not have.
+    // Java reports this for a file name that the locale's charset cannot encode.
     return line.contains("unmappable characters")
         ? line + "; start Java with LC_ALL=C.UTF-8"
         : line;

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** What is played to a service of the user's own. */
+/**
+ * The option that selects the operations file for a user's own service.
+ */
 class OperationsOption {
   @Option(
       names = "--operations",
@@ -17,12 +19,16 @@ class OperationsOption {
               + " operations'. A shorter file is repeated.")
   private Path operations;
 
-  /** The file that is played to any service, as orders are to the order book; none if generated. */
+  /**
+   * Returns the input file without restricting the option to a user's own service. The result is empty if operations are generated.
+   */
   Optional<Path> anyFileFor(ServiceKind service) {
     return service.recorded(operations);
   }
 
-  /** The file that is played; none if operations are generated. */
+  /**
+   * Returns the input file, or an empty result if operations are generated.
+   */
   Optional<Path> fileFor(ServiceKind service) {
     boolean isOwn = service.flow() == FlowKind.RECORDED;
     if (!isOwn && operations != null) {

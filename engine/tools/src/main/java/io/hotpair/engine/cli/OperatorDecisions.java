@@ -56,7 +56,7 @@ final class OperatorDecisions {
   private record NodeAtVersion(int nodeId, long version) implements ITypeConverter<NodeAtVersion> {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,2})(?:@(.+))?");
 
-    @SuppressWarnings("unused") // picocli makes the converter with it
+    @SuppressWarnings("unused") // picocli creates the converter with this constructor
     private NodeAtVersion() {
       this(-1, OperatorDecision.UNNAMED);
     }
@@ -77,7 +77,9 @@ final class OperatorDecisions {
     }
   }
 
-  /** Whether any decision was given. */
+  /**
+   * Returns whether any decision was given.
+   */
   boolean areAny() {
     return !all().isEmpty();
   }
@@ -97,8 +99,7 @@ final class OperatorDecisions {
   }
 
   /**
-   * Carries out the decisions, unless the process is stopped first. One that no longer applies is
-   * only reported, so it may stay in a start script. Each waits up to a minute for its node.
+   * Executes the decisions, unless the process is stopped first. Each decision waits up to a minute for its node. A decision that no longer applies is only reported, so it can safely remain in a start script.
    */
   void carryOut(RunningWatchdog watchdog, Lifetime lifetime, PrintWriter out)
       throws InterruptedException {

@@ -6,23 +6,31 @@ import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/** Refuses options that cannot be meant, before a command does anything. */
+/**
+ * Validates options before a command starts its work.
+ */
 final class OptionChecks {
   private OptionChecks() {}
 
-  /** Refuses a value that is out of its range, with the command's usage. */
+  /**
+   * Throws a usage error if {@code isInRange} is false.
+   */
   static void require(CommandSpec spec, boolean isInRange, String what, String range) {
     if (!isInRange) {
       throw new ParameterException(spec.commandLine(), what + ": must be " + range);
     }
   }
 
-  /** Refuses a number that is out of its range, with the command's usage. */
+  /**
+   * Throws a usage error if the value is outside the inclusive range.
+   */
   static void requireIn(CommandSpec spec, String option, long value, long least, long most) {
     require(spec, value >= least && value <= most, option + " " + value, least + " to " + most);
   }
 
-  /** Refuses a file that could not be written at the end; null is no file. */
+  /**
+   * Throws if an output file cannot be written. Does nothing if the file is null.
+   */
   static void requireWritable(String option, Path file) {
     if (file == null) {
       return;

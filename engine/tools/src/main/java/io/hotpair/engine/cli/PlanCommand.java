@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Calculates how reliable a system is. */
+/**
+ * Estimates the availability of a system.
+ */
 @Command(
     name = "plan",
     description =

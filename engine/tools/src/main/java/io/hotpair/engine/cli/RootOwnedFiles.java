@@ -15,18 +15,21 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Gives the files that a command run as root has written in {@code hotpair.dir} to the directory's
- * owner. Otherwise the service, which runs as that user, could not write them at its next start.
+ * Changes the owner of the files that a command wrote in {@code hotpair.dir} while running as root. The files get the directory's owner. Otherwise the service, which runs as that user, could not write to them at its next start.
  */
 final class RootOwnedFiles {
   private static final int ROOT = 0;
 
-  /** File times are coarser than the clock. */
+  /**
+   * Allows for file timestamps being coarser than the system clock.
+   */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 
   private RootOwnedFiles() {}
 
-  /** Runs a command, then transfers its files, even if the command has failed. */
+  /**
+   * Runs a command, then changes the owner of its files, even if the command failed.
+   */
   static <T> T transferAfter(Path directory, PrintWriter err, Callable<T> command)
       throws Exception {
     Instant since = Instant.now().minus(TIME_TOLERANCE);
@@ -73,7 +76,9 @@ final class RootOwnedFiles {
     }
   }
 
-  /** Older files, such as lost+found, and links to files elsewhere are not the command's. */
+  /**
+   * Returns whether the command wrote this file as root. Excludes older files, such as lost+found, and links to files elsewhere.
+   */
   private static boolean isWrittenByRoot(Path file, Instant since) throws IOException {
     PosixFileAttributes found =
         Files.readAttributes(file, PosixFileAttributes.class, NOFOLLOW_LINKS);

@@ -14,7 +14,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Puts newer rules in force though nodes are away. */
+/**
+ * Activates a newer rules version without waiting for lost nodes.
+ */
 @Command(
     name = "rules",
     description = {

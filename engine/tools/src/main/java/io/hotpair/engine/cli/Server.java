@@ -1,10 +1,16 @@
 package io.hotpair.engine.cli;
 
-/** Something that a process serves until it is told to end. */
+/**
+ * A node or a watchdog that runs inside a process until it is stopped.
+ */
 interface Server {
-  /** What it is, for people. */
+  /**
+   * Returns the name to use in messages.
+   */
   String title();
 
-  /** Serves; returns why it failed, or null if it was asked to end. */
+  /**
+   * Runs the server until it ends. Returns the cause of its failure, or null after a requested shutdown.
+   */
   Throwable serve() throws Exception;
 }

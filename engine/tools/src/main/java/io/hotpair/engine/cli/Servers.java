@@ -9,7 +9,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Serves one thing in a process, or several: one that fails says so, and the others go on. */
+/**
+ * Runs one or more servers in a process. If a server fails, the failure is reported and the other servers keep running.
+ */
 final class Servers {
   private final PrintWriter err;
 
@@ -17,7 +19,9 @@ final class Servers {
     this.err = err;
   }
 
-  /** Serves the only thing of a process. */
+  /**
+   * Runs a process's only server, and throws if the server fails.
+   */
   static void serveAlone(Server server) throws Exception {
     Throwable failure = server.serve();
     if (failure != null) {
@@ -26,7 +30,9 @@ final class Servers {
     }
   }
 
-  /** Serves until the last one has ended; those that failed are named then. */
+  /**
+   * Runs the servers until all have ended. Then throws an exception that lists the failed servers, if any.
+   */
   void serve(List<? extends Server> servers) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(servers.size());
     try {

@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** Which service a command is about, over what the settings say. */
+/**
+ * Options that select the service. They override the settings.
+ */
 final class ServiceOptions {
   @Option(
       names = "--service",
@@ -26,12 +28,16 @@ final class ServiceOptions {
               + " declares its service in META-INF/services, --service is optional.")
   private String classPath;
 
-  /** Whether any of them was used. */
+  /**
+   * Returns whether {@code --service} or {@code --jar} was given.
+   */
   boolean isGiven() {
     return service != null || classPath != null;
   }
 
-  /** The settings with what these options say; whatever is wrong with the service shows here. */
+  /**
+   * Applies these options to the settings. Also resolves the service, so that an invalid service fails here.
+   */
   Settings over(Settings settings) {
     Settings all = service == null ? settings : settings.with(Setting.SERVICE, service);
     if (classPath != null) {
@@ -42,11 +48,13 @@ final class ServiceOptions {
         classPath == null
             ? ServiceKind.of(all)
             : ServiceKind.inJarsOrGenerated(name, all.get(Setting.SERVICE_JAR));
-    // So other processes need not look for it again.
+    // Store the resolved name, so that child processes need not search for the service again.
     return all.with(Setting.SERVICE, kind.name());
   }
 
-  /** Other processes may start in another directory. */
+  /**
+   * Makes each class path entry absolute, because child processes may start in another directory.
+   */
   private static String absolute(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator))
         .map(entry -> Path.of(entry).toAbsolutePath().toString())

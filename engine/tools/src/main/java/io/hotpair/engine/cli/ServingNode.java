@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A node of one pair, from its start to its end; it begins anew where that is all it needs. */
+/**
+ * Runs one node until it is stopped. Restarts the node within the process after failures that need only a restart.
+ */
 final class ServingNode implements Server {
   private final Settings settings;
   private final ServiceKind service;
@@ -27,7 +29,11 @@ final class ServingNode implements Server {
   private final Lifetime lifetime;
   private final PrintWriter out;
 
-  /** On a host that it shares with other components' nodes; null if it is alone in its process. */
+  /**
+   * Creates the node.
+   *
+   * @param host the runtime shared with the nodes of other components, or null if this is the only node in the process
+   */
   ServingNode(Settings settings, ReplicaHost host, Lifetime lifetime, PrintWriter out) {
     this.settings = settings;
     this.host = host;
@@ -37,7 +43,9 @@ final class ServingNode implements Server {
     name = "node-" + settings.get(Setting.NODE_ID);
   }
 
-  /** Ties it to the components that feed it, and to those that it feeds. */
+  /**
+   * Configures the incoming and outgoing links of the node's component.
+   */
   ServingNode linked(SystemSettings system, String component) {
     for (SystemSettings.Link link : system.linksTo(component)) {
       Settings source = system.component(link.from());

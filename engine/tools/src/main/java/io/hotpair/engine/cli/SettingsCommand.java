@@ -4,7 +4,9 @@ import io.hotpair.engine.config.Setting;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Lists settings, by task. */
+/**
+ * Lists the settings, grouped by task.
+ */
 @Command(name = "settings", description = "Lists the commonly changed settings.")
 final class SettingsCommand extends Subcommand {
   @Option(names = "--all", description = "Also list the advanced and retired settings.")

@@ -14,7 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Where a command's settings come from. */
+/**
+ * Options that specify the source of a command's settings.
+ */
 final class SettingsOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -51,7 +53,9 @@ final class SettingsOptions {
 
   private Settings inForce;
 
-  /** The settings in force. What does nothing is told once, and left out. */
+  /**
+   * Returns the effective settings. Settings that have no effect are omitted, and the first call prints a warning for each of them.
+   */
   Settings settings() {
     if (inForce == null) {
       Settings given = read();
@@ -63,12 +67,16 @@ final class SettingsOptions {
     return inForce;
   }
 
-  /** Whether a system of several components is meant, or one of them. */
+  /**
+   * Returns whether {@code --system} was given.
+   */
   boolean isOfSystem() {
     return systemFile != null;
   }
 
-  /** The components that are meant, out of some of the system's. */
+  /**
+   * Returns the component named by {@code --component}, or all the given components if that option is absent.
+   */
   List<String> chosen(List<String> components) {
     if (component != null && !components.contains(component)) {
       throw new CommandException("component '" + component + "' is not one of " + components);
@@ -76,17 +84,23 @@ final class SettingsOptions {
     return component == null ? components : List.of(component);
   }
 
-  /** Whether all components of a system are meant. */
+  /**
+   * Returns whether {@code --system} was given without {@code --component}.
+   */
   boolean isOfWholeSystem() {
     return systemFile != null && component == null;
   }
 
-  /** What --system says where it may be a name and no file; empty without it. */
+  /**
+   * Returns the value of {@code --system}, if any, for commands that also accept the name of a built-in system.
+   */
   Optional<String> systemName() {
     return Optional.ofNullable(systemFile).map(Path::toString);
   }
 
-  /** The settings that --set gives, for all components of a system that has no file. */
+  /**
+   * Returns the defaults with the {@code --set} overrides applied. They apply to all components of a built-in system.
+   */
   Settings settingsOfAll() {
     return overridden(Settings.defaults());
   }
@@ -99,7 +113,9 @@ final class SettingsOptions {
     return all;
   }
 
-  /** The system that --system names. */
+  /**
+   * Loads the system file named by {@code --system}, and applies the overrides.
+   */
   SystemSettings system() {
     if (systemFile == null) {
       throw new CommandException("--system is missing. Give the system file");
@@ -112,8 +128,7 @@ final class SettingsOptions {
   }
 
   /**
-   * Settings of all that this host may run, by component and process, as far as the options say
-   * which; where there can be only one process, the key is empty.
+   * Returns the settings of every process that may run on this host, filtered by the options. Each key is a display prefix that names the component and the host. The key is empty if the options select a single process.
    */
   Map<String, Settings> onThisHost() {
     if (!isOfSystem() || (component != null && host != null)) {
@@ -134,7 +149,9 @@ final class SettingsOptions {
     return all;
   }
 
-  /** Settings of a node that this host runs, or did. */
+  /**
+   * Returns the settings of a node on this host. The node need not be running.
+   */
   Settings nodeSettings() {
     if (isOfSystem()) {
       requireHost();
@@ -147,7 +164,9 @@ final class SettingsOptions {
     return Optional.ofNullable(host);
   }
 
-  /** The host that --host names. */
+  /**
+   * Returns the value of {@code --host}, and throws if the option is missing.
+   */
   String requireHost() {
     if (host == null) {
       throw new CommandException("--host is missing. Give one of " + system().hosts());
@@ -155,7 +174,11 @@ final class SettingsOptions {
     return host;
   }
 
-  /** Settings of a watchdog on this host; a named component goes before that of --component. */
+  /**
+   * Returns the settings of a watchdog on this host.
+   *
+   * @param named a component that overrides {@code --component}, or null
+   */
   Settings watchdogSettings(String named) {
     component = named == null ? component : named;
     if (systemFile == null && component != null) {
@@ -168,22 +191,27 @@ final class SettingsOptions {
     return settings();
   }
 
-  /** {@code hotpair.dir}; for a system, the directory that contains those of its processes. */
+  /**
+   * Returns {@code hotpair.dir}. For a system, this is the parent of the directories of its processes.
+   */
   Path directory() {
     return Path.of((isOfSystem() ? system().common() : settings()).get(Setting.DIR));
   }
 
-  /** Where the watchdog of a system keeps what is about all components. */
+  /**
+   * Returns the directory in which a system's watchdog stores the state that all components share.
+   */
   Path watchdogDirectory() {
     return Path.of(system().common().get(Setting.DIR)).resolve(SystemSettings.WATCHDOG);
   }
 
-  /** What nodes are called. */
   NodeNames nodeNames() {
     return new NodeNames(systemFile == null ? List.of() : system().hosts());
   }
 
-  /** The node that a person calls by its id, or, in a system, by its host. */
+  /**
+   * Parses a node argument, which is a node id for a single cluster and a host name for a system.
+   */
   int nodeId(String node) {
     if (systemFile != null) {
       return system().replica(component, node).getInt(Setting.NODE_ID);
@@ -194,7 +222,9 @@ final class SettingsOptions {
     return Integer.parseInt(node);
   }
 
-  /** The same for another command, as a person types it. */
+  /**
+   * Returns these options quoted for a shell, for use in another command.
+   */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

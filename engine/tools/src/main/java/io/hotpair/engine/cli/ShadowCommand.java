@@ -15,7 +15,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tries another build of a service on what the pair applies. */
+/**
+ * Compares a new build of a service with the current build, using the cluster's committed records.
+ */
 @Command(
     name = "shadow",
     description = {
@@ -28,10 +30,14 @@ import picocli.CommandLine.Option;
 final class ShadowCommand extends Subcommand {
   private static final int RECORDS = 10_000;
 
-  /** It has come as far as the node: to look more often would cost that its cores. */
+  /**
+   * The pause after catching up with the node. More frequent polling would take CPU time from the node.
+   */
   private static final long IDLE_MS = 100;
 
-  /** Beside a node it works in short slices, so that whoever shares its core has it back soon. */
+  /**
+   * The CPU limit while running next to a node. The work is done in short slices, so that other threads on the core wait only briefly.
+   */
   private static final int CORE_PERCENT = 50;
 
   private static final long REPORT_NS = TimeUnit.SECONDS.toNanos(10);

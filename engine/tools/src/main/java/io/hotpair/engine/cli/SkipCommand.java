@@ -17,7 +17,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Leaves an operation out on which the service throws. */
+/**
+ * Skips an operation that makes the service throw.
+ */
 @Command(
     name = "skip",
     description = {

@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs a pair under load for a while. */
+/**
+ * Runs a soak test, which keeps a cluster under load for a long time.
+ */
 @Command(
     name = "soak",
     description = {
@@ -142,7 +144,9 @@ final class SoakCommand extends Subcommand {
         played);
   }
 
-  /** Snapshots so often that disk use can level off within the time; what was set stays. */
+  /**
+   * Schedules snapshots often enough for disk use to level off within the test. Explicit settings are kept.
+   */
   private Settings withSchedule(Settings settings, long seconds) {
     long operations = Math.max(1, rate * seconds / SNAPSHOTS_PER_SOAK);
     Settings all = orElse(settings, Setting.SNAPSHOT_OPERATIONS, operations);
@@ -153,7 +157,9 @@ final class SoakCommand extends Subcommand {
         Math.max(LEAST_SEGMENT_RECORDS, operations / SEGMENTS_PER_SNAPSHOT));
   }
 
-  /** Snapshots only when they are asked for. */
+  /**
+   * Disables scheduled snapshots, so that snapshots are taken only on request.
+   */
   private static Settings withoutSchedule(Settings settings) {
     return settings
         .with(Setting.SNAPSHOT_OPERATIONS, 0)

@@ -6,7 +6,9 @@ import io.hotpair.engine.internal.host.Host;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
-/** The one line that a serving process prints when it has started. */
+/**
+ * Prints the line that announces the start of a node or a watchdog.
+ */
 final class StartLine {
   private StartLine() {}
 

@@ -17,7 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows how the processes of one directory are. */
+/**
+ * Shows the status of the processes that use a given directory.
+ */
 @Command(
     name = "status",
     description = {

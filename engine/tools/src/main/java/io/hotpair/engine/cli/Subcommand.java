@@ -7,7 +7,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command of {@code hotpair}: it has {@code --help}, prints, and returns its exit code. */
+/**
+ * Base class for the subcommands of {@code hotpair}. Provides {@code --help} and output helpers. {@link #call} returns the exit code.
+ */
 @Command(mixinStandardHelpOptions = true)
 abstract class Subcommand implements Callable<Integer> {
   @Spec CommandSpec spec;
@@ -20,12 +22,16 @@ abstract class Subcommand implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
-  /** Prints at once, the same in every locale. */
+  /**
+   * Prints in the root locale, and flushes.
+   */
   final void printf(String format, Object... values) {
     out().printf(Locale.ROOT, format, values).flush();
   }
 
-  /** Prints a line at once, for a command that goes on. */
+  /**
+   * Prints a line and flushes, so that long-running commands show their output immediately.
+   */
   final void say(Object line) {
     out().println(line);
     out().flush();

@@ -7,7 +7,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** One run of {@code check}, in a process of its own. */
+/**
+ * Executes one run of {@code hotpair check} in a child process.
+ */
 @Command(name = "trial", hidden = true)
 final class TrialCommand implements Callable<Integer> {
   @Option(names = "--service", required = true)

@@ -75,7 +75,7 @@ final class WatchdogCommand extends Subcommand {
               + "or 'hotpair accept COMPONENT'");
     }
     SystemSettings system = options.system();
-    // Before anything is written: settings that cannot be used must leave no trace.
+    // Validate first, so that invalid settings leave no files behind.
     system.components().forEach(each -> read(system.watchdog(each)));
     Lifetime lifetime = new Lifetime(isTied);
     try (SharedWatch watch =
@@ -96,7 +96,9 @@ final class WatchdogCommand extends Subcommand {
         isCreating ? settings.with(Setting.REGISTER_CREATE, true) : settings, lostClusterId);
   }
 
-  /** The watchdog of one pair, or of one component, from its start to its end. */
+  /**
+   * Runs the watchdog of one cluster or component until it is stopped.
+   */
   private final class Serving implements Server {
     private final String title;
     private final WatchdogSettings settings;
@@ -140,7 +142,9 @@ final class WatchdogCommand extends Subcommand {
     }
   }
 
-  /** Reads a pair's id as notices and events write it. */
+  /**
+   * Parses a cluster id in the hexadecimal form that notices and events use.
+   */
   static final class ClusterIdConverter implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {

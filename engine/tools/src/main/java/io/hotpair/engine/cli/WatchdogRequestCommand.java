@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that asks the watchdog on its host for something, and prints the answer. */
+/**
+ * Base class for commands that send a request to the local watchdog and print the response.
+ */
 abstract class WatchdogRequestCommand extends Subcommand {
   @Mixin SettingsOptions options;
 
@@ -18,7 +20,9 @@ abstract class WatchdogRequestCommand extends Subcommand {
       defaultValue = "10")
   private int waitSeconds;
 
-  /** Returns the answer; what is not done, it throws. */
+  /**
+   * Sends the request and returns the response. Throws if the request was not executed.
+   */
   abstract String ask(int seconds);
 
   @Override
@@ -27,7 +31,9 @@ abstract class WatchdogRequestCommand extends Subcommand {
     return 0;
   }
 
-  /** The directory of the pair's watchdog, or of a component's. */
+  /**
+   * Returns the watchdog's directory for the given component. The component is null for a single cluster.
+   */
   final Path directoryOf(String component) {
     Path directory = Path.of(options.watchdogSettings(component).get(Setting.DIR));
     if (!Files.exists(directory.resolve("register"))) {

@@ -9,7 +9,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Raises the pair's version of the wire though processes are away. */
+/**
+ * Raises the cluster's wire protocol version without waiting for lost processes.
+ */
 @Command(
     name = "wire",
     description = {

@@ -1,5 +1,4 @@
 /**
- * The commands of {@code hotpair}, one class each. They turn settings into launches and failures
- * into one clear line. Nothing here may hold logic that an embedding program would need.
+ * The subcommands of {@code hotpair}, with one class for each. They launch components from settings, and report each failure as one line. This package must not contain logic that an embedding application would need.
  */
 package io.hotpair.engine.cli;

@@ -20,7 +20,9 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** What a console answers. It reads all anew for each question, but for what disks know. */
+/**
+ * Builds the console's responses. Each request reads fresh data, except that data from disk is cached.
+ */
 final class Console {
   private final Map<String, Settings> processes;
   private final List<ShownPair> pairs;
@@ -56,7 +58,9 @@ final class Console {
         .orElse(FailoverSteps.Known.NOTHING);
   }
 
-  /** For the page. */
+  /**
+   * Returns the JSON status that the web page displays.
+   */
   byte[] status() {
     List<ShownProcess> found = find();
     Map<String, Object> all = new LinkedHashMap<>();
@@ -92,11 +96,13 @@ final class Console {
     try {
       return Optional.of(WaitTimes.read(process.counters(), process.name(), process.group()));
     } catch (IOException e) {
-      return Optional.empty(); // it has just ended, or is of an earlier build
+      return Optional.empty(); // The process has just exited, or is an older build.
     }
   }
 
-  /** For Prometheus. */
+  /**
+   * Returns the metrics in the Prometheus text format.
+   */
   byte[] metrics() {
     HostMetrics metrics = new HostMetrics();
     pairs.forEach(metrics::add);

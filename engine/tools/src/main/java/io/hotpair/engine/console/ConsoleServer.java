@@ -19,12 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * Shows this host's processes to browsers and to Prometheus. Nothing that is asked changes
- * anything. It has a few threads of its own, which sleep while nobody asks.
- *
- * <p>Whoever calls it by an address or by a host's name in the settings may ask, and pages that
- * came from a console of the same pairs. Other pages may not, whatever name they have the browser's
- * user resolve to this host.
+ * A read-only HTTP server that shows this host's processes to browsers and to Prometheus. It uses a small thread pool, which is idle between requests.
+ * <p>To prevent DNS rebinding, the {@code Host} header must be an IP address, {@code localhost} or a host name from the settings. Cross-origin reads are allowed only for pages served by another console of the same clusters.
  */
 public final class ConsoleServer implements AutoCloseable {
   private static final int THREADS = 4;
@@ -39,7 +35,9 @@ public final class ConsoleServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
   private final List<String> hosts;
 
-  /** Where the pairs' consoles are expected to be. */
+  /**
+   * The expected URLs of the consoles on the clusters' hosts.
+   */
   private final List<String> consoles;
 
   private ConsoleServer(HttpServer server, List<ShownPair> pairs) {
@@ -54,12 +52,15 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * Starts it on an address, with any port for 0. It shows all processes that this host may run, by
-   * what goes before their names, and the pairs that they belong to.
+   * Starts the server.
+   *
+   * @param address the address to listen on; port 0 selects a free port
+   * @param processes the settings of every process that may run on this host, keyed by the prefix of its display name
+   * @param pairs the clusters to which those processes belong
    */
   public static ConsoleServer start(
       InetSocketAddress address, Map<String, Settings> processes, List<ShownPair> pairs) {
-    // Who asks and then says nothing more must not keep a thread for good.
+    // A stalled client must not occupy a thread forever.
     System.setProperty("sun.net.httpserver.maxReqTime", "10");
     System.setProperty("sun.net.httpserver.maxRspTime", "10");
     HttpServer server;
@@ -88,7 +89,9 @@ public final class ConsoleServer implements AutoCloseable {
     return console;
   }
 
-  /** What the page may do: run its own script, and ask the pairs' consoles. */
+  /**
+   * Returns a Content Security Policy that lets the page run its own script and query the clusters' consoles.
+   */
   private String policyOf(byte[] bytes) {
     String page = new String(bytes, StandardCharsets.UTF_8);
     int begin = page.lastIndexOf(SCRIPT) + SCRIPT.length();
@@ -106,7 +109,7 @@ public final class ConsoleServer implements AutoCloseable {
           MessageDigest.getInstance("SHA-256").digest(script.getBytes(StandardCharsets.UTF_8));
       return Base64.getEncoder().encodeToString(hash);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every Java has it
+      throw new IllegalStateException(e); // Every JVM supports SHA-256.
     }
   }
 
@@ -178,7 +181,9 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  /** Where it listens. */
+  /**
+   * Returns the address on which the server listens.
+   */
   public InetSocketAddress address() {
     return server.getAddress();
   }

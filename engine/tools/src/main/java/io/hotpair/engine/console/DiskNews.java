@@ -5,8 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What only a disk knows, as it was some seconds ago. It is asked on a thread of its own, when
- * somebody wants to know, and nobody waits for one that hangs. Any thread.
+ * Caches a value that is read from disk. A request for a stale value starts a refresh on a background thread, so a stalled disk never blocks the caller. Thread-safe.
  */
 final class DiskNews<T> {
   private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);
@@ -20,7 +19,9 @@ final class DiskNews<T> {
     this.question = question;
   }
 
-  /** The latest answer; empty until there is one, and where the last question failed. */
+  /**
+   * Returns the cached value, and starts a refresh if one is due. The result is empty before the first read completes, and after a failed read.
+   */
   synchronized Optional<T> get() {
     if (!isAsking && System.nanoTime() - nextNs >= 0) {
       isAsking = true;
@@ -36,7 +37,7 @@ final class DiskNews<T> {
     try {
       answer = Optional.of(question.get());
     } catch (RuntimeException e) {
-      // Files come and go while it looks: the next look tells.
+      // Files may be created or deleted during the read. The next refresh tries again.
     } finally {
       keep(answer);
     }

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one process's events say of failovers: each step belongs to the epoch that begins with it.
- * Whoever has the events of all hosts sees the whole. One thread.
+ * Extracts failover steps from the event log of one process. Each step is tagged with the epoch that the failover starts. A complete timeline needs the steps from all hosts. Not thread-safe.
  */
 final class FailoverSteps {
   private static final int MOST = 200;
@@ -32,17 +31,19 @@ final class FailoverSteps {
   }
 
   /**
-   * What a file tells.
+   * The failovers found in one event log.
    *
-   * @param steps the latest ones, the oldest first.
-   * @param count of dead primaries that had a successor, by a watchdog's file.
-   * @param sumNs from the last sign of each until its successor took over.
+   * @param steps the most recent steps, oldest first
+   * @param count the number of failed primaries that were replaced; only a watchdog's log provides this
+   * @param sumNs the total time from each failed primary's last heartbeat until its successor took over
    */
   record Known(List<Map<String, Object>> steps, long count, long sumNs) {
     static final Known NOTHING = new Known(List.of(), 0, 0);
   }
 
-  /** All that is known; reads on where it has stopped. */
+  /**
+   * Reads the events logged since the previous call, and returns the accumulated result.
+   */
   Known read() {
     List<LoggedEvent> news = new ArrayList<>();
     try {
@@ -66,7 +67,7 @@ final class FailoverSteps {
       case "adopted" -> onAdopted(event);
       case "sequencing", "answering" -> step(event, event.name(), event.number("epoch"));
       default -> {
-        // of no concern here
+        // Other events are not part of a failover.
       }
     }
   }

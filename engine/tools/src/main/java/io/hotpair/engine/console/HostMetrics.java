@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** What this host's processes say of themselves, as metrics. One thread. */
+/**
+ * Converts the status of this host's processes to Prometheus metrics. Not thread-safe.
+ */
 final class HostMetrics {
   private static final double NS_PER_S = 1e9;
   private static final List<String> ROLES =
@@ -23,7 +25,9 @@ final class HostMetrics {
 
   private final Metrics metrics = new Metrics();
 
-  /** Exported even while no process runs, so that alerts can tell that the cluster is down. */
+  /**
+   * Adds the metrics of a cluster. They are exported even while no process runs, so that alerts can detect that the cluster is down.
+   */
   void add(ShownPair pair) {
     Labels of = Labels.of("cluster", pair.cluster());
     metrics.add(Metric.CLUSTER_NODES, of, TopologySettings.nodesOf(pair.settings()).size());

@@ -247,12 +247,16 @@ public enum Metric {
     return type;
   }
 
-  /** The name without the suffix that the Prometheus client adds to a counter. */
+  /**
+   * Returns the name without the suffix that the Prometheus client adds to a counter.
+   */
   String baseName() {
     return baseName;
   }
 
-  /** The name in the output of {@code /metrics}. */
+  /**
+   * Returns the name as it appears in {@code /metrics}.
+   */
   public String exportedName() {
     return type == Type.COUNTER ? baseName + "_total" : baseName;
   }

@@ -15,7 +15,9 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Collects what is read at a moment, and writes it as Prometheus scrapes it. One thread. */
+/**
+ * Collects the samples for one scrape, and writes them in the Prometheus text format. Not thread-safe.
+ */
 final class Metrics {
   private final Map<String, GaugeSnapshot.Builder> gauges = new TreeMap<>();
   private final Map<String, CounterSnapshot.Builder> counters = new TreeMap<>();
@@ -65,7 +67,9 @@ final class Metrics {
                 .build());
   }
 
-  /** Only how many there were, and their sum. */
+  /**
+   * Adds a summary that has a count and a sum, but no quantiles.
+   */
   void summary(Metric metric, Labels labels, long count, double sum) {
     summaries
         .computeIfAbsent(
@@ -78,7 +82,9 @@ final class Metrics {
                 .build());
   }
 
-  /** The reference lists each metric's labels, so they must be the declared ones. */
+  /**
+   * Asserts that the labels match the metric's declaration, from which the reference documentation is generated.
+   */
   private static Labels checked(Metric metric, Labels labels) {
     assert labels.size() == metric.labelNames().size()
             && metric.labelNames().stream().allMatch(labels::contains)

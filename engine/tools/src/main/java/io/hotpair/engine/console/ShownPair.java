@@ -12,19 +12,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A pair that is shown, as its settings have it.
+ * A cluster that the console displays.
  *
- * @param component of a system; empty for a pair of its own.
- * @param settings of its clients.
- * @param hostNames what a system calls the hosts of its nodes, by node id; empty without one.
- * @param start the options that the console was started with, as an operator types them.
+ * @param component the component's name in a system, or an empty string for a standalone cluster
+ * @param settings the cluster's client settings
+ * @param hostNames the system's host names, indexed by node id; empty for a standalone cluster
+ * @param start the console's command-line options, quoted for a shell
  */
 public record ShownPair(String component, Settings settings, List<String> hostNames, String start) {
   String cluster() {
     return settings.get(Setting.CLUSTER);
   }
 
-  /** Where its processes run. */
+  /**
+   * Returns the hosts of the cluster's nodes, observers and watchdogs.
+   */
   List<String> hosts() {
     List<String> hosts = new ArrayList<>(TopologySettings.nodesOf(settings).values());
     hosts.addAll(TopologySettings.observersOf(settings).values());
@@ -37,11 +39,10 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
   }
 
   /**
-   * The pair, with a start command for each process. The console's options name one process's
-   * directory and id, so they are offered only for that process. For the others the command is that
-   * of the systemd unit, and the page prefers the command from the console on their host.
+   * Describes the cluster, including a start command for each process.
+   * <p>The console's options specify the directory and id of one process, so only that process gets a command with those options. Every other process gets the command for its systemd unit. The page prefers the command from the console on the process's own host.
    *
-   * @param seen names of the processes that have run in the console's directories.
+   * @param seen the names of the processes that have run in the console's directories
    */
   Map<String, Object> toJson(Set<String> seen) {
     Map<String, Object> nodes = new LinkedHashMap<>();
@@ -68,7 +69,9 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
     return Map.of("name", name, "host", host, "start", command);
   }
 
-  /** A system's file describes every host, but an override may be meant for this host only. */
+  /**
+   * Returns whether the console's options are valid on every host. A system file describes all hosts, but an override may apply to this host only.
+   */
   private boolean fitsAllHosts() {
     return !component.isEmpty() && !start.contains(" --set ");
   }

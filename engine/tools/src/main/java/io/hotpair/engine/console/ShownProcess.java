@@ -11,16 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A process of this host, or the part of it that is about one component.
+ * The status of a process on this host. A process that runs several components has one instance for each component.
  *
- * @param name for people.
- * @param state that it has now.
- * @param settings that it runs with.
+ * @param name the display name
+ * @param state the current state
+ * @param settings the settings that the process runs with
  */
 public record ShownProcess(String name, ProcessState state, Settings settings) {
   /**
-   * Finds those that run, or did until they were killed, among all that this host may run, by what
-   * goes before their names.
+   * Finds the processes that are running or were killed.
+   *
+   * @param processes the settings of every process that may run on this host, keyed by the prefix of its display name
    */
   public static List<ShownProcess> of(Map<String, Settings> processes) {
     List<ShownProcess> found = new ArrayList<>();
@@ -34,14 +35,15 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
     return found;
   }
 
-  /** Where a process has its files. */
+  /**
+   * Returns a process's {@code hotpair.dir} as an absolute path.
+   */
   public static Path directoryOf(Settings settings) {
     return Path.of(settings.get(Setting.DIR)).toAbsolutePath().normalize();
   }
 
   /**
-   * What it keeps on its disk, for people; nothing for a watchdog, and while the disk does not
-   * answer.
+   * Returns lines that describe a node's storage. The list is empty for a watchdog, and while the disk is stalled.
    */
   public List<String> storageText() {
     return storage().map(storage -> storage.text(state.own().counters())).orElse(List.of());
@@ -55,12 +57,16 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
     return state.isNode() && state.process().isAlive() && state.diskWaitNs() == 0;
   }
 
-  /** Waits for the disk. */
+  /**
+   * Reads the storage status. This call blocks if the disk is stalled.
+   */
   StorageStatus readStorage() {
     return StorageStatus.of(settings, System.currentTimeMillis());
   }
 
-  /** All of it, as {@code status --json} prints it. */
+  /**
+   * Returns the full status in the format of {@code status --json}.
+   */
   public Map<String, Object> toJson() {
     return toJson(storage());
   }

@@ -19,18 +19,18 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a node keeps on its disk, by a look into its directory.
+ * A node's disk usage, as read from its directory.
  *
- * @param journalBytes that the journal takes.
- * @param snapshots how many there are.
- * @param snapshotSequence last record in the newest one; 0 if there is none.
- * @param snapshotBytes length of the newest one; 0 if there is none.
- * @param snapshotAgeS seconds since the newest one was written; 0 if there is none.
- * @param allSnapshotBytes that all of them take.
- * @param archiveBytes that the archive takes; {@link DiskUsage#UNKNOWN} without one.
- * @param retention policy for journal segments that nobody needs.
- * @param lowBytes free space below which intake stops.
- * @param backup the last one; empty if this node was never backed up.
+ * @param journalBytes the size of the journal
+ * @param snapshots the number of snapshots
+ * @param snapshotSequence the last record in the newest snapshot, or 0 if there is no snapshot
+ * @param snapshotBytes the size of the newest snapshot, or 0 if there is no snapshot
+ * @param snapshotAgeS the age of the newest snapshot in seconds, or 0 if there is no snapshot
+ * @param allSnapshotBytes the total size of all snapshots
+ * @param archiveBytes the size of the archive, or {@link DiskUsage#UNKNOWN} if there is no archive
+ * @param retention the policy for journal segments that are no longer needed
+ * @param lowBytes the free space below which intake pauses
+ * @param backup the last backup, or empty if this node was never backed up
  */
 record StorageStatus(
     long journalBytes,
@@ -45,7 +45,9 @@ record StorageStatus(
     Optional<BackupAge> backup) {
   private static final String SEGMENTS = "segments";
 
-  /** The last backup, and the seconds since the moment up to which it is complete. */
+  /**
+   * The last backup and its age. The age is measured from the time up to which the backup is complete.
+   */
   record BackupAge(LastBackup last, long seconds) {
     static BackupAge of(LastBackup last, long nowMs) {
       return new BackupAge(last, Math.max(0, nowMs / 1000 - last.time().getEpochSecond()));
@@ -93,7 +95,9 @@ record StorageStatus(
         LastBackup.read(directory).map(last -> BackupAge.of(last, nowMs)));
   }
 
-  /** Lines for people; the counters are those of the running node. */
+  /**
+   * Formats the status for display, using the counters of the running node.
+   */
   List<String> text(Map<String, Long> counters) {
     long free = new NodeStatus("", counters).known("disk free bytes").orElse(DiskUsage.UNKNOWN);
     boolean isLow = counters.getOrDefault("disk low", 0L) != 0;

@@ -1,5 +1,4 @@
 /**
- * What is shown of the processes of a host: to people at a terminal, to a page in a browser, to
- * Prometheus. Reads their counters and event files; must never speak to them, nor wait for a disk.
+ * Presents the status of a host's processes in a terminal, in a browser and to Prometheus. The data comes from their counters and event logs. This package must never send messages to the processes or block on a disk.
  */
 package io.hotpair.engine.console;

@@ -7,15 +7,16 @@ import io.hotpair.engine.risk.RiskService;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Orders behind operations that give every account the greatest limits: real flows have sizes that
- * risk would not let pass, and then nothing would be traded.
+ * Precedes an order flow with operations that give every account the maximum limits. Without them, the risk service would reject the order sizes of real flows, and nothing would trade.
  */
 final class AllowedOrders extends SourceFilter {
   private final int accounts;
   private final RiskCommands commands = new RiskCommands();
   private int allowed;
 
-  /** Accounts are numbered from 1 on. */
+  /**
+   * Creates the filter for the accounts 1 to {@code accounts}.
+   */
   AllowedOrders(OperationSource source, int accounts) {
     super(source);
     this.accounts = accounts;

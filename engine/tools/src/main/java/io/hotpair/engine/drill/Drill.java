@@ -21,7 +21,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.agrona.collections.Long2LongHashMap;
 
-/** One drill, from nothing to its verdict. One thread. */
+/**
+ * Runs one drill, from starting the processes to printing the verdict. Not thread-safe.
+ */
 public final class Drill {
   private static final long STEP_MS = 5;
   private static final long START_TIMEOUT_S = 120;
@@ -60,8 +62,7 @@ public final class Drill {
   }
 
   /**
-   * Runs a drill. Whatever happens, no process that it started is left behind. On a terminal lines
-   * are redrawn.
+   * Runs a drill, and always stops every process that the drill started. If {@code isTerminal} is true, the status line is redrawn in place.
    */
   public static Verdict run(DrillPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
@@ -102,7 +103,9 @@ public final class Drill {
     }
   }
 
-  /** Until all is answered; returns for how long the threads had no core meanwhile. */
+  /**
+   * Runs the load until every operation is answered. Returns how long threads waited for a core during the load.
+   */
   private RunQueueLatency load() throws IOException, InterruptedException {
     LoadRunner load = clients.get(0).load();
     try (RunQueueSampler sampler = RunQueueSampler.start(system.fleet()::pids, load::isCounting)) {
@@ -130,7 +133,9 @@ public final class Drill {
     return Polling.until(condition, timeoutS, STEP_MS, this::step);
   }
 
-  /** Does what is due, and shows what has happened. */
+  /**
+   * Performs the kills and faults that are due, and updates the display.
+   */
   private void step() throws IOException {
     LoadRunner load = clients.get(0).load();
     AnswerLog answers = clients.get(0).answers();
@@ -149,7 +154,9 @@ public final class Drill {
     screen.note("TROUBLE", what);
   }
 
-  /** Who follows may have some of what was said yet to come. */
+  /**
+   * Waits for the subscribers to receive the remaining outputs.
+   */
   private void awaitOutputs() throws IOException, InterruptedException {
     if (!followers.taken().isEmpty()) {
       Long2LongHashMap said =

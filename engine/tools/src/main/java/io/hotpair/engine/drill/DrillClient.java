@@ -10,7 +10,9 @@ import io.hotpair.engine.harness.load.LoadPlan;
 import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.process.ServiceKind;
 
-/** A client of a drill: its flow, what it saw, and the thread that it runs on. */
+/**
+ * A drill client, with its operations, its recorded answers and its thread.
+ */
 final class DrillClient {
   private final DrillPlan plan;
   private final int index;
@@ -20,8 +22,7 @@ final class DrillClient {
   private final Thread thread;
 
   /**
-   * Prepares a client; the first one plays what the plan says, every other one generated operations
-   * with a seed of its own. All share the rate and the count.
+   * Prepares a client. The first client sends the operations that the plan specifies. Every other client generates operations from its own seed. The plan's rate and count are divided among the clients.
    */
   DrillClient(DrillPlan plan, int index, Site site) {
     this.plan = plan;
@@ -42,7 +43,9 @@ final class DrillClient {
             "drill-client-" + index);
   }
 
-  /** The client's operations, from the first. */
+  /**
+   * Opens the client's operations from the beginning.
+   */
   OperationSource openSource() {
     OperationSource flow =
         FlowSources.open(
@@ -57,7 +60,9 @@ final class DrillClient {
     return plan.service() == ServiceKind.RISK ? new AllowedOrders(orders, plan.accounts()) : orders;
   }
 
-  /** What it did and saw. */
+  /**
+   * Returns the operations that the client sent and the answers that it received.
+   */
   ClientHistory history() {
     return new ClientHistory(load.sessionId(), answers, this::openSource, false);
   }
@@ -66,7 +71,9 @@ final class DrillClient {
     thread.start();
   }
 
-  /** Ends it, whatever is unanswered. */
+  /**
+   * Stops the client without waiting for outstanding answers.
+   */
   void stop() throws InterruptedException {
     load.stop();
     thread.join();

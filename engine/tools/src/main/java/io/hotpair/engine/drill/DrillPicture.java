@@ -11,16 +11,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a client saw of a drill, as a page: how long operations took, above all around each kill.
+ * Renders an HTML page that plots a client's latencies during a drill, with a close-up of each kill.
  */
 record DrillPicture(AnswerLog answers, LoadRunner load) {
   private static final double NS_PER_MS = 1e6;
   private static final double US_PER_MS = 1_000;
 
-  /** Before a kill, and behind the end of its gap. */
+  /**
+   * The time shown before a kill, and after the resulting gap in answers.
+   */
   private static final double MARGIN_MS = 40;
 
-  /** With what was proven, line by line. */
+  /**
+   * Returns the page, which ends with the lines of the verdict's summary.
+   */
   String html(List<FailoverGap> failovers, List<String> summary) {
     ReportPage page =
         new ReportPage(
@@ -56,7 +60,7 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
     Plot plot = plot("Around the kill", "ms since the kill");
     long killedNs = failover.failover().killedAtNs();
     plot.line("latency", points(killedNs, -MARGIN_MS, firstAnswerMs + MARGIN_MS, 1));
-    if (plot.hasSeries()) { // else the client was further behind than the picture is wide
+    if (plot.hasSeries()) { // Empty if the client lagged by more than the plot's width.
       plot.marks(marks);
       page.plot(plot);
     }
@@ -72,7 +76,9 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
     return new Plot(title).valueAxis("xAxis", time).logAxis("yAxis", "ms");
   }
 
-  /** Of operations that were to be sent in some milliseconds; x has so many ms to its unit. */
+  /**
+   * Returns a latency point for each answered operation whose intended send time is in the given range. One unit on the x axis is {@code unitMs} milliseconds.
+   */
   private List<double[]> points(long zeroNs, double fromMs, double toMs, double unitMs) {
     List<double[]> points = new ArrayList<>();
     for (long i = 1; i <= answers.capacity() && answers.isOffered(i); i++) {
@@ -85,7 +91,9 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
     return thinned(points);
   }
 
-  /** Of many points the greatest of each few: what is to be seen is how long it may take. */
+  /**
+   * Downsamples the points. Keeps the maximum of each group, so that the worst latencies stay visible.
+   */
   private static List<double[]> thinned(List<double[]> points) {
     int each = 1 + points.size() / 4_000;
     List<double[]> few = new ArrayList<>();

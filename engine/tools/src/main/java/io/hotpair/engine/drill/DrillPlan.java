@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a drill does, to a system or, without one, to a pair. Clients share the rate and the count,
- * and the first one plays the file of orders, or without one the generator's. Kills, or else
- * faults, are done as often as it repeats, each once all is whole again. The run has a part for
- * each, and {@code at} is the fraction of that part at which a kill is due. A fault of links takes
- * a network of the drill's own. Without a directory there is a fresh one, which goes after a
- * success unless it is kept.
+ * The parameters of a drill.
+ * <p>The rate and the count are divided among the clients. Each kill or fault waits until the cluster is fully redundant again.
+ *
+ * @param system the system to test, or empty to test a single cluster
+ * @param orders the input file for the first client, or empty to generate operations
+ * @param at when each kill is due, as a fraction of its repetition
+ * @param repeat the number of repetitions; the run is divided equally among them
+ * @param directory the working directory. If empty, a new directory is created, and is deleted after a successful drill unless {@code isKept} is true.
+ * @param fault the fault to inject instead of a kill. A network fault makes the drill create its own network.
  */
 public record DrillPlan(
     Optional<SystemLayout> system,
@@ -45,14 +48,15 @@ public record DrillPlan(
     long faultForMs) {
 
   /**
-   * How long the flow may go on after the count because a kill is still due; so long after each
-   * kill of a host, on which much has to start again.
+   * How long the load may continue beyond the planned count while a kill is still pending. This time is granted for each kill of a host, because a host has many components to restart.
    */
   private static final long GRACE_SECONDS = 60;
 
   private static final long GRACE_COUNT = 5_000_000;
 
-  /** How many operations at most: more than the count only while a kill is still due. */
+  /**
+   * Returns the maximum number of operations. The load exceeds the planned count only while a kill or a fault is still pending.
+   */
   long mostCount() {
     int disturbances = kills() + faults();
     int graces = target == KillTarget.HOST ? repeat : 1;
@@ -60,12 +64,16 @@ public record DrillPlan(
     return disturbances == 0 ? count : count + grace;
   }
 
-  /** What clients beside the first one play: a generator's operations, if there is one. */
+  /**
+   * Returns the input file for all clients except the first. The result is empty if the service has a generator.
+   */
   Optional<Path> othersOrders() {
     return service.flow() == FlowKind.RECORDED ? orders : Optional.empty();
   }
 
-  /** Orders belong to accounts 1 to this. */
+  /**
+   * Returns the number of accounts to which orders belong. Accounts are numbered from 1.
+   */
   int accounts() {
     return service == ServiceKind.RISK ? TradingSystem.ACCOUNTS : Listeners.OWNERS;
   }
@@ -78,7 +86,9 @@ public record DrillPlan(
     return fault.isPresent() ? repeat : 0;
   }
 
-  /** How many kills follow each other before the pair is whole again. */
+  /**
+   * Returns the number of consecutive kills before the cluster may become fully redundant again.
+   */
   int killsInTurn() {
     return switch (target) {
       case SUCCESSION -> TopologySettings.nodesOf(settings).size();
@@ -87,24 +97,29 @@ public record DrillPlan(
     };
   }
 
-  /** How many operations must have been offered before a kill, counted from 0, is due. */
+  /**
+   * Returns the number of operations that must be offered before the given kill is due. Kills are numbered from 0.
+   */
   long dueAt(int kill) {
     return (long) ((kill / killsInTurn() + at) / repeat * count);
   }
 
-  /** What it is, for people. */
   String title() {
     return system.map(layout -> "drill of the system " + layout.name()).orElse("drill");
   }
 
-  /** Where it lives, with nothing in it. */
+  /**
+   * Creates the drill's site in an empty directory.
+   */
   Site site(Testbed testbed) throws IOException {
     return system.isPresent()
         ? Site.ofSystem(system.get(), directory, settings, testbed)
         : Site.ofPair(directory, settings, testbed);
   }
 
-  /** With namespaces, a host each, on a switch that the drill itself is if links are disturbed. */
+  /**
+   * Creates the drill's network. With namespaces, each host gets its own namespace. For a network fault, the drill process acts as the switch between them.
+   */
   Testbed testbed() {
     List<String> hosts =
         system

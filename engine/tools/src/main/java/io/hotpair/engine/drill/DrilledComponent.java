@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One component during a drill: what its processes' logs and counters say, what dies, and what
- * follows. It tells people of it. One thread.
+ * Tracks one component during a drill, using the event logs and counters of its processes. Records each kill and the resulting failover, and prints them. Not thread-safe.
  */
 public final class DrilledComponent {
-  /** Time for the answers after a failover to be noted. */
+  /**
+   * The time allowed for recording the answers after a failover.
+   */
   private static final long NOTICE_NS = 100_000_000;
 
   private final PairSite site;
@@ -46,12 +47,16 @@ public final class DrilledComponent {
     return progress;
   }
 
-  /** {@code hotpair.dir} of the primary. */
+  /**
+   * Returns the primary's {@code hotpair.dir}.
+   */
   Path primaryDirectory() {
     return site.directoryOf(observer.primary());
   }
 
-  /** The process that has a role, as a {@link Fault} names it; a client is called as its role. */
+  /**
+   * Returns the name of the process that currently has the given {@link Fault} role. The client role is returned unchanged.
+   */
   String processOf(String role) {
     return switch (role) {
       case Fault.PRIMARY -> site.processOf(observer.primary());
@@ -65,7 +70,9 @@ public final class DrilledComponent {
     observer.poll().forEach(timeline::onEvent);
   }
 
-  /** The watchdog or a node has died; returns what it was. */
+  /**
+   * Records the death of a watchdog or a node, and returns its component and role as text.
+   */
   String onDeath(String name, long atNs, boolean isByHand) {
     int nodeId = PairObserver.nodeOf(name);
     String role = nodeId < 0 ? Site.WATCHDOG : observer.role(nodeId);
@@ -77,17 +84,23 @@ public final class DrilledComponent {
     return (site.component() + " " + role).strip();
   }
 
-  /** Whether all nodes are members, and were so after each death. */
+  /**
+   * Returns whether all nodes are members and every killed process has rejoined.
+   */
   boolean isWhole() {
     return observer.isWhole() && kills.stream().allMatch(kill -> failover(kill).isOver());
   }
 
-  /** Whether somebody does the work of each that has died. */
+  /**
+   * Returns whether the work of every killed process has been taken over.
+   */
   boolean isCarriedOn() {
     return kills.stream().allMatch(kill -> failover(kill).isCarriedOn());
   }
 
-  /** For how long answers have gone on since the last death; below 0 if they have not yet. */
+  /**
+   * Returns how long the client has been receiving answers since the last failover, or a negative value if answers have not resumed.
+   */
   long answeredSinceNs(AnswerLog answers) {
     Kill last = kills.get(kills.size() - 1);
     return told.contains(last) ? answers.lastAnswerNs() - failover(last).settledAtNs() : -1;
@@ -97,7 +110,9 @@ public final class DrilledComponent {
     return Failover.of(kill, observer.events(), site.nodeIds().size());
   }
 
-  /** Tells what the client saw of a failover once it is settled and answers go on. */
+  /**
+   * Prints the client's gap in answers for each failover, once the failover is complete and answers have resumed.
+   */
   void tellGaps(LoadRunner load, AnswerLog answers) {
     long nowNs = System.nanoTime();
     boolean isAllAnswered = !load.isFlowing() && load.answered() == load.offered();
@@ -120,7 +135,9 @@ public final class DrilledComponent {
     return new FailoverGap(failover, answers.longestGap(failover.killedAtNs(), toNs));
   }
 
-  /** What followed each death, and what the client saw of it. */
+  /**
+   * Returns the failover that followed each kill, together with the client's gap in answers.
+   */
   List<FailoverGap> failovers(AnswerLog answers) {
     return kills.stream().map(kill -> gap(failover(kill), answers)).toList();
   }

@@ -15,9 +15,7 @@ import java.util.List;
 import org.agrona.IoUtil;
 
 /**
- * The processes of a drill, and what is known of each component that they carry: a pair is a system
- * of one. Whatever happens, no process is left behind once it is closed or this process ends. One
- * thread.
+ * Manages the processes of a drill and tracks the components that they run. A single cluster is treated as a system with one component. All processes are killed when this object is closed or the JVM exits. Not thread-safe.
  */
 public final class DrilledSystem implements AutoCloseable {
   private final Screen screen;
@@ -57,7 +55,9 @@ public final class DrilledSystem implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** The component that clients talk to. */
+  /**
+   * Returns the component to which clients connect.
+   */
   public DrilledComponent entry() {
     return components.get(0);
   }
@@ -66,7 +66,9 @@ public final class DrilledSystem implements AutoCloseable {
     return levelling;
   }
 
-  /** The stream of a link, as its source numbers it: -n for public stream n. */
+  /**
+   * Returns the id of a link's stream in the source component. Public stream n has the id -n.
+   */
   long streamOf(SystemSettings.Link link) {
     ServiceKind source = ServiceKind.of(component(link.from()).site().settings());
     return -1L - StreamNames.of(source.newService()).indexOf(link.stream());
@@ -80,7 +82,9 @@ public final class DrilledSystem implements AutoCloseable {
     components.forEach(DrilledComponent::poll);
   }
 
-  /** A watchdog's disk is gone as well; what it has logged is evidence, and stays. */
+  /**
+   * Simulates the loss of a watchdog's disk. Only the event log is kept, because the verdict needs it.
+   */
   void loseRegisters(String watchdog) throws IOException {
     for (DrilledComponent component : components) {
       Path directory = component.site().directoryOf(watchdog);
@@ -95,15 +99,16 @@ public final class DrilledSystem implements AutoCloseable {
     }
   }
 
-  /** Whether all processes run, and each component is whole. */
+  /**
+   * Returns whether all processes are running and every component is fully redundant.
+   */
   boolean isWhole() {
     return fleet.all().stream().allMatch(ChildProcess::isAlive)
         && components.stream().allMatch(DrilledComponent::isWhole);
   }
 
   /**
-   * Ends the processes and reads their last words: the watchdogs first, so that nobody is promoted
-   * because another one ends; the others at once.
+   * Stops all processes and reads their final events. The watchdogs are stopped first, so that the shutdown does not trigger a failover. The other processes are then stopped together.
    */
   public void end() throws InterruptedException {
     fleet.end(site.watchdogs().toArray(String[]::new));
@@ -111,7 +116,9 @@ public final class DrilledSystem implements AutoCloseable {
     poll();
   }
 
-  /** What the processes wrote is not needed any more. */
+  /**
+   * Marks the drill's directory for deletion on close.
+   */
   public void discard() {
     isKept = false;
   }

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What followed a kill, by the event logs, in monotonic times, {@link #NEVER} for what did not
- * happen. A process that was killed by hand died when it was last heard. Granted is when the
- * watchdog had a view without it in the register, or another watchdog decided; sequencing, when the
- * next primary began, if there was one. Its next process is hot once it is a member again, or, as
- * the watchdog, has heard all nodes.
+ * The timeline of the recovery from one kill, derived from the event logs. Times are from the monotonic clock, and are {@link #NEVER} for steps that did not happen.
+ *
+ * @param killedAtNs the time of the kill. For a node that was killed externally, this is the time of its last heartbeat.
+ * @param grantedAtNs when the watchdog stored a view without the killed node, or when another watchdog became active
+ * @param sequencingAtNs when the new primary started sequencing
+ * @param hotAtNs when the restarted node became a member again, or when the restarted watchdog had received heartbeats from all nodes
  */
 public record Failover(
     Kill kill,
@@ -51,7 +52,8 @@ public record Failover(
         kill.isObserver()
             ? NEVER
             : first(events, killedAtNs, e -> e.is("granted") && isWithout(e, kill));
-    // The watchdog tells a view, then logs it: the next primary's line may bear the earlier time.
+    // The watchdog publishes a view before logging it, so the new primary's event may have the
+    // earlier timestamp.
     long sequencingAtNs =
         grantedAtNs == NEVER ? NEVER : first(events, killedAtNs, e -> e.is("sequencing"));
     long restartedAtNs = first(events, kill.atNs(), e -> isFrom(e, kill) && e.is("processStarted"));
@@ -70,7 +72,9 @@ public record Failover(
         hotAtNs);
   }
 
-  /** The suspicion that found the death: the last one of that incarnation. */
+  /**
+   * Returns the last suspicion of the killed incarnation, which is the event that detected the kill. Returns null if there is no such event.
+   */
   private static LoggedEvent suspicion(Kill kill, List<LoggedEvent> events) {
     LoggedEvent last = null;
     for (LoggedEvent event : events) {
@@ -108,7 +112,9 @@ public record Failover(
         .orElse(NEVER);
   }
 
-  /** Whether the others, or a watchdog's next process, carry on. */
+  /**
+   * Returns whether service has resumed, either on the remaining processes or with a restarted watchdog.
+   */
   boolean isCarriedOn() {
     if (kill.isWatchdog()) {
       return isOver() || grantedAtNs != NEVER;
@@ -119,17 +125,23 @@ public record Failover(
     return grantedAtNs != NEVER && (!kill.role().equals("primary") || sequencingAtNs != NEVER);
   }
 
-  /** Whether a process died that no view names, so that none need be changed. */
+  /**
+   * Returns whether the killed process was a watchdog or an observer. Neither is a member, so no view change is needed.
+   */
   boolean isOfNobody() {
     return kill.isWatchdog() || kill.isObserver();
   }
 
-  /** Whether the killed process is back in its role. */
+  /**
+   * Returns whether the killed process has restarted and rejoined.
+   */
   boolean isOver() {
     return hotAtNs != NEVER;
   }
 
-  /** When the view that followed was in force: the end of the time in which answers could stop. */
+  /**
+   * Returns the time at which the next view took effect. The kill cannot interrupt answers after this time.
+   */
   long settledAtNs() {
     return Math.max(killedAtNs, Math.max(grantedAtNs, sequencingAtNs));
   }

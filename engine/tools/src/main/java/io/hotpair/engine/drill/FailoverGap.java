@@ -2,12 +2,16 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerGap;
 
-/** A failover by the event logs, and the longest time in it in which the client got no answer. */
+/**
+ * A failover, and the client's longest gap between answers during that failover.
+ */
 public record FailoverGap(Failover failover, AnswerGap gap) {
   private static final double NS_PER_US = 1_000.0;
   private static final double NS_PER_MS = 1_000_000.0;
 
-  /** Microseconds from the kill; null for what did not happen. */
+  /**
+   * Converts a time to microseconds since the kill. Returns null for a step that did not happen.
+   */
   Double microsAfterKill(long atNs) {
     return atNs == Failover.NEVER ? null : (atNs - failover.killedAtNs()) / NS_PER_US;
   }
@@ -20,7 +24,9 @@ public record FailoverGap(Failover failover, AnswerGap gap) {
     return microsAfterKill(failover.grantedAtNs());
   }
 
-  /** The first answer after the gap; for a kill that no client noticed, just the next answer. */
+  /**
+   * Returns the time from the kill to the first answer after the gap. If the kill caused no gap, that is simply the next answer.
+   */
   Double firstAnswerMicros() {
     return gap.isKnown() ? microsAfterKill(gap.toNs()) : null;
   }
@@ -29,7 +35,9 @@ public record FailoverGap(Failover failover, AnswerGap gap) {
     return gap.isKnown() ? Double.valueOf(gap.lengthNs() / NS_PER_US) : null;
   }
 
-  /** From the start of the killed process's next life until it is hot; null if it never was. */
+  /**
+   * Returns the time from the killed process's restart until it rejoined, or null if it never rejoined.
+   */
   Double rejoinMillis() {
     return failover.isOver()
         ? Double.valueOf((failover.hotAtNs() - failover.restartedAtNs()) / NS_PER_MS)

@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Something that a drill does to the pair, as {@code ACTION:TARGET}. Targets are roles, and for a
- * link both its ends; one way is from the first to the second.
+ * A fault that a drill injects, written as {@code ACTION:TARGET}.
+ *
+ * @param targets the affected roles. For a fault on one link, these are the link's two ends.
+ * @param isOneWay whether the fault affects only traffic from the first target to the second
  */
 public record Fault(Action action, List<String> targets, boolean isOneWay) {
   static final String PRIMARY = "primary";
@@ -17,26 +19,46 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   static final String CLIENT = Testbed.CLIENT;
   private static final List<String> ALL = List.of(PRIMARY, HOT, WATCHDOG, CLIENT);
 
-  /** What can be done. */
+  /**
+   * The kind of fault.
+   */
   public enum Action {
-    /** SIGKILL, then a restart. */
+    /**
+     * Sends SIGKILL, then restarts the process.
+     */
     KILL,
-    /** SIGSTOP, and SIGCONT after a while. */
+    /**
+     * Sends SIGSTOP, then SIGCONT when the fault ends.
+     */
     STOP,
-    /** SIGKILL again and again, each soon after the restart. */
+    /**
+     * Sends SIGKILL repeatedly, each time soon after the restart.
+     */
     STORM,
-    /** Nothing arrives. */
+    /**
+     * Drops all frames.
+     */
     CUT,
-    /** Frames are lost. */
+    /**
+     * Drops some frames.
+     */
     LOSS,
-    /** Frames take long. */
+    /**
+     * Delays frames.
+     */
     DELAY,
-    /** Frames arrive twice. */
+    /**
+     * Duplicates frames.
+     */
     DUPLICATE,
-    /** Frames arrive in another order. */
+    /**
+     * Reorders frames.
+     */
     REORDER;
 
-    /** What it makes of a link; null if it is done to processes. */
+    /**
+     * Returns the link state that injects this fault, or null if the fault applies to processes.
+     */
     LinkState linkState() {
       return switch (this) {
         case KILL, STOP, STORM -> null;
@@ -49,12 +71,16 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     }
   }
 
-  /** Whether it is done to links, for which the drill needs network namespaces. */
+  /**
+   * Returns whether this is a network fault. Network faults need network namespaces.
+   */
   public boolean isOfLinks() {
     return action.linkState() != null;
   }
 
-  /** Whether a client's process is killed or stopped. */
+  /**
+   * Returns whether this fault kills or stops a client process.
+   */
   boolean isOfClient() {
     return !isOfLinks() && targets.contains(CLIENT);
   }
@@ -64,8 +90,7 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   }
 
   /**
-   * Reads one such as {@code kill:primary+watchdog}, {@code cut:primary-hot}, {@code
-   * cut:hot>watchdog} (one way), {@code cut:primary} (from all others) or {@code loss:all}.
+   * Parses a fault. Examples are {@code kill:primary+watchdog}, {@code cut:primary-hot}, {@code cut:hot>watchdog} (one direction), {@code cut:primary} (isolates the primary) and {@code loss:all}.
    */
   public static Fault parse(String text) {
     String[] parts = text.toLowerCase(Locale.ROOT).split(":", -1);

@@ -15,8 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Does a fault, waits until the pair is whole again, and so on. What it kills the {@link
- * KillDriver} starts again. One thread; {@link #step} does what is due.
+ * Injects a fault repeatedly, and waits for full redundancy after each injection. {@link KillDriver} restarts the processes that a fault kills. Call {@link #step} regularly. Not thread-safe.
  */
 final class FaultDriver {
   private static final long NS_PER_MS = 1_000_000;
@@ -49,7 +48,9 @@ final class FaultDriver {
     HEALING
   }
 
-  /** Without a fault in the plan it is done from the start. */
+  /**
+   * Creates the driver. If the plan has no fault, {@link #isDone} is true immediately.
+   */
   FaultDriver(
       DrillPlan plan,
       DrilledSystem system,
@@ -67,22 +68,31 @@ final class FaultDriver {
     random = new SplittableRandom(plan.seed());
   }
 
-  /** Whether all faults were done, and the pair was whole again after each. */
+  /**
+   * Returns whether all faults were injected and the cluster recovered from each of them.
+   */
   boolean isDone() {
     return gaps.size() == plan.faults();
   }
 
-  /** Of each fault the longest time in which the client got no answer. */
+  /**
+   * Returns the client's longest gap between answers for each fault.
+   */
   List<AnswerGap> gaps() {
     return gaps;
   }
 
-  /** Until it is done; operations may be flowing, and all processes be settled. */
+  /**
+   * Performs the action that is due. Call this until {@link #isDone} returns true.
+   *
+   * @param isFlowing whether the client is sending operations
+   * @param isSettled whether all processes are running and the cluster is fully redundant
+   */
   void step(boolean isFlowing, boolean isSettled, AnswerLog answers) throws IOException {
     long nowNs = System.nanoTime();
     switch (state) {
       case CALM -> {
-        // A silence is counted from the answer before it.
+        // Wait for a first answer, because a gap is measured from the previous answer.
         boolean isReady = isFlowing && isSettled && answers.answered() > 0;
         if (!isReady || (fault.isOfClient() && !mortals.isFlowing())) {
           return;
@@ -96,7 +106,7 @@ final class FaultDriver {
       }
       case DISTURBED -> disturb(nowNs);
       case HEALING -> {
-        // Without an answer since then the gap has not ended; without operations there is none.
+        // The gap ends only with a new answer, unless the load has already ended.
         boolean isAnswering = !isFlowing || answers.lastAnswerNs() > healedAtNs;
         if (isSettled && isAnswering && nowNs - healedAtNs > NOTICE_NS) {
           AnswerGap gap = answers.longestGap(startedAtNs, nowNs);
@@ -119,7 +129,7 @@ final class FaultDriver {
   }
 
   private void checkProgress(AnswerLog answers) {
-    // A kill is done at once, but the process stays away until it is restarted.
+    // A kill is instantaneous, but its effect lasts until the process is restarted.
     long awayNs = fault.action() == Action.KILL ? plan.restartAfterMs() * NS_PER_MS : 0;
     long endNs = healedAtNs + awayNs;
     progress
@@ -141,7 +151,7 @@ final class FaultDriver {
       system.site().testbed().lab().links(this::isMeant, fault.action().linkState());
     }
     if (fault.action() == Action.STOP || fault.isOfLinks()) {
-      // Counted once it is done: starting the command that sends a signal takes milliseconds.
+      // Read the clock again, because starting the command that sends a signal takes milliseconds.
       dueNs = System.nanoTime() + plan.faultForMs() * NS_PER_MS;
     }
   }

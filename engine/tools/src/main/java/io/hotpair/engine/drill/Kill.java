@@ -3,8 +3,12 @@ package io.hotpair.engine.drill;
 import io.hotpair.engine.harness.PairObserver;
 
 /**
- * A process that was killed, with the role that it had, such as primary, hot, observer or watchdog,
- * and a node's incarnation. If somebody else killed it, by hand, the time is that of noticing.
+ * A kill of one process.
+ *
+ * @param role the role at the time of the kill, such as primary, hot, observer or watchdog
+ * @param incarnation the node's incarnation, or 0 for a watchdog
+ * @param atNs the time of the kill, or the time of its detection if {@code isByHand} is true
+ * @param isByHand whether the process was killed from outside the drill
  */
 public record Kill(String process, String role, long incarnation, long atNs, boolean isByHand) {
   int nodeId() {

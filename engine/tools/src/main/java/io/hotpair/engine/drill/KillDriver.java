@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Kills when it is time, and starts again whatever has died, whoever killed it. One thread; {@link
- * #step} does what is due.
+ * Performs the planned kills, and restarts every dead process, including those killed from outside the drill. Call {@link #step} regularly. Not thread-safe.
  */
 final class KillDriver {
   private static final double NS_PER_MS = 1e6;
   private static final int SIGKILL_EXIT = 137;
 
-  /** How long a successor serves before it dies as well. */
+  /**
+   * How long a successor serves before it is killed too.
+   */
   private static final long REIGN_NS = 1_000_000_000;
 
   private final DrillPlan plan;
@@ -36,7 +37,9 @@ final class KillDriver {
   private final Map<String, Long> restartsAtNs = new LinkedHashMap<>();
   private int plannedKills;
 
-  /** The client is the drill's first. */
+  /**
+   * Creates the driver. Kills are timed by the progress of the given client, which is the drill's first client.
+   */
   KillDriver(DrillPlan plan, DrilledSystem system, Screen screen, DrillClient client) {
     this.plan = plan;
     this.system = system;
@@ -72,7 +75,9 @@ final class KillDriver {
     }
   }
 
-  /** A process that nobody here killed may have been killed by hand, but must not have failed. */
+  /**
+   * Throws if a process exited with an error. Exiting normally or because of an external SIGKILL is allowed.
+   */
   private static void requireKilled(ChildProcess process) {
     int exitCode = process.exitCode();
     if (exitCode != SIGKILL_EXIT && exitCode != 0) {
@@ -99,7 +104,9 @@ final class KillDriver {
         && (succession.isUnderWay() ? isSucceeded() : isSettled());
   }
 
-  /** Whether answers have gone on for a while since the last kill, and the next one is ready. */
+  /**
+   * Returns whether the last kill's failover is complete, answers have flowed for {@link #REIGN_NS}, and the next successor is ready.
+   */
   private boolean isSucceeded() {
     return system.components().stream().allMatch(DrilledComponent::isCarriedOn)
         && entry.observer().isWholeButForTheDead()
@@ -111,12 +118,16 @@ final class KillDriver {
         .allMatch(node -> node < 0 || entry.observer().isMember(node));
   }
 
-  /** Whether everything runs, and all is whole. */
+  /**
+   * Returns whether all processes are running and every component is fully redundant.
+   */
   boolean isSettled() {
     return restartsAtNs.isEmpty() && system.isWhole();
   }
 
-  /** The host on which clients are answered first feels a death most. */
+  /**
+   * Returns the process to kill. In a system, this is the host of the entry component's primary, because its failure affects clients most.
+   */
   private String target() {
     List<Integer> followers = entry.site().followerIds();
     return switch (plan.target()) {

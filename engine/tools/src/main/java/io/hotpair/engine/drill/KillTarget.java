@@ -2,30 +2,50 @@ package io.hotpair.engine.drill;
 
 /** What a drill kills. */
 public enum KillTarget {
-  /** The node that sequences at that moment. */
+  /**
+   * The current primary.
+   */
   PRIMARY,
-  /** Another node. */
+  /**
+   * A hot standby.
+   */
   HOT,
-  /** The primary, then whoever has succeeded it, and so on until no node is left. */
+  /**
+   * The primary, then each new primary, until no node is left.
+   */
   SUCCESSION,
-  /** A host of a system: all that runs on it, at once. */
+  /**
+   * All processes on one host of a system, at the same time.
+   */
   HOST,
-  /** One that only watches, which the drill adds to the pair. */
+  /**
+   * An observer, which the drill adds to the cluster.
+   */
   OBSERVER,
-  /** The watchdog that decides. */
+  /**
+   * The active watchdog.
+   */
   WATCHDOG,
-  /** The same with its register, and once another one decides the primary. */
+  /**
+   * The active watchdog and its register, then the primary once another watchdog is active.
+   */
   WATCHDOG_PRIMARY,
-  /** None. */
+  /**
+   * No process is killed.
+   */
   NONE;
 
-  /** As it is said on the command line. */
+  /**
+   * Returns the name used on the command line.
+   */
   @Override
   public String toString() {
     return name().replace('_', ',');
   }
 
-  /** Whether there is one to kill in a system, or else in a pair. */
+  /**
+   * Returns whether this target is valid for a system, or for a single cluster if {@code isSystem} is false.
+   */
   public boolean isIn(boolean isSystem) {
     return switch (this) {
       case PRIMARY, HOT, SUCCESSION, OBSERVER -> !isSystem;
@@ -34,7 +54,9 @@ public enum KillTarget {
     };
   }
 
-  /** Whether several die, one after the other, before the first comes back. */
+  /**
+   * Returns whether several processes are killed in sequence before the first of them is restarted.
+   */
   public boolean isInTurn() {
     return this == SUCCESSION || this == WATCHDOG_PRIMARY;
   }

@@ -10,15 +10,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether all that clients have set going has gone through a system. A component whose timers never
- * end always has more to come: then this waits for what there is at a moment, and again for each
- * link that something may have to go over. One thread.
+ * Detects when the effects of all client operations have propagated through a system. Not thread-safe.
+ * <p>A component with recurring timers never becomes idle. In that case, this class notes the current positions and waits until they are reached. It repeats that step once for each link, because an effect may have to cross every link.
  */
 public final class Levelling {
-  /** A service that will be at rest is by then. */
+  /**
+   * A service that becomes idle at all is expected to do so within this time.
+   */
   private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** Of a link each look reads whole journals. */
+  /**
+   * The interval between checks. Checking a link is expensive, because it reads entire journals.
+   */
   private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final DrilledSystem system;
@@ -34,7 +37,9 @@ public final class Levelling {
     links = system.site().links();
   }
 
-  /** To be asked again and again, while every component is whole. */
+  /**
+   * Returns whether the system has caught up. Poll this method while every component is fully redundant.
+   */
   public boolean isLevel() {
     if (System.nanoTime() - nextLookNs < 0) {
       return false;
@@ -75,12 +80,16 @@ public final class Levelling {
     return Records.lastNumbers(journal).get(LinkSession.idOf(link.source()));
   }
 
-  /** The last record of a component that all its nodes had applied then; 0 if it never was. */
+  /**
+   * Returns the last record that all nodes of a component had applied when the system caught up. Returns 0 if no position was recorded.
+   */
   long levelOf(DrilledComponent component) {
     return held.getOrDefault(component, 0L);
   }
 
-  /** How many outputs had come over a link then. */
+  /**
+   * Returns the number of outputs that had crossed a link when the system caught up.
+   */
   long saidOver(SystemSettings.Link link) {
     return said.getOrDefault(link, 0L);
   }

@@ -15,12 +15,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Who is followed in a drill: an engine may have hundreds of streams and owners, and a follower of
- * each would take the cores from the nodes. What the others are told is looked for in the nodes'
- * logs.
+ * Selects the streams and owners to which a drill subscribes. A service may have hundreds of them, and subscribing to all would take CPU time from the nodes. The remaining outputs are verified in the nodes' output logs.
  */
 public final class Listeners {
-  /** Owners that are followed, and to whom orders that have none are given: 1 to this. */
+  /**
+   * The number of owners to subscribe to. Orders without an owner are assigned to the owners 1 to this number.
+   */
   public static final int OWNERS = 2;
 
   private static final int MOST_STREAMS = 8;
@@ -28,7 +28,9 @@ public final class Listeners {
 
   private Listeners() {}
 
-  /** The service's first streams, and the first owners that it has by a run over its operations. */
+  /**
+   * Returns a recorder for each of the service's first streams and first owners. The owners are discovered by running the service over the given operations.
+   */
   static List<TakenOutputs> of(ServiceKind service, OperationSource operations) {
     List<TakenOutputs> all = new ArrayList<>();
     List<String> streams = StreamNames.of(service.newService());
@@ -65,7 +67,7 @@ public final class Listeners {
         run.apply(buffer, 0, length);
       }
     } catch (RuntimeException e) {
-      return owners; // the nodes will stop there, too, and say why
+      return owners; // The nodes will fail on the same operation and report the cause.
     }
     return owners;
   }

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Clients in processes of their own, one after the other, to be killed; each writes down at once
- * what it does and sees. One thread.
+ * Runs clients in separate processes, one at a time, so that a drill can kill them. Each client immediately records its operations and answers in a trace file. Not thread-safe.
  */
 final class MortalClients {
   private static final long END_TIMEOUT_MS = 10_000;
@@ -30,7 +29,9 @@ final class MortalClients {
     this.system = system;
   }
 
-  /** Starts the next one, with a session and operations of its own. */
+  /**
+   * Starts the next client, with its own session and operations.
+   */
   void start() {
     int index = processes.size();
     List<String> options = new ArrayList<>();
@@ -55,7 +56,9 @@ final class MortalClients {
     return processes.get(processes.size() - 1);
   }
 
-  /** Whether the one that runs has offered operations. */
+  /**
+   * Returns whether the current client has offered an operation.
+   */
   boolean isFlowing() throws IOException {
     int last = processes.size() - 1;
     if (lastFlowing != last && LoadTrace.read(trace(last), LoadObserver.NONE) != 0) {
@@ -64,7 +67,9 @@ final class MortalClients {
     return lastFlowing == last;
   }
 
-  /** Kills the last one. What they did and saw, those that offered anything. */
+  /**
+   * Kills the current client, and returns the history of every client that offered an operation.
+   */
   List<ClientHistory> histories() throws IOException, InterruptedException {
     List<ClientHistory> histories = new ArrayList<>();
     for (int i = 0; i < processes.size(); i++) {

@@ -21,11 +21,12 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * What the nodes of a component had at their end, by their letters, beside a reference run over
- * their journal. All journals are the same up to the last sequence, and digests are as the event
- * log has them, in hexadecimal. The level is the last record that all had applied before the first
- * of them ended; timers may have gone on behind it. Each line about the component begins with the
- * prefix.
+ * The final state of a component's nodes, compared with a reference run over their journal. The maps are keyed by node letter.
+ *
+ * @param prefix the prefix of each printed line about the component
+ * @param lastSequence the sequence number up to which all journals match
+ * @param digests each node's digest in hexadecimal, as in the event log
+ * @param level the last record that all nodes had applied before the first node stopped. Timers may have added later records.
  */
 record NodeEvidence(
     String prefix,
@@ -38,7 +39,9 @@ record NodeEvidence(
     List<Long> versions,
     ReferenceRun.Result reference) {
 
-  /** The reference run is made here, and told the last record that each node has applied. */
+  /**
+   * Collects the evidence. Calls {@code reference} with the last applied record of each node to perform the reference run.
+   */
   static NodeEvidence of(
       DrilledComponent component,
       ProvenJournal journal,
@@ -73,7 +76,9 @@ record NodeEvidence(
         reference.apply(applied.values()));
   }
 
-  /** The journals, each with the first. */
+  /**
+   * Compares the first node's journal with each other journal.
+   */
   static List<Comparison> compare(PairSite site) {
     ServiceKind service = ServiceKind.of(site.settings());
     List<Path> journals = site.followerIds().stream().map(site::directoryOf).toList();
@@ -83,7 +88,9 @@ record NodeEvidence(
         .toList();
   }
 
-  /** One may end before the other, but not before the record that all had applied. */
+  /**
+   * Describes the first difference between the journals, if any. A journal may be a prefix of another journal, provided that it includes the record {@code level}.
+   */
   static Optional<String> difference(List<Comparison> comparisons, long level) {
     return comparisons.stream()
         .filter(each -> !each.isEqual() && !(each.isPrefix() && each.last() >= level))

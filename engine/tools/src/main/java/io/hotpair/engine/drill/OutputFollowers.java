@@ -19,11 +19,12 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Those who listen to what the service says unasked during a drill, on one thread: followers of
- * streams, and owners in sessions that offer nothing, so that whoever hits an order is another one.
+ * Receives a service's outputs during a drill, on one thread. Subscribes to streams, and opens a session for each owner. These sessions send no operations, so every output that they receive is caused by another session.
  */
 final class OutputFollowers implements AnswerListener {
-  /** They need no better, and leave the cores to the nodes. */
+  /**
+   * The idle pause. Subscribers do not need low latency, and sleeping leaves the cores to the nodes.
+   */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final Settings settings;
@@ -98,12 +99,16 @@ final class OutputFollowers implements AnswerListener {
     }
   }
 
-  /** Whether all are heard, or one has failed. Any thread. */
+  /**
+   * Returns whether all subscribers are connected, or a subscriber has failed. Thread-safe.
+   */
   boolean isReady() {
     return isReady;
   }
 
-  /** Whether each has what the nodes had said when it was looked at. Any thread. */
+  /**
+   * Returns whether every subscriber has received all outputs that it is expected to receive. Thread-safe.
+   */
   boolean haveAllDue() {
     return taken.stream().allMatch(TakenOutputs::hasAllDue);
   }

@@ -14,10 +14,14 @@ import java.util.concurrent.TimeUnit;
  * @param boundNs the time that recovery from the fault may take.
  */
 record ProgressCheck(Fault fault, long boundNs) {
-  /** For a register write, a client's retransmission, and a busy machine. */
+  /**
+   * A margin that allows for a register write, a client's retransmission and a busy machine.
+   */
   private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** The watchdog waits twice as long for a node from which its peer still receives. */
+  /**
+   * The watchdog waits twice as long for a node whose peer still receives its messages.
+   */
   private static final int DETECTION_TIMEOUTS = 2;
 
   /**
@@ -50,7 +54,9 @@ record ProgressCheck(Fault fault, long boundNs) {
     };
   }
 
-  /** If both nodes keep sending heartbeats, only their lack of progress shows the fault. */
+  /**
+   * Returns whether both nodes may keep sending heartbeats during the fault. The watchdog then detects the fault only by their lack of progress.
+   */
   private static boolean mayHideFromWatchdog(Fault fault) {
     return fault.action() != Fault.Action.CUT
         || fault.targets().stream().filter(ProgressCheck::isNode).count() == 2;
@@ -61,9 +67,9 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Returns what is wrong, if anything. A fault that is shorter than the bound always passes.
+   * Describes the problem if service did not resume in time. A fault that is shorter than the bound always passes.
    *
-   * @param atEnd the client's silence around the end of the fault.
+   * @param atEnd the client's gap between answers around the end of the fault
    */
   Optional<String> problem(long startNs, long endNs, AnswerGap atEnd) {
     long silentNs = atEnd.isKnown() ? endNs - Math.max(startNs, atEnd.fromNs()) : 0;

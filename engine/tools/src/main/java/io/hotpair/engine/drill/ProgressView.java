@@ -5,7 +5,9 @@ import io.hotpair.engine.harness.load.LoadRunner;
 import java.util.List;
 import java.util.Locale;
 
-/** When the load begins, and the status line: how far, how fast, who is what. One thread. */
+/**
+ * Announces the start of the load, and shows a status line with the progress, the rate and the nodes' roles. Not thread-safe.
+ */
 final class ProgressView {
   private static final int WIDTH = 24;
   private static final double NS_PER_S = 1e9;
@@ -24,7 +26,9 @@ final class ProgressView {
     this.entry = entry;
   }
 
-  /** The status line is shown only if the last time was a while ago. */
+  /**
+   * Updates the display. The status line is refreshed at most once every {@link #INTERVAL_NS}.
+   */
   void show(LoadRunner load) {
     if (load.startNs() != 0 && !hasBegun) {
       hasBegun = true;
@@ -36,7 +40,7 @@ final class ProgressView {
     if (nowNs - lastNs < INTERVAL_NS) {
       return;
     }
-    // In this order, so that never more seem answered than offered.
+    // Read in this order, so that the answered count never exceeds the offered count.
     long answered = load.answered();
     long offered = load.offered();
     double rate = (offered - lastOffered) * NS_PER_S / (nowNs - lastNs);

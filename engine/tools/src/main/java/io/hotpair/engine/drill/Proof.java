@@ -36,9 +36,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gathers a verdict's evidence from what the processes left: each component's by a reference run
- * over its own journal, that of each link by the journals at its two ends, and of clearing, if
- * there is one, by what the order book traded that feeds it. One thread.
+ * Collects the evidence for a verdict from the files that the processes left. Not thread-safe.
+ * <p>Each component is checked against a reference run over its journal. Each link is checked against the journals at its two ends. A clearing component is checked against the trades of the order book that feeds it.
  */
 final class Proof {
   private final DrillPlan plan;
@@ -53,7 +52,9 @@ final class Proof {
   private final List<String> runTroubles;
   private final List<String> troubles = new ArrayList<>();
 
-  /** The first history is that of the drill's own client. */
+  /**
+   * Creates the proof. The first history must belong to the drill's first client.
+   */
   Proof(
       DrillPlan plan,
       DrilledSystem system,
@@ -151,7 +152,9 @@ final class Proof {
             ends -> runReference(component, journal, ends, said)));
   }
 
-  /** One run for each client, or for nobody if clients do not talk to it; returns the first. */
+  /**
+   * Performs one reference run for each client, and returns the first result. A component without clients gets a single run.
+   */
   private ReferenceRun.Result runReference(
       DrilledComponent component,
       ProvenJournal journal,
@@ -164,7 +167,7 @@ final class Proof {
     List<ReferenceRun.Result> runs = new ArrayList<>();
     for (ClientHistory client : isEntry ? histories : List.of(nobody)) {
       ReplicatedService service = kindOf(site.component()).newService();
-      // Each reference run says the same unasked: one is enough.
+      // All reference runs publish the same outputs, so check them only once.
       List<OutputSink> sinks = runs.isEmpty() ? said : List.of();
       ReferenceRun.Result run =
           ReferenceRun.of(
@@ -180,7 +183,9 @@ final class Proof {
     return runs.get(0);
   }
 
-  /** Whoever has to know what a component says. */
+  /**
+   * Returns the checkers that need the outputs of a component.
+   */
   private List<OutputSink> saidBy(String component, OutputProof outputs) {
     List<OutputSink> sinks = new ArrayList<>();
     links.stream().filter(link -> link.link().from().equals(component)).forEach(sinks::add);

@@ -36,14 +36,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Backs up a cluster under load and across a failover, deletes all its directories, restores it to
- * an earlier sequence, and checks the state, the service and two subscribers. One thread.
+ * Tests backup and restore with real processes. Not thread-safe.
+ * <p>The drill backs up a cluster under load and across a failover, deletes all its directories, and restores it to an earlier sequence. It then checks the state, the service and two subscribers.
  */
 public final class RestoreDrill {
   private static final long TIMEOUT_S = 120;
   private static final long STEP_MS = 5;
 
-  /** The load is divided into this many parts, and something happens after each. */
+  /**
+   * The number of parts into which the load is divided. Each step of the drill follows one part.
+   */
   private static final int PARTS = 5;
 
   private final DrillPlan plan;
@@ -63,12 +65,14 @@ public final class RestoreDrill {
     observer = new PairObserver(pair);
   }
 
-  /** Runs the drill, and returns whether all checks have passed. It leaves no process behind. */
+  /**
+   * Runs the drill, and returns whether all checks passed. Always stops the processes that it started.
+   */
   public static boolean run(DrillPlan plan, PrintWriter out)
       throws IOException, InterruptedException {
     FlowSources.check(plan.service().flow(), plan.orders()).ifPresent(out::println);
     Screen screen = new Screen(out, false);
-    // The reference run needs the original's journal from record 1.
+    // The reference run needs the original cluster's journal from record 1.
     Settings settings = plan.settings().with(Setting.RETENTION, "keep");
     Site site = Site.ofPair(plan.directory(), settings, Testbed.LOOPBACK);
     try (DrilledSystem system = new DrilledSystem(site, screen)) {
@@ -116,13 +120,17 @@ public final class RestoreDrill {
     screen.note("serving", "node " + pair.letterOf(observer.primary()) + " is primary");
   }
 
-  /** The watchdogs end first, so that they promote nobody. */
+  /**
+   * Stops all processes. The watchdogs are stopped first, so that the shutdown does not trigger a failover.
+   */
   private void stop() throws InterruptedException {
     system.fleet().end(system.site().watchdogs().toArray(String[]::new));
     system.fleet().end(system.site().processes().toArray(String[]::new));
   }
 
-  /** Returns a sequence that was committed after the failover, and is not the backup's last. */
+  /**
+   * Takes several backups under load and across a failover. Returns a restore point that was committed after the failover and precedes the end of the backup.
+   */
   private long backUpUnderLoad() throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
     client.load().goOn(true);
@@ -186,7 +194,9 @@ public final class RestoreDrill {
     return observer.primary();
   }
 
-  /** Restores each directory by itself, as on separate hosts. */
+  /**
+   * Deletes all directories, then restores each one separately, as an operator would on separate hosts.
+   */
   private void deleteAndRestore(long sequence) throws IOException {
     for (String name : system.site().processes()) {
       DurableFiles.deleteTree(pair.directoryOf(name));
@@ -263,7 +273,9 @@ public final class RestoreDrill {
         ResumingSubscriber.outcome(system.site().clientSettings(), stream, position));
   }
 
-  /** The nodes' own states must be the reference state plus the records since the restore. */
+  /**
+   * Checks that each node's final state equals the reference state plus the records added since the restore.
+   */
   private void checkFinalStates(RestoreReference reference) {
     observer.poll();
     List<LoggedEvent> ends =

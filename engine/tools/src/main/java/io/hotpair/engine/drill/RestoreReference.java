@@ -12,11 +12,12 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * The state that a restored cluster must have. It is built from the original's own journal, without
- * the backup, and then continued with the records that the restored cluster has added.
+ * Computes the expected state of a restored cluster. The state is built from the original cluster's journal, independently of the backup. The records that the restored cluster has added are then applied on top.
  */
 final class RestoreReference implements AnswerOutput {
-  /** The first public stream. */
+  /**
+   * The id of the first public stream.
+   */
   private static final long STREAM = -1;
 
   private final ReplicatedState state;
@@ -24,7 +25,9 @@ final class RestoreReference implements AnswerOutput {
   private Position lastOutput = new Position(0, 0);
   private long sequence;
 
-  /** What a subscriber stores. */
+  /**
+   * The position that a subscriber stores.
+   */
   record Position(long number, long epoch) {}
 
   RestoreReference(DrillPlan plan) {
@@ -32,7 +35,9 @@ final class RestoreReference implements AnswerOutput {
     state = new ReplicatedState(plan.service().newService(), this, window);
   }
 
-  /** Applies the next records from a node's journal, up to a sequence or its end. */
+  /**
+   * Applies the next records from a node's journal, up to the given sequence or the end of the journal.
+   */
   RestoreReference advance(Path directory, long toSequence) {
     try (JournalScan scan = JournalScan.open(directory, sequence + 1)) {
       RecordFlyweight record = new RecordFlyweight();
@@ -65,7 +70,9 @@ final class RestoreReference implements AnswerOutput {
     return Long.toHexString(state.digest());
   }
 
-  /** Returns the position of a subscriber that has taken every output of the first stream. */
+  /**
+   * Returns the position of a subscriber that has received every output of the first stream.
+   */
   Position lastOutput() {
     return lastOutput;
   }

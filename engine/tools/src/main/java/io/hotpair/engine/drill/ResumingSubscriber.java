@@ -7,7 +7,9 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.Polling;
 
-/** A subscriber that resumes from a stored position, and notes what happens first. */
+/**
+ * A subscriber that resumes from a stored position, and records its first output or error.
+ */
 final class ResumingSubscriber implements OutputListener {
   private static final long TIMEOUT_S = 60;
 
@@ -15,7 +17,9 @@ final class ResumingSubscriber implements OutputListener {
 
   private ResumingSubscriber() {}
 
-  /** Returns {@link #continuesWith} for the first output, or the reason why it was stopped. */
+  /**
+   * Subscribes and describes the outcome. Returns the text of {@link #continuesWith} if an output arrives, or else the reason why no output arrived.
+   */
   static String outcome(Settings settings, String stream, RestoreReference.Position position)
       throws InterruptedException {
     ResumingSubscriber subscriber = new ResumingSubscriber();

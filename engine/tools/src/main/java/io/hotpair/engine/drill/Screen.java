@@ -4,8 +4,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /**
- * Lines for people, those about events with the time since the load began, and one status line
- * beneath them: redrawn in place on a terminal, printed once a second elsewhere. Any thread.
+ * Prints a drill's output. Event lines show the time since the load started. A status line is redrawn in place on a terminal, and is printed once a second otherwise. Thread-safe.
  */
 public final class Screen {
   private static final long PLAIN_INTERVAL_NS = 1_000_000_000;
@@ -23,23 +22,31 @@ public final class Screen {
     this.isTerminal = isTerminal;
   }
 
-  /** Times count from here. */
+  /**
+   * Sets the origin for the printed event times.
+   */
   synchronized void zero(long atNs) {
     zeroNs = atNs;
   }
 
-  /** Something has happened. */
+  /**
+   * Prints an event that occurred at the given time.
+   */
   synchronized void event(long atNs, String what, String text) {
     double atS = (atNs - zeroNs) / NS_PER_S;
     line(String.format(Locale.ROOT, "  %9.4f s  %-12s %s", atS, what, text));
   }
 
-  /** Something happens now. */
+  /**
+   * Prints an event with the current time.
+   */
   void note(String what, String text) {
     event(System.nanoTime(), what, text);
   }
 
-  /** Prints a line above the status. */
+  /**
+   * Prints a line above the status line.
+   */
   public synchronized void line(String text) {
     if (isTerminal) {
       out.print(CLEAR_LINE + text + "\n" + status);
@@ -49,7 +56,9 @@ public final class Screen {
     out.flush();
   }
 
-  /** Shows how things are; empty to end with that. */
+  /**
+   * Updates the status line. Empty arguments clear the line.
+   */
   synchronized void status(String bar, String text) {
     if (isTerminal) {
       status = bar.isEmpty() && text.isEmpty() ? "" : bar + " " + text;

@@ -6,9 +6,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Who follows whom where all nodes succeed each other: each primary dies once it carries on, until
- * none is left; then they come back in turn. The last that served is the first, since it alone is
- * sure to hold all that was answered: the others could only wait for it. One thread.
+ * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one at a time. Not thread-safe.
+ * <p>The last primary is restarted first, because only that node is certain to have all committed operations. The other nodes would have to wait for it.
  */
 final class Succession {
   private final int nodeCount;
@@ -26,18 +25,22 @@ final class Succession {
     isReturning |= dead.size() == nodeCount;
   }
 
-  /** Whether some have died and the next ones are still to follow. */
+  /**
+   * Returns whether some nodes have been killed and more kills are to follow.
+   */
   boolean isUnderWay() {
     return !dead.isEmpty() && !isReturning;
   }
 
-  /** Whether a dead node is to stay so for now. */
+  /**
+   * Returns whether a killed node must not be restarted yet.
+   */
   boolean isHeldBack(String node) {
     return dead.contains(node);
   }
 
   /**
-   * The node that starts again now, if one does; it waits until the one before is a member again.
+   * Returns the node to restart now, if any. Each restart waits until the previously restarted node is a member again.
    */
   Optional<String> nextBack(Predicate<String> isMember) {
     if (!isReturning || (returned != null && !isMember.test(returned))) {

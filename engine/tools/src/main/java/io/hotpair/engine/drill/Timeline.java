@@ -12,15 +12,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What one component's event logs say, in lines for people. */
+/**
+ * Prints one component's events as a readable timeline.
+ */
 record Timeline(Screen screen, PairSite site) {
   private static final double NS_PER_MS = 1e6;
 
-  /** Of several components at once only what decides who carries on. */
+  /**
+   * The events to print for a system with several components. They are limited to those that determine which nodes serve.
+   */
   private static final Set<String> OF_SYSTEM =
       Set.of("granted", "sequencing", "divergence", "registerFailed", "refused");
 
-  /** No answer waits for a watchdog, so none goes on after its death. */
+  /**
+   * Prints when answers resumed after a kill. Prints nothing for a killed watchdog, because answers never wait for a watchdog.
+   */
   void onGap(FailoverGap each) {
     if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {
       print(

@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The system that the drill brings: clients send orders to risk, which passes them on to matching;
- * what matching does goes back to risk, and on to clearing.
+ * The drill's built-in system. Clients send orders to the risk component, which forwards them to matching. Matching sends its executions to risk and to clearing.
  */
 public final class TradingSystem {
-  /** What it is called. */
+  /**
+   * The name that {@code --system} accepts.
+   */
   public static final String NAME = "trading";
 
-  /** Orders belong to accounts 1 to this. */
+  /**
+   * The number of accounts. Accounts are numbered from 1.
+   */
   static final int ACCOUNTS = 100;
 
   private static final List<String> COMPONENTS = List.of("risk", "matching", "clearing");
@@ -26,8 +29,7 @@ public final class TradingSystem {
   private TradingSystem() {}
 
   /**
-   * Its layout, on hosts a, b and so on, of which there are as many as the settings have nodes.
-   * Each component has a replica on each host, and another host that is to be its primary.
+   * Returns the system's layout. There is one host for each node in the settings, named a, b and so on. Each component has a replica on every host, and the preferred primaries rotate across the hosts.
    */
   public static SystemLayout layout(Settings settings) {
     List<String> hosts = new ArrayList<>();

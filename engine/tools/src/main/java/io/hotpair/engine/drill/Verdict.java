@@ -17,11 +17,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Whether a drill proved what it should, by all its evidence. The load and the first client are the
- * drill's own, and talk to the first component, whose outputs these are if it says any. Misplaced
- * is what lies in another order than clients saw. Each fault that was done has the longest silence
- * that it caused. False suspicions are those that the watchdog took back; troubles, anything else
- * that went wrong.
+ * The result of a drill, with all its evidence.
+ *
+ * @param load the load of the drill's first client, which connects to the first component
+ * @param clients the evidence for each client, starting with the drill's first client
+ * @param outputs the evidence for the first component's outputs, or empty if its service publishes none
+ * @param misplaced describes an operation whose journal order contradicts the order that clients observed
+ * @param faults the longest gap between answers for each injected fault
+ * @param falseSuspicions the number of suspicions that the watchdog withdrew
+ * @param troubles all other problems
  */
 public record Verdict(
     LoadResult load,
@@ -41,7 +45,9 @@ public record Verdict(
   private static final double MICROS_PER_S = 1e6;
   private static final double STARVED_S = 1;
 
-  /** Everything that is wrong with the evidence, in words. */
+  /**
+   * Returns a description of every failed check.
+   */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(troubles);
     problems.addAll(counts().problems());
@@ -55,7 +61,9 @@ public record Verdict(
     return problems;
   }
 
-  /** Nodes and clients that stand still for want of a core explain much of what is wrong. */
+  /**
+   * Adds a hint about CPU starvation to a failed drill, because starved nodes and clients explain many failures.
+   */
   private void judgeMachine(List<String> problems) {
     double longestS = runQueue.maxMicros() / MICROS_PER_S;
     if (!problems.isEmpty() && longestS >= STARVED_S) {
@@ -107,12 +115,16 @@ public record Verdict(
     return problems().isEmpty();
   }
 
-  /** Of the first client what it offered and was answered, of all of them what went wrong. */
+  /**
+   * Returns the first client's offered and answered counts, combined with the error counts of all clients.
+   */
   public ClientEvidence counts() {
     return clients.stream().reduce(ClientEvidence::with).orElseThrow();
   }
 
-  /** For people, line by line. */
+  /**
+   * Returns the lines of the printed summary.
+   */
   List<String> summary() {
     List<String> lines = new ArrayList<>(List.of(counts().text()));
     outputs.ifPresent(it -> lines.add(it.text()));
@@ -143,7 +155,9 @@ public record Verdict(
     return lines;
   }
 
-  /** For machines; the site is that of the component that clients talk to. */
+  /**
+   * Returns the verdict as JSON. {@code site} is the component to which clients connect.
+   */
   Json json(DrillPlan plan, PairSite site) {
     Json json = counts().json();
     outputs.ifPresent(it -> json.put("outputs", it.json()));

@@ -1,9 +1,5 @@
 /**
- * The drill: a watchdog, nodes and a client as real processes, a kill, and a proof that nothing was
- * lost. It looks at the pair only from outside: through its client, the processes' event logs and
- * counters, and in the end their journals. {@link io.hotpair.engine.drill.Drill} has its course
- * from start to verdict, {@link io.hotpair.engine.drill.KillDriver} and {@link
- * io.hotpair.engine.drill.FaultDriver} do the harm. Nothing here may be used by a node or the
- * watchdog.
+ * Failover tests with real processes. A drill starts a watchdog, nodes and a client, kills a process, and verifies that nothing was lost.
+ * <p>A drill observes the cluster only from outside: through the client, the event logs, the counters and finally the journals. {@link io.hotpair.engine.drill.Drill} controls the run. {@link io.hotpair.engine.drill.KillDriver} and {@link io.hotpair.engine.drill.FaultDriver} inject the failures. Nodes and watchdogs must not depend on this package.
  */
 package io.hotpair.engine.drill;

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A process that this one started. */
+/**
+ * A process started by the current process.
+ */
 public final class ChildProcess implements AutoCloseable {
   private static final long END_TIMEOUT_S = 15;
 
@@ -21,7 +23,9 @@ public final class ChildProcess implements AutoCloseable {
     this.output = output;
   }
 
-  /** Starts one; the file takes what it prints. */
+  /**
+   * Starts a process, and appends its standard output and standard error to the given file.
+   */
   public static ChildProcess start(String name, List<String> command, Path output)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -30,7 +34,9 @@ public final class ChildProcess implements AutoCloseable {
     return new ChildProcess(name, builder.start(), output);
   }
 
-  /** Such as node-0 or watchdog. */
+  /**
+   * Returns the process's name, such as node-0 or watchdog.
+   */
   public String name() {
     return name;
   }
@@ -43,17 +49,23 @@ public final class ChildProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Exit code, as a shell shows it: 137 for SIGKILL; only once it is dead. */
+  /**
+   * Returns the exit code as a shell reports it, such as 137 for SIGKILL. The process must have exited.
+   */
   public int exitCode() {
     return process.exitValue();
   }
 
-  /** SIGKILL. Any thread. */
+  /**
+   * Sends SIGKILL. Thread-safe.
+   */
   public void kill() {
     process.destroyForcibly();
   }
 
-  /** SIGTERM. */
+  /**
+   * Sends SIGTERM.
+   */
   void terminate() {
     process.destroy();
   }
@@ -62,7 +74,9 @@ public final class ChildProcess implements AutoCloseable {
     return process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
   }
 
-  /** If it does not run, throws the last line that it printed, which says why. */
+  /**
+   * Throws if the process has exited. The message includes the last line of its output, which should give the cause.
+   */
   public void requireAlive() {
     if (!isAlive()) {
       throw new CommandException(
@@ -70,7 +84,9 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** The last line that it printed, to tell people why it ended. */
+  /**
+   * Returns the last line of the process's output, for reporting why it exited.
+   */
   public String lastLine() {
     try {
       List<String> lines = Files.readAllLines(output);
@@ -80,7 +96,9 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** SIGTERM, and SIGKILL if that does not end it within some seconds. */
+  /**
+   * Sends SIGTERM, then SIGKILL if the process does not exit within 15 seconds.
+   */
   @Override
   public void close() {
     terminate();

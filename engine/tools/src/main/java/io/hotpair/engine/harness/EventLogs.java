@@ -9,17 +9,23 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The event logs of some processes, read as they grow. One thread. */
+/**
+ * Tails the event logs of several processes. Not thread-safe.
+ */
 public final class EventLogs {
   private final List<EventTail> tails;
   private final List<LoggedEvent> events = new ArrayList<>();
 
-  /** Of processes by the names that they have here; none of the files need exist yet. */
+  /**
+   * Creates a reader for the logs of the named processes. The files need not exist yet.
+   */
   public EventLogs(List<String> names, Function<String, Path> fileOf) {
     tails = names.stream().map(name -> new EventTail(fileOf.apply(name), name)).toList();
   }
 
-  /** Reads on; returns what is new, in order of time. */
+  /**
+   * Returns the events logged since the previous call, in time order.
+   */
   public List<LoggedEvent> poll() {
     List<LoggedEvent> fresh = new ArrayList<>();
     try {
@@ -34,12 +40,16 @@ public final class EventLogs {
     return fresh;
   }
 
-  /** All that happened, in the order of reading. */
+  /**
+   * Returns all events in the order in which they were read.
+   */
   public List<LoggedEvent> all() {
     return events;
   }
 
-  /** The earliest from a moment on for which a condition holds; null if there is none. */
+  /**
+   * Returns the earliest matching event at or after {@code fromNs}, or null if no event matches.
+   */
   public LoggedEvent first(long fromNs, Predicate<LoggedEvent> condition) {
     return events.stream()
         .filter(event -> event.atNs() >= fromNs)
@@ -48,7 +58,9 @@ public final class EventLogs {
         .orElse(null);
   }
 
-  /** The latest for which a condition holds; null if there is none. */
+  /**
+   * Returns the latest matching event, or null if no event matches.
+   */
   public LoggedEvent last(Predicate<LoggedEvent> condition) {
     return events.stream()
         .filter(condition)

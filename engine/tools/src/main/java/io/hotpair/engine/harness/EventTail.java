@@ -10,36 +10,47 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Follows an event log that another process writes. One thread. */
+/**
+ * Tails an event log that another process writes. Not thread-safe.
+ */
 public final class EventTail {
   private static final int BUFFER_LENGTH = 1 << 16;
 
   private final Path file;
 
-  /** Null: who the log itself says that wrote it. */
+  /**
+   * The source name to report, or null to use the name in each event.
+   */
   private final String source;
 
   private final byte[] buffer = new byte[BUFFER_LENGTH];
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private long position;
 
-  /** Follows a log from its beginning; the file need not exist yet. */
+  /**
+   * Creates a reader that starts at the beginning of the log. The file need not exist yet.
+   */
   public EventTail(Path file) {
     this(file, null);
   }
 
-  /** The same of a process that is called otherwise here. */
+  /**
+   * Creates a reader that reports all events under the given source name.
+   */
   EventTail(Path file, String source) {
     this.source = source;
     this.file = file;
   }
 
-  /** Adds what was written since the last call; a line that is not whole yet waits. */
+  /**
+   * Adds the events logged since the previous call. An incomplete last line is kept for the next call.
+   */
   public void poll(List<LoggedEvent> into) throws IOException {
     if (!Files.exists(file)) {
       return;
     }
-    // No channel: an interrupt, which ends a drill, would close it and look like a failure.
+    // Avoid FileChannel: the interrupt that stops a drill would close it, and look like an I/O
+    // failure.
     try (RandomAccessFile input = new RandomAccessFile(file.toFile(), "r")) {
       input.seek(position);
       for (int length = input.read(buffer); length > 0; length = input.read(buffer)) {
@@ -60,7 +71,9 @@ public final class EventTail {
     }
   }
 
-  /** A killed process may leave half a line; it says nothing. */
+  /**
+   * Parses one line. Ignores a malformed line, because a killed process may leave a partial line.
+   */
   private void parse(String text, List<LoggedEvent> into) {
     Map<String, Object> fields;
     try {

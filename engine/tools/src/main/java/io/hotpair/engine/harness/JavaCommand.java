@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How another process of Hotpair is started: as a rule with the same Java, options and class path.
+ * Builds the command line for another Hotpair process. By default, that process uses the same JDK, JVM options and class path as the current process.
  */
 public final class JavaCommand {
-  /** Hotpair's commands. */
+  /**
+   * The main class of the {@code hotpair} command.
+   */
   public static final String MAIN_CLASS = "io.hotpair.engine.cli.Hotpair";
 
   private static final List<String> NOT_INHERITED =
@@ -20,12 +22,12 @@ public final class JavaCommand {
           "-Xm", "-XX:+Use", "-XX:MaxDirectMemorySize", "-Dhotpair.", "-javaagent", "-agentlib");
 
   /**
-   * What a process that beats is started with. {@code PerMethodTrapLimit} has the compiler keep
-   * branches that were never taken: the first failover takes them, and would else throw the code
-   * away that it needs. Without {@code TypeProfileLevel} Java 17 would then allocate an iterator
-   * for each loop over a list. {@code CompileThresholdScaling} has it leave alone what runs seldom:
-   * a move would else have methods compiled on the cores that it needs. The {@code hotpair} script
-   * starts nodes and watchdogs with the same.
+   * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and watchdogs with the same options.
+   * <ul>
+   * <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken. Otherwise the first failover would take them and deoptimize the code that it needs.
+   * <li>{@code TypeProfileLevel} stops Java 17 from allocating an iterator for each loop over a list, which the previous option would otherwise cause.
+   * <li>{@code CompileThresholdScaling} keeps rarely used methods from being compiled. Otherwise a switchover would trigger compilation on the cores that it needs.
+   * </ul>
    */
   public static final List<String> OF_NODES =
       List.of(
@@ -40,19 +42,25 @@ public final class JavaCommand {
 
   private JavaCommand() {}
 
-  /** What opens the JDK to this process may stand in the manifest of its jar only. */
+  /**
+   * Returns this JVM's options plus those that open JDK packages, which may be specified only in the jar's manifest.
+   */
   private static Set<String> options() {
     Set<String> options = new LinkedHashSet<>(JvmOptions.list());
     options.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     return options;
   }
 
-  /** Command line of Hotpair with any JDK, and with options over this process's own. */
+  /**
+   * Returns a Hotpair command line for the given JDK. The given JVM options override those of the current process.
+   */
   public static List<String> of(Path javaHome, List<String> jvmOptions, String... arguments) {
     return of(javaHome, jvmOptions, MAIN_CLASS, List.of(arguments));
   }
 
-  /** The same of another class, with this JDK. */
+  /**
+   * Returns a command line that runs the given main class on the current JDK.
+   */
   public static List<String> of(List<String> jvmOptions, String mainClass, List<String> arguments) {
     return of(Path.of(System.getProperty("java.home")), jvmOptions, mainClass, arguments);
   }

@@ -3,8 +3,7 @@ package io.hotpair.engine.harness;
 import java.util.Map;
 
 /**
- * A line of a process's event log, with all its fields. Its time is monotonic, and of the same
- * clock for all processes of this host.
+ * One line of a process's event log, with all its fields. The time is from the monotonic clock, which all processes on a host share.
  */
 public record LoggedEvent(long atNs, String source, String name, Map<String, Object> fields) {
 
@@ -12,22 +11,30 @@ public record LoggedEvent(long atNs, String source, String name, Map<String, Obj
     return name.equals(otherName);
   }
 
-  /** Whether a node wrote it. */
+  /**
+   * Returns whether the given node logged this event.
+   */
   public boolean isFrom(int nodeId) {
     return source.equals(Site.nameOf(nodeId));
   }
 
-  /** A field that is a number; -1 if there is none. */
+  /**
+   * Returns a numeric field, or -1 if there is no such field.
+   */
   public long number(String field) {
     return fields.get(field) instanceof Long value ? value : -1;
   }
 
-  /** A field as text; "null" if there is none. */
+  /**
+   * Returns a field as text, or the string "null" if there is no such field.
+   */
   public String text(String field) {
     return String.valueOf(fields.get(field));
   }
 
-  /** Incarnation of a member in a granted view; 0 if the node is none. */
+  /**
+   * Returns a node's incarnation in a {@code granted} event's view, or 0 if the node is not a member.
+   */
   public long memberIncarnation(int nodeId) {
     return fields.get("members") instanceof Map<?, ?> members
             && members.get(Integer.toString(nodeId)) instanceof Long incarnation
@@ -35,7 +42,9 @@ public record LoggedEvent(long atNs, String source, String name, Map<String, Obj
         : 0;
   }
 
-  /** How many members a granted view has. */
+  /**
+   * Returns the number of members in a {@code granted} event's view.
+   */
   public int memberCount() {
     return fields.get("members") instanceof Map<?, ?> members ? members.size() : 0;
   }

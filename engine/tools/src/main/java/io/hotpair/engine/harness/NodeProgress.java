@@ -7,12 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How far a component's nodes have come, by their counters. */
+/**
+ * Reads the positions of a component's nodes from their counters.
+ */
 public record NodeProgress(PairSite site) {
-  /** The last sequence in a node's journal, and the last that its service applied. */
+  /**
+   * A node's append position and applied position.
+   */
   private record Reading(long held, long applied) {}
 
-  /** Reads the counters of a node's running process; empty if they cannot be read now. */
+  /**
+   * Reads the counters of a running node. The result is empty if they cannot be read at the moment.
+   */
   private Optional<Reading> read(int nodeId) {
 
     try {
@@ -27,29 +33,37 @@ public record NodeProgress(PairSite site) {
         }
       }
     } catch (IOException e) {
-      // The process is only starting, or it has just ended: the next reading tells.
+      // The process is still starting or has just exited. The next poll tries again.
     }
     return Optional.empty();
   }
 
-  /** Of those that can be read. */
+  /**
+   * Reads the given nodes, and skips those whose counters are unavailable.
+   */
   private List<Reading> readings(List<Integer> nodeIds) {
     return nodeIds.stream().map(this::read).flatMap(Optional::stream).toList();
   }
 
-  /** How many records the slowest node that runs is behind the fastest. */
+  /**
+   * Returns the number of records between the highest append position and the lowest applied position of the running nodes.
+   */
   public long lag() {
     List<Reading> all = readings(site.nodeIds());
     long most = all.stream().mapToLong(Reading::held).max().orElse(0);
     return Math.max(0, most - all.stream().mapToLong(Reading::applied).min().orElse(0));
   }
 
-  /** The last record that any node holds; 0 if none can be read. */
+  /**
+   * Returns the highest append position of any node, or 0 if no node can be read.
+   */
   public long held() {
     return readings(site.nodeIds()).stream().mapToLong(Reading::held).max().orElse(0);
   }
 
-  /** The last record that every node has applied; 0 if one of them cannot be read. */
+  /**
+   * Returns the last record that every node and observer has applied, or 0 if any of them cannot be read.
+   */
   public long applied() {
     return site.followerIds().stream()
         .map(this::read)
@@ -58,7 +72,9 @@ public record NodeProgress(PairSite site) {
         .orElse(0);
   }
 
-  /** Whether every node has applied all that any of them holds. */
+  /**
+   * Returns whether every node and observer has applied all records that any of them has appended.
+   */
   public boolean isLevel() {
     List<Reading> all = readings(site.followerIds());
     return all.size() == site.followerIds().size()

@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the event logs say about the pair: who is what, and all that happened. One thread. */
+/**
+ * Tracks a cluster's roles, views and events by reading its event logs. Not thread-safe.
+ */
 public final class PairObserver {
   private static final String DOWN = "down";
 
@@ -19,13 +21,17 @@ public final class PairObserver {
   private final List<Long> versions = new ArrayList<>();
   private LoggedEvent lastGrant;
 
-  /** Of a pair whose processes write their event logs where they should. */
+  /**
+   * Creates an observer that reads the event logs in the site's directories.
+   */
   public PairObserver(PairSite site) {
     nodeIds = site.nodeIds();
     logs = new EventLogs(site.names(), site::eventsOf);
   }
 
-  /** Reads on; returns what is new, in order of time. */
+  /**
+   * Processes and returns the events logged since the previous call, in time order.
+   */
   public List<LoggedEvent> poll() {
     List<LoggedEvent> fresh = logs.poll();
     fresh.forEach(this::onEvent);
@@ -53,7 +59,7 @@ public final class PairObserver {
       case "letIn" -> incarnations.put(nodeId, event.number("incarnation"));
       case "view" -> roles.put(nodeId, event.text("role").toLowerCase(Locale.ROOT));
       default -> {
-        // says nothing about the node's role
+        // Other events do not change the node's role.
       }
     }
   }
@@ -62,18 +68,24 @@ public final class PairObserver {
     return process.startsWith("node-") ? Integer.parseInt(process.substring(5)) : -1;
   }
 
-  /** A node's process is gone: what its log says about the time before counts no more. */
+  /**
+   * Marks a node as down. Events that the node logged up to the given time no longer affect its role.
+   */
   public void onGone(int nodeId, long atNs) {
     goneAtNs.put(nodeId, atNs);
     roles.put(nodeId, DOWN);
   }
 
-  /** Whether all nodes are members of the last view, in the incarnations that run, and know it. */
+  /**
+   * Returns whether the latest view contains the current incarnation of every node, and every node knows that it is a member.
+   */
   public boolean isWhole() {
     return isViewOf(nodeIds);
   }
 
-  /** The same for the nodes that were not killed. */
+  /**
+   * Like {@link #isWhole}, but requires the view to contain exactly the nodes that were not killed.
+   */
   public boolean isWholeButForTheDead() {
     return isViewOf(nodeIds.stream().filter(id -> !role(id).equals(DOWN)).toList());
   }
@@ -90,22 +102,30 @@ public final class PairObserver {
     return true;
   }
 
-  /** How many members the last view has; 0 before the first one. */
+  /**
+   * Returns the number of members in the latest view, or 0 before the first view.
+   */
   public int members() {
     return lastGrant == null ? 0 : lastGrant.memberCount();
   }
 
-  /** Whether a node knows that it is in the view. */
+  /**
+   * Returns whether a node has logged that it is a member of the view.
+   */
   public boolean isMember(int nodeId) {
     return role(nodeId).equals("hot") || role(nodeId).equals("primary");
   }
 
-  /** The node that is primary by the last view; -1 for none. */
+  /**
+   * Returns the primary of the latest view, or -1 if there is no primary.
+   */
   public int primary() {
     return lastGrant == null ? -1 : (int) lastGrant.number("primary");
   }
 
-  /** The watchdog that granted the last view. */
+  /**
+   * Returns the name of the watchdog that granted the latest view.
+   */
   public String decider() {
     return lastGrant == null ? Site.WATCHDOG : lastGrant.source();
   }
@@ -126,7 +146,9 @@ public final class PairObserver {
     return versions;
   }
 
-  /** All that happened, in the order of reading. */
+  /**
+   * Returns all events in the order in which they were read.
+   */
   public List<LoggedEvent> events() {
     return logs.all();
   }

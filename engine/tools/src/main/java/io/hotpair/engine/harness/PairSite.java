@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where the processes of one component have their files, and what people call them. A pair is the
- * only component of a system, and has no name.
+ * The directories and display names of one component's nodes and watchdogs. A standalone cluster is treated as a system with a single, unnamed component.
  */
 public final class PairSite {
   private final String component;
@@ -23,7 +22,9 @@ public final class PairSite {
   private final List<Integer> followerIds;
   private final Map<String, Part> parts = new LinkedHashMap<>();
 
-  /** What a process has of the component: its watchdog, or a node. */
+  /**
+   * One of the component's nodes or watchdogs, and the process in which it runs.
+   */
   private record Part(String process, String title, Path directory) {}
 
   private PairSite(String component, Settings settings) {
@@ -35,7 +36,9 @@ public final class PairSite {
             .toList();
   }
 
-  /** A pair that is there alone: each node, A, B and so on, is a process with a directory. */
+  /**
+   * Creates the site of a standalone cluster. Each node has its own process and directory, and is displayed as A, B and so on.
+   */
   public static PairSite alone(Settings settings, Path directory) {
     PairSite site = new PairSite("", settings);
     for (String name : Site.watchdogsOf(settings)) {
@@ -49,7 +52,9 @@ public final class PairSite {
     return site;
   }
 
-  /** A component of a system, whose nodes are called as their hosts, each of which is a process. */
+  /**
+   * Creates the site of a system's component. Each host is one process, and each node is displayed under its host's name.
+   */
   static PairSite of(SystemSettings system, String component) {
     PairSite site = new PairSite(component, system.component(component));
     for (String name : Site.watchdogsOf(system.common())) {
@@ -68,7 +73,9 @@ public final class PairSite {
     return Path.of(settings.get(Setting.DIR));
   }
 
-  /** Its name, and how it begins a line about it; both empty for a pair. */
+  /**
+   * Returns the component's name, or an empty string for a standalone cluster.
+   */
   public String component() {
     return component;
   }
@@ -77,27 +84,37 @@ public final class PairSite {
     return component.isEmpty() ? "" : component + ": ";
   }
 
-  /** Settings of those who talk to it. */
+  /**
+   * Returns the settings for the component's clients.
+   */
   public Settings settings() {
     return settings;
   }
 
-  /** The nodes, without those that only watch. */
+  /**
+   * Returns the ids of the nodes, excluding observers.
+   */
   public List<Integer> nodeIds() {
     return nodeIds;
   }
 
-  /** The nodes, then those that only watch. */
+  /**
+   * Returns the ids of the nodes, followed by the ids of the observers.
+   */
   public List<Integer> followerIds() {
     return followerIds;
   }
 
-  /** The watchdogs, the nodes, and those that only watch. */
+  /**
+   * Returns the names of the watchdogs, nodes and observers.
+   */
   List<String> names() {
     return List.copyOf(parts.keySet());
   }
 
-  /** {@code hotpair.dir} of the watchdog or a node. */
+  /**
+   * Returns the {@code hotpair.dir} of a watchdog or a node.
+   */
   public Path directoryOf(String name) {
     return parts.get(name).directory();
   }
@@ -107,7 +124,9 @@ public final class PairSite {
     return ProcessLog.file(directoryOf(name), isNode ? name : Site.WATCHDOG);
   }
 
-  /** The watchdog or a node as people call it. */
+  /**
+   * Returns the display name of a watchdog or a node.
+   */
   public String titleOf(String name) {
     return parts.containsKey(name) ? parts.get(name).title() : name;
   }
@@ -116,19 +135,25 @@ public final class PairSite {
     return titleOf(Site.nameOf(nodeId));
   }
 
-  /** The process that carries a node. */
+  /**
+   * Returns the name of the process in which a node runs.
+   */
   public String processOf(int nodeId) {
     return parts.get(Site.nameOf(nodeId)).process();
   }
 
-  /** What a process has of the component; empty if nothing. */
+  /**
+   * Returns the name of this component's node or watchdog in the given process, if there is one.
+   */
   public Optional<String> nameOn(String process) {
     return parts.keySet().stream()
         .filter(name -> parts.get(name).process().equals(process))
         .findFirst();
   }
 
-  /** {@code hotpair.dir} of a node. */
+  /**
+   * Returns a node's {@code hotpair.dir}.
+   */
   public Path directoryOf(int nodeId) {
     return directoryOf(Site.nameOf(nodeId));
   }

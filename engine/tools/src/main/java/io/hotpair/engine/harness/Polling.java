@@ -3,20 +3,28 @@ package io.hotpair.engine.harness;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what other processes do, which can only be looked at again and again. */
+/**
+ * Waits for a condition that depends on other processes, by polling it.
+ */
 public final class Polling {
-  /** A timeout for as long as it takes. */
+  /**
+   * A timeout that never expires.
+   */
   public static final long FOR_EVER = Long.MAX_VALUE;
 
   private Polling() {}
 
-  /** What is done between two looks. */
+  /**
+   * An action that runs between two checks of the condition.
+   */
   @FunctionalInterface
   public interface Step<E extends Exception> {
     void run() throws E;
   }
 
-  /** Does a step and pauses until a condition holds; false if it does not within the time. */
+  /**
+   * Runs the step and pauses, repeatedly, until the condition is true. Returns false on timeout.
+   */
   public static <E extends Exception> boolean until(
       BooleanSupplier condition, long timeoutS, long pauseMs, Step<E> step)
       throws E, InterruptedException {

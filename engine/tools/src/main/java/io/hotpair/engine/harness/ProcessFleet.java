@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Processes that are started, killed and started again by their names; each prints into a file of
- * its name. One thread drives it; {@link #destroyAll} may be called by any, and touches only what
- * was started here.
+ * Starts, kills and restarts processes by name. Each process's output goes to a file with that name. One thread controls the fleet, but any thread may call {@link #destroyAll}. Only processes started by this fleet are ever killed.
  */
 public final class ProcessFleet {
   private static final long END_TIMEOUT_MS = 20_000;
@@ -23,25 +21,33 @@ public final class ProcessFleet {
   private final List<ChildProcess> clients = new ArrayList<>();
   private boolean isOver;
 
-  /** Knows how each process is started, the first time and again. */
+  /**
+   * Supplies the command line for the first start or a restart of a process.
+   */
   @FunctionalInterface
   public interface Commands {
     List<String> command(String name, boolean isFirst);
   }
 
-  /** The directory takes what they print. */
+  /**
+   * Creates a fleet that writes its processes' output to files in the given directory.
+   */
   public ProcessFleet(Path directory, Commands commands) {
     this.directory = directory;
     this.commands = commands;
   }
 
-  /** Starts a process, in place of the one that had its name. */
+  /**
+   * Starts a process, which replaces any earlier process with the same name in this fleet.
+   */
   public synchronized ChildProcess start(String name) {
     processes.put(name, launch(name, commands.command(name, !processes.containsKey(name))));
     return process(name);
   }
 
-  /** Starts a client, which is none of {@link #all}. */
+  /**
+   * Starts a client process. Clients are not included in {@link #all}.
+   */
   public synchronized ChildProcess startClient(String name, List<String> command) {
     ChildProcess client = launch(name, command);
     clients.add(client);
@@ -60,27 +66,37 @@ public final class ProcessFleet {
     }
   }
 
-  /** The latest process of a name. */
+  /**
+   * Returns the most recently started process with the given name.
+   */
   public synchronized ChildProcess process(String name) {
     return processes.get(name);
   }
 
-  /** The latest of each name, in the order of their first starts. */
+  /**
+   * Returns the most recent process for each name, ordered by first start.
+   */
   public synchronized List<ChildProcess> all() {
     return List.copyOf(processes.values());
   }
 
-  /** Process ids of those that run. Any thread. */
+  /**
+   * Returns the ids of the running processes. Thread-safe.
+   */
   public List<Long> pids() {
     return all().stream().filter(ChildProcess::isAlive).map(ChildProcess::pid).toList();
   }
 
-  /** If one does not run, throws what it said last. */
+  /**
+   * Throws if any process has exited. The message includes the last line of its output.
+   */
   public void requireAlive() {
     all().forEach(ChildProcess::requireAlive);
   }
 
-  /** SIGTERM to all of them at the same time, and waits. */
+  /**
+   * Sends SIGTERM to all the named processes, then waits for them to exit.
+   */
   public void end(String... names) throws InterruptedException {
     for (String name : names) {
       process(name).terminate();
@@ -103,7 +119,9 @@ public final class ProcessFleet {
     }
   }
 
-  /** SIGKILL to whatever still runs, and to what is started from now on. */
+  /**
+   * Kills all running processes with SIGKILL. Any process that is started later is killed immediately.
+   */
   public synchronized void destroyAll() {
     isOver = true;
     processes.values().forEach(ChildProcess::kill);

@@ -12,13 +12,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
-/** The directory of a drill: one that was chosen, or a new one beneath the present. */
+/**
+ * Manages a drill's working directory. The user may specify it; otherwise it is created under {@code ./hotpair-drill}.
+ */
 public final class RunDirectory {
   private static final Path PARENT = Path.of("hotpair-drill");
 
   private RunDirectory() {}
 
-  /** Makes it; one that was chosen must be empty. */
+  /**
+   * Creates the directory. If the user specified an existing directory, it must be empty.
+   */
   static Path create(Optional<Path> chosen) throws IOException {
     Path directory = chosen.orElseGet(() -> fresh("")).toAbsolutePath().normalize();
     if (Files.isRegularFile(directory)) {
@@ -33,7 +37,9 @@ public final class RunDirectory {
     return directory;
   }
 
-  /** A name that nothing has yet: the time, behind a prefix. */
+  /**
+   * Returns an unused directory name that consists of the prefix and the current time.
+   */
   public static Path fresh(String prefix) {
     String time =
         DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT)

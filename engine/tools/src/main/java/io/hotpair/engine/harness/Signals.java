@@ -7,14 +7,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sends signals that Java cannot send, to processes that this one started. */
+/**
+ * Sends child processes the signals for which Java has no API.
+ */
 public final class Signals {
-  /** States in which Linux shows a process that runs, waits, or waits for the disk. */
+  /**
+   * The Linux process states for running, sleeping and waiting for disk.
+   */
   private static final String RUNNING = "RSD";
 
   private Signals() {}
 
-  /** Stops them; they have stopped when this returns, so that a time from then on is theirs. */
+  /**
+   * Sends SIGSTOP and waits until the processes have stopped, so that the caller can time the stop accurately.
+   */
   public static void stop(List<ChildProcess> processes) {
     send("-STOP", processes);
     for (ChildProcess process : processes) {
@@ -24,13 +30,15 @@ public final class Signals {
     }
   }
 
-  /** One that waits for a core stops only once it has had it. */
+  /**
+   * Returns whether a process has not stopped yet. A process that is waiting for a core stops only after it is scheduled.
+   */
   private static boolean isRunning(ChildProcess process) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
       return RUNNING.indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
     } catch (IOException e) {
-      return false; // it has ended, or this system has no /proc
+      return false; // The process has exited, or this system has no /proc.
     }
   }
 
@@ -38,14 +46,15 @@ public final class Signals {
     send("-CONT", processes);
   }
 
-  /** Asks a Java process to print what its threads are doing. */
+  /**
+   * Makes a Java process print a thread dump.
+   */
   static void dumpThreads(ChildProcess process) {
     send("-QUIT", List.of(process));
   }
 
   /**
-   * One call for all, so that they get it at almost the same moment; sent when this returns. That
-   * one has died meanwhile, for which the command fails, is for those to say who look after it.
+   * Sends a signal with a single {@code kill} command, so that all processes receive it at almost the same time. Waits for the command, but ignores its exit code. The command fails if a process has just died, and the process's owner reports that.
    */
   private static void send(String signal, List<ChildProcess> processes) {
     List<String> command = new ArrayList<>(List.of("kill", signal));

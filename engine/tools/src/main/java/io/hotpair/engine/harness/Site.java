@@ -19,11 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Where a pair or a system lives while it is tried or measured: a directory with settings, journals
- * and logs, and how each of its processes is started there.
+ * A local deployment of a cluster or a system, for a test or a benchmark. It has a directory for settings, journals and logs, and a command line for each process.
  */
 public final class Site {
-  /** The watchdog's process; of several that of the first. */
+  /**
+   * The name of the first watchdog's process.
+   */
   public static final String WATCHDOG = "watchdog";
 
   private final Path directory;
@@ -38,7 +39,9 @@ public final class Site {
     this.testbed = testbed;
   }
 
-  /** Of a pair, with ports that nobody has if the settings name none. */
+  /**
+   * Creates the site for a standalone cluster. Free ports are chosen unless the settings specify a port base.
+   */
   public static Site ofPair(Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
     Site site = new Site(chosen, testbed);
@@ -61,7 +64,9 @@ public final class Site {
     return site.servingClients(testbed.adapt(Testbed.CLIENT, own));
   }
 
-  /** Of a system, each of whose hosts is a process of this machine. */
+  /**
+   * Creates the site for a system. Each of the system's hosts is one process on this machine.
+   */
   public static Site ofSystem(
       SystemLayout layout, Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
@@ -126,25 +131,33 @@ public final class Site {
     return file.toString();
   }
 
-  /** The name of a node, and of its process in a pair. */
+  /**
+   * Returns a node's name. In a standalone cluster, this is also the name of its process.
+   */
   public static String nameOf(int nodeId) {
     return "node-" + nodeId;
   }
 
-  /** The watchdogs' processes, in the order in which they take over. */
+  /**
+   * Returns the names of the watchdog processes, in takeover order.
+   */
   public static List<String> watchdogsOf(Settings settings) {
     return IntStream.range(0, WatchdogHosts.of(settings).size())
         .mapToObj(id -> id == 0 ? WATCHDOG : WATCHDOG + "-" + id)
         .toList();
   }
 
-  /** Where a system's watchdog has its own: each makes a directory for each component in it. */
+  /**
+   * Returns the base directory of a system's watchdog. The watchdog creates a subdirectory there for each component.
+   */
   static Path directoryOf(String watchdog, Settings common) {
     Path all = Path.of(common.get(Setting.DIR));
     return watchdog.equals(WATCHDOG) ? all : all.resolve(watchdog);
   }
 
-  /** The watchdogs among {@link #processes}. */
+  /**
+   * Returns the names of the watchdog processes.
+   */
   public List<String> watchdogs() {
     return watchdogsOf(clientSettings);
   }
@@ -153,12 +166,16 @@ public final class Site {
     return directory;
   }
 
-  /** The watchdogs, then those that carry nodes. */
+  /**
+   * Returns the names of all processes: first the watchdogs, then the processes that run nodes.
+   */
   public List<String> processes() {
     return List.copyOf(arguments.keySet());
   }
 
-  /** What the processes carry; clients talk to the first. */
+  /**
+   * Returns the components. Clients connect to the first component.
+   */
   public List<PairSite> components() {
     return components;
   }
@@ -167,12 +184,16 @@ public final class Site {
     return links;
   }
 
-  /** The component of a pair, or the one that clients talk to. */
+  /**
+   * Returns the component to which clients connect. A standalone cluster has no other component.
+   */
   public PairSite pair() {
     return components.get(0);
   }
 
-  /** Settings of a client in this process, once it has entered its host. */
+  /**
+   * Returns the settings for a client in this process. The client's thread must call {@link Testbed#enterClient} first.
+   */
   public Settings clientSettings() {
     return clientSettings;
   }
@@ -181,12 +202,16 @@ public final class Site {
     return testbed;
   }
 
-  /** Its processes, of which none runs yet; they print into its directory. */
+  /**
+   * Creates a fleet for the site's processes, without starting them. Their output goes to the site's directory.
+   */
   public ProcessFleet newFleet() {
     return new ProcessFleet(directory, this::command);
   }
 
-  /** Command line of a process; only the first start of all makes what lasts. */
+  /**
+   * Returns a process's command line. Only the first start of the first watchdog creates the register.
+   */
   public List<String> command(String name, boolean isFirst) {
     List<String> all = new ArrayList<>(arguments.get(name));
     all.add("--end-with-stdin");
@@ -196,7 +221,9 @@ public final class Site {
     return testbed.command(name, all);
   }
 
-  /** Command line of a client's process. */
+  /**
+   * Returns the command line for a client process.
+   */
   public List<String> clientCommand(String subcommand, String... options) {
     String file = directory.resolve(Testbed.CLIENT + ".properties").toString();
     List<String> all = new ArrayList<>(List.of(subcommand, "--config", file));

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * A system as it is set up on this machine, where each host is a process. Clients talk to the first
- * component, whose service is the entry. The plan is the lines of the system's file, without hosts
- * and common settings; free ports are looked for unless they are given.
+ * The layout of a system on this machine, where each host is one process.
+ *
+ * @param entry the service of the first component, to which clients connect
+ * @param isPortGiven whether the ports are specified; if false, free ports are chosen
+ * @param plan the properties of the system file, excluding the hosts and the common settings
  */
 public record SystemLayout(
     String name,
@@ -27,7 +29,9 @@ public record SystemLayout(
     Properties plan) {
   public static final String COMPONENTS = "system.components";
 
-  /** A user's own system, on this machine and with free ports. */
+  /**
+   * Creates a local layout with free ports from a user's system file.
+   */
   public static SystemLayout of(Path file, SystemSettings system) throws IOException {
     Properties plan = new Properties();
     try (InputStream text = SavedText.utf8(Files.newInputStream(file))) {

@@ -10,18 +10,22 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
- * What processes run on: this host's loopback, or each one, and the client, on a host of its own in
- * a {@link NetworkLab}, which is called as the process is. Whoever starts them otherwise overrides
- * what differs.
+ * The network on which a site's processes run. This is either the loopback interface or a {@link NetworkLab}. In a lab, each process and the client have their own host, which is named after the process. Override the default methods to start processes in another way.
  */
 public interface Testbed extends AutoCloseable {
-  /** What the client's host is called. */
+  /**
+   * The name of the client's host.
+   */
   String CLIENT = "client";
 
-  /** All on this host as it is. */
+  /**
+   * Runs all processes on this host's loopback interface.
+   */
   Testbed LOOPBACK = new Testbed() {};
 
-  /** The hosts of a lab, which is closed with this. */
+  /**
+   * Returns a testbed that uses the lab's hosts. Closing the testbed closes the lab.
+   */
   static Testbed in(NetworkLab lab) {
     return new Testbed() {
       @Override
@@ -31,13 +35,17 @@ public interface Testbed extends AutoCloseable {
     };
   }
 
-  /** The hosts that a lab needs for a pair. */
+  /**
+   * Returns the names of the lab hosts that a standalone cluster needs.
+   */
   static List<String> hostsOf(Settings pair) {
     return hostsOf(
         pair, TopologySettings.nodesOf(pair).keySet().stream().map(Site::nameOf).toList());
   }
 
-  /** The same where nodes run in processes of these names. */
+  /**
+   * Returns the names of the lab hosts that are needed when the nodes run in the given processes.
+   */
   static List<String> hostsOf(Settings settings, List<String> carriers) {
     List<String> hosts = new ArrayList<>(Site.watchdogsOf(settings));
     hosts.addAll(carriers);
@@ -45,12 +53,16 @@ public interface Testbed extends AutoCloseable {
     return hosts;
   }
 
-  /** Null on loopback. */
+  /**
+   * Returns the lab, or null for the loopback testbed.
+   */
   default NetworkLab lab() {
     return null;
   }
 
-  /** The settings of a pair's process on its host. */
+  /**
+   * Adjusts the addresses in a process's settings to this testbed.
+   */
   default Settings adapt(String process, Settings settings) {
     if (lab() == null) {
       return settings;
@@ -65,29 +77,39 @@ public interface Testbed extends AutoCloseable {
         .with(Setting.INTERFACE, address(process));
   }
 
-  /** Where others reach a process: an IPv4 address. */
+  /**
+   * Returns the IPv4 address at which a process is reachable.
+   */
   default String address(String process) {
     return lab() == null ? "127.0.0.1" : lab().address(process);
   }
 
-  /** The watchdogs' addresses, as {@code hotpair.watchdogs} has them. */
+  /**
+   * Returns the watchdogs' addresses in the format of {@code hotpair.watchdogs}.
+   */
   default String watchdogs(Settings settings) {
     return Site.watchdogsOf(settings).stream().map(this::address).collect(Collectors.joining(", "));
   }
 
-  /** What comes before a process's command line. */
+  /**
+   * Returns the arguments to prepend to a process's command line.
+   */
   default List<String> prefix(String process) {
     return lab() == null ? List.of() : lab().prefix(process);
   }
 
-  /** Its command line, by what Hotpair is told. */
+  /**
+   * Returns the full command line that runs Hotpair with the given arguments on a process's host.
+   */
   default List<String> command(String process, List<String> arguments) {
     List<String> command = new ArrayList<>(prefix(process));
     command.addAll(JavaCommand.of(List.of(), JavaCommand.MAIN_CLASS, arguments));
     return command;
   }
 
-  /** Moves the calling thread, and those that it starts, to the client's host for good. */
+  /**
+   * Permanently moves the calling thread to the client's host. Threads that it starts later inherit that host.
+   */
   default void enterClient() {
     if (lab() != null) {
       lab().enter(CLIENT);

@@ -4,11 +4,15 @@ import io.hotpair.engine.report.Json;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** How much of a year clients get no answers, and why. */
+/**
+ * The expected yearly downtime of a system, broken down by cause.
+ */
 record Availability(Map<Outage, Share> outages) {
   static final double YEAR_S = 365 * 86_400.0;
 
-  /** What one reason costs: how often, and how long in all. */
+  /**
+   * The yearly frequency and total duration of one cause of downtime.
+   */
   record Share(double timesAYear, double secondsAYear) {
     private static final Share NONE = new Share(0, 0);
 
@@ -58,17 +62,23 @@ record Availability(Map<Outage, Share> outages) {
     return outages.values().stream().mapToDouble(Share::secondsAYear).sum();
   }
 
-  /** The part of the time without answers: what is left to 1 would lose its digits. */
+  /**
+   * Returns the fraction of time without service. This is used instead of availability, which is so close to 1 that it would lose precision.
+   */
   double unavailability() {
     return secondsAYear() / YEAR_S;
   }
 
-  /** 5 for 99.999 %. */
+  /**
+   * Returns the number of nines, such as 5 for 99.999%.
+   */
   int nines() {
     return Words.nines(unavailability());
   }
 
-  /** The reason that costs most. */
+  /**
+   * Returns the cause of the most downtime.
+   */
   Outage greatest() {
     return outages.entrySet().stream()
         .max(Map.Entry.comparingByValue((a, b) -> Double.compare(a.secondsAYear, b.secondsAYear)))

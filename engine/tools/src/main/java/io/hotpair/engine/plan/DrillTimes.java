@@ -5,18 +5,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a drill has measured: the mean time without an answer when a node was killed, which is
- * detection and promotion, and that from a node's start until it was hot.
+ * Mean recovery times measured by a drill, in seconds.
+ *
+ * @param failoverS the gap in answers after a node is killed, which covers detection and promotion
+ * @param rejoinS the time from a node's restart until it is a hot standby
  */
 public record DrillTimes(double failoverS, double rejoinS) {
-  /** On an ordinary machine that others use, too. */
+  /**
+   * Typical times on an ordinary shared machine.
+   */
   public static final DrillTimes USUAL = new DrillTimes(0.02, 5);
 
   private static final double MICROS_PER_S = 1e6;
   private static final double MILLIS_PER_S = 1e3;
 
   /**
-   * Reads the verdict that a drill writes for machines; it is refused if no node was killed in it.
+   * Parses the JSON result of a drill. Throws {@link IllegalArgumentException} if the drill killed no node.
    */
   public static DrillTimes of(String json) {
     if (!(JsonReader.object(json).get("failovers") instanceof List<?> kills)) {

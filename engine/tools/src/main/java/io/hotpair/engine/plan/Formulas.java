@@ -1,32 +1,41 @@
 package io.hotpair.engine.plan;
 
 /**
- * What is calculated without repair: does a system of n components with r replicas each get through
- * a period, if each replica fails in it with the same probability p?
+ * Reliability formulas that ignore repairs. They give the probability that a system survives one period. The system has n components with r replicas each, and each replica fails during the period with probability p.
  */
 record Formulas(int components, double probability, int replicas) {
 
-  /** That no replica at all fails. */
+  /**
+   * Returns the probability that no replica fails.
+   */
   double simpleReliability() {
     return Math.pow(1 - probability, (double) components * replicas);
   }
 
-  /** In periods. */
+  /**
+   * Returns the simple model's mean time between failures, in periods.
+   */
   double simpleMtbf() {
     return 1 / probability;
   }
 
-  /** In periods. */
+  /**
+   * Returns the simple model's mean time to repair, in periods.
+   */
   double simpleMttr() {
     return 1 / simpleReliability();
   }
 
-  /** That each component keeps a replica, each of which fails by itself. */
+  /**
+   * Returns the probability that every component keeps at least one replica, assuming independent failures.
+   */
   double standardReliability() {
     return Math.pow(1 - Math.pow(probability, replicas), components);
   }
 
-  /** The same where a host carries a replica of every component. */
+  /**
+   * Like {@link #standardReliability}, but assumes that each host runs one replica of every component.
+   */
   double sharedHostsReliability() {
     return new Formulas(1, probability, replicas).standardReliability();
   }

@@ -1,9 +1,10 @@
 package io.hotpair.engine.plan;
 
 /**
- * What is calculated: hosts that carry a replica of every component each, and watchdogs on hosts of
- * their own. The common share, 0 to 1, of a host's failures takes all hosts at once. In a failover
- * no client gets an answer.
+ * The modeled system. Each host runs one replica of every component, and each watchdog has a separate host.
+ *
+ * @param commonShare the fraction (0 to 1) of host failures that take down all hosts at once
+ * @param failoverS the duration of a failover, during which clients receive no answers
  */
 public record HotSystem(
     int replicas,

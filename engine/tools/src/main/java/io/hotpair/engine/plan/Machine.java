@@ -1,8 +1,10 @@
 package io.hotpair.engine.plan;
 
 /**
- * A host that fails now and then, with all that runs on it: the mean times between failures, and
- * from one until it does its work again.
+ * The failure model of a host. A failure stops everything that runs on the host.
+ *
+ * @param mtbfS the mean time between failures, in seconds
+ * @param repairS the mean time from a failure until the host works again, in seconds
  */
 public record Machine(double mtbfS, double repairS) {
   double failuresPerS() {

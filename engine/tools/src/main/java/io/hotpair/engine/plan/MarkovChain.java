@@ -7,19 +7,16 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Finds how much of the time a system spends in each of its states.
- *
- * <p>States are eliminated one by one without any subtraction (Grassmann, Taksar and Heyman,
- * "Regenerative analysis and steady state distributions for Markov chains", Operations Research
- * 33(5), 1985). So a state that is taken for a microsecond a year comes out with all its digits,
- * where the usual elimination leaves nothing but rounding errors.
+ * Computes the steady-state distribution of a continuous-time Markov chain.
+ * <p>The algorithm eliminates states one at a time without any subtraction (Grassmann, Taksar and Heyman, "Regenerative analysis and steady state distributions for Markov chains", Operations Research 33(5), 1985). It therefore keeps full precision even for a state that lasts one microsecond a year. Ordinary elimination would lose such a result to rounding errors.
  */
 final class MarkovChain {
   private MarkovChain() {}
 
   /**
-   * Calculates the part of the time that is spent in each state. The next ones come with their
-   * rates, and each state that can be reached from the start must lead back to it.
+   * Returns the fraction of time spent in each state. Every state that is reachable from {@code start} must have a path back to {@code start}.
+   *
+   * @param next returns a state's successors with their transition rates
    */
   static <S> Map<S, Double> steadyState(S start, Function<S, Map<S, Double>> next) {
     Map<S, Integer> indexes = new LinkedHashMap<>(Map.of(start, 0));

@@ -1,14 +1,24 @@
 package io.hotpair.engine.plan;
 
-/** Why clients get no answers. */
+/**
+ * A cause of downtime.
+ */
 public enum Outage {
-  /** Until the death is noticed and the others go on. */
+  /**
+   * The time to detect a failure and fail over.
+   */
   FAILOVER("a host fails, and another takes over", "a shorter failover"),
-  /** Nobody may drop the dead replica from the view. */
+  /**
+   * No watchdog is available to remove a failed replica from the view.
+   */
   NO_WATCHDOG("a host fails while no watchdog is active", "another watchdog"),
-  /** The last one has operations that no other has. */
+  /**
+   * The last replica fails, and no other replica has its latest operations.
+   */
   NO_REPLICA("the last host fails before a repair", "faster host repairs"),
-  /** Power, network, or an operation that no replica can apply. */
+  /**
+   * A common failure, such as a loss of power or network, or an operation that no replica can apply.
+   */
   ALL_HOSTS("all hosts fail at once", "hosts that share less infrastructure");
 
   private final String event;

@@ -2,26 +2,36 @@ package io.hotpair.engine.plan;
 
 import io.hotpair.engine.report.Json;
 
-/** How reliable a system is, by three models; its components must all work. */
+/**
+ * Estimates a system's reliability with three models. The system is available only if all its components are.
+ */
 public record Plan(int components, HotSystem system) {
   private static final double DAY_S = 86_400;
 
-  /** The two formulas, for a day. */
+  /**
+   * Returns the simple and standard formulas for a period of one day.
+   */
   Formulas formulas() {
     return new Formulas(components, DAY_S / system.host().mtbfS(), system.replicas());
   }
 
-  /** All results, explained for people. */
+  /**
+   * Returns all results as text, with explanations.
+   */
   public String text() {
     return new PlanText(this).text();
   }
 
-  /** A picture of availability over replicas and repair time, as an SVG document. */
+  /**
+   * Returns an SVG chart of availability by replica count and repair time.
+   */
   public String svg() {
     return new PlanChart(system).svg();
   }
 
-  /** All results for machines, as one JSON object on a line. */
+  /**
+   * Returns all results as a single-line JSON object.
+   */
   public String json() {
     Formulas formulas = formulas();
     return new Json()

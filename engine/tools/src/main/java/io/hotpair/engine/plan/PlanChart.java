@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Draws availability over the time that a repair takes, a line for each number of replicas. */
+/**
+ * Plots availability against repair time, with one curve for each replica count.
+ */
 final class PlanChart {
   private static final int WIDTH = 900;
   private static final int HEIGHT = 500;
@@ -29,7 +31,9 @@ final class PlanChart {
   private final int mostNines;
   private final List<Curve> curves;
 
-  /** Nines of availability, from the shortest to the longest repair. */
+  /**
+   * One curve. Its values are nines of availability, ordered from the shortest repair time to the longest.
+   */
   private record Curve(int replicas, List<Double> nines) {
     double start() {
       return nines.get(0);
@@ -119,7 +123,9 @@ final class PlanChart {
     add("<polyline fill='none' stroke='%s' stroke-width='2' points='%s'/>", colour(curve), points);
   }
 
-  /** Names the lines at their ends, one above the other where these are close. */
+  /**
+   * Labels the end of each curve, and stacks labels that would overlap.
+   */
   private void addLabels() {
     double free = BOTTOM;
     for (Curve curve : curves.stream().sorted(Comparator.comparing(Curve::end)).toList()) {

@@ -3,7 +3,9 @@ package io.hotpair.engine.plan;
 import java.util.Locale;
 import java.util.Map;
 
-/** Says what the models say, for people who do not calculate reliability for a living. */
+/**
+ * Explains the models' results for readers who are not reliability engineers.
+ */
 final class PlanText {
   private final StringBuilder text = new StringBuilder();
   private final HotSystem system;

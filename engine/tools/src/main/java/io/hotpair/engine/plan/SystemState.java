@@ -4,14 +4,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Which hosts and watchdogs are up, as far as it decides who may carry on. The rules are those of
- * the protocol: nothing commits while a member of the view is dead, only the watchdog that decides
- * drops and admits members, another one takes over only if all members are there, and where no
- * member lives, all of the last view must be back.
+ * A state of the Markov chain, which counts the hosts and watchdogs that are up. The transitions follow the protocol's rules:
+ * <ul>
+ * <li>Nothing commits while a member of the view is dead.
+ * <li>Only the active watchdog removes and adds members.
+ * <li>A standby watchdog takes over only if all members are running.
+ * <li>If all members have failed, every member of the last view must return.
+ * </ul>
  *
- * <p>It is watched while the watchdog that decides is up, and dark while something lasts that has
- * taken all hosts at once. Members of the view are serving, dead, or restarted but not let in yet;
- * other hosts are waiting to be let in, or away.
+ * @param isWatched whether the active watchdog is up
+ * @param standingBy the number of standby watchdogs that are up
+ * @param isDark whether a common failure of all hosts is in progress
+ * @param serving the number of members that are running and registered
+ * @param dead the number of members that are down
+ * @param restarted the number of members that have restarted but are not registered yet
+ * @param waiting the number of other hosts that are up and waiting to join
+ * @param away the number of other hosts that are down
  */
 record SystemState(
     boolean isWatched,
@@ -31,12 +39,16 @@ record SystemState(
     return serving > 0 && dead + restarted == 0;
   }
 
-  /** Deaths per second after which the others go on at once. */
+  /**
+   * Returns the rate of host failures per second that lead to an immediate failover.
+   */
   double failoversPerS(HotSystem system) {
     return isWatched && serving > 1 ? serving * ownFailuresPerS(system) : 0;
   }
 
-  /** Why there are no answers; only for a state that is not serving. */
+  /**
+   * Returns the cause of the outage. Call this only for a state that is not serving.
+   */
   Outage outage() {
     if (isDark) {
       return Outage.ALL_HOSTS;
@@ -44,7 +56,9 @@ record SystemState(
     return serving > 0 || dead == 0 ? Outage.NO_WATCHDOG : Outage.NO_REPLICA;
   }
 
-  /** The states that can follow, each with its rate per second. */
+  /**
+   * Returns the successor states, each with its transition rate per second.
+   */
   Map<SystemState, Double> next(HotSystem system) {
     Map<SystemState, Double> next = new LinkedHashMap<>();
     Machine watchdog = system.watchdog();
@@ -70,7 +84,9 @@ record SystemState(
     return next;
   }
 
-  /** Failures of one host that leave the others alone. */
+  /**
+   * Returns the rate of failures that affect only a single host.
+   */
   private static double ownFailuresPerS(HotSystem system) {
     return system.host().failuresPerS() * (1 - system.commonShare());
   }
@@ -105,8 +121,7 @@ record SystemState(
   }
 
   /**
-   * After what watchdogs do at once: one of them decides, if one can, drops the dead, and lets in
-   * who is there.
+   * Returns the state after the watchdogs' immediate reactions. A standby watchdog takes over if it can. The active watchdog then removes dead members and adds the hosts that are up.
    */
   private SystemState settled() {
     if (!isWatched && !isDark && standingBy > 0 && dead == 0) {

@@ -5,7 +5,9 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/** Writes durations, rates and probabilities so that people can compare them. */
+/**
+ * Formats durations, frequencies and probabilities so that they are easy to compare.
+ */
 final class Words {
   private static final long MINUTE_S = 60;
   private static final long HOUR_S = 3_600;
@@ -17,7 +19,9 @@ final class Words {
 
   private Words() {}
 
-  /** Such as "17 ms", "2.4 s", "1 min 35 s" or "3 days 4 h". */
+  /**
+   * Formats a duration, such as "17 ms", "2.4 s", "1 min 35 s" or "3 days 4 h".
+   */
   static String duration(double seconds) {
     if (seconds < 1e-6) {
       return "below 1 µs";
@@ -40,7 +44,9 @@ final class Words {
     return text + rest(whole % DAY_S / HOUR_S, "h");
   }
 
-  /** From ten of a unit on, the next smaller one says nothing. */
+  /**
+   * Rounds a duration of ten or more days, hours or minutes to that unit, because the next smaller unit is then insignificant.
+   */
   private static long rounded(double seconds) {
     for (long unit : new long[] {DAY_S, HOUR_S, MINUTE_S}) {
       if (seconds >= TEN * unit) {
@@ -54,7 +60,9 @@ final class Words {
     return value == 0 ? "" : " " + value + " " + unit;
   }
 
-  /** Such as "7.2 times a year" or "once in 340 years". */
+  /**
+   * Formats a frequency, such as "7.2 times a year" or "once in 340 years".
+   */
   static String frequency(double timesAYear) {
     if (timesAYear < 1e-6) {
       return "almost never";
@@ -66,7 +74,9 @@ final class Words {
     return timesAYear > 1 ? number + " times a year" : "once in " + number + " years";
   }
 
-  /** All its nines and one digit more, never rounded up: such as "99.9997 %". */
+  /**
+   * Formats an availability with all its nines and one more digit, such as "99.9997 %". Never rounds up.
+   */
   static String availability(double unavailability) {
     int digits = Math.max(0, nines(unavailability) - 1);
     BigDecimal away =
@@ -75,12 +85,16 @@ final class Words {
     return BigDecimal.valueOf(PERCENT).subtract(away).stripTrailingZeros().toPlainString() + " %";
   }
 
-  /** 5 for 99.999 %. */
+  /**
+   * Returns the number of nines, such as 5 for 99.999%.
+   */
   static int nines(double unavailability) {
     return (int) Math.floor(-Math.log10(unavailability) + ROUNDING);
   }
 
-  /** With four digits that say something: 0.9606, 0.99999998, 100. */
+  /**
+   * Formats a number with at least four significant digits, and more if it is close to 1. Examples are 0.9606, 0.99999998 and 100.
+   */
   static String decimal(double value) {
     double away = Math.abs(1 - value);
     int nines = away > 0 && away < 1e-2 ? (int) Math.floor(-Math.log10(away)) : 0;
@@ -88,12 +102,16 @@ final class Words {
     return new BigDecimal(value).round(digits).stripTrailingZeros().toPlainString();
   }
 
-  /** Such as "1 replica" or "2 replicas". */
+  /**
+   * Formats a count with its noun, such as "1 replica" or "2 replicas".
+   */
   static String counted(int number, String what) {
     return number + " " + what + (number == 1 ? "" : "s");
   }
 
-  /** Two digits at least, without those that nobody needs. */
+  /**
+   * Formats a number with one decimal place if it is below 10 and not close to an integer, and as an integer otherwise.
+   */
   private static String number(double value) {
     boolean isShort = value < TEN && Math.abs(value - Math.rint(value)) >= 0.05;
     return String.format(Locale.ROOT, isShort ? "%.1f" : "%,.0f", value);

@@ -1,5 +1,4 @@
 /**
- * How reliable a system is, by calculation: the service of some replicas on hosts that die and come
- * back, and a watchdog without which none replaces another. Must never start or ask anything.
+ * Estimates a system's reliability from a model. The model has replicas on hosts that fail and are repaired, and watchdogs that are required for failover. This package must not start or contact any process.
  */
 package io.hotpair.engine.plan;

@@ -1,10 +1,14 @@
 package io.hotpair.engine.process;
 
-/** A command cannot do what was asked. The message names the thing and what to do. */
+/**
+ * Thrown when a command fails. The message states the problem and the remedy.
+ */
 public class CommandException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With a message that names the thing and what to do, on one line. */
+  /**
+   * Creates an exception with a one-line message that states the problem and the remedy.
+   */
   public CommandException(String message) {
     super(message);
   }

@@ -7,13 +7,14 @@ import java.io.OutputStream;
 import org.agrona.DirectBuffer;
 
 /**
- * Writes frames to a file, each behind its length: operations as {@code --operations} plays them,
- * or a snapshot.
+ * Writes length-prefixed frames to a file. This format is used for {@code --operations} files and for snapshots.
  */
 public final class FrameWriter implements AutoCloseable {
   private final DataOutputStream out;
 
-  /** The file is closed with this. */
+  /**
+   * Creates a writer. Closing the writer closes the stream.
+   */
   public FrameWriter(OutputStream file) {
     out = new DataOutputStream(new BufferedOutputStream(file));
   }

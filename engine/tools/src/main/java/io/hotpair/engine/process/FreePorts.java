@@ -4,21 +4,21 @@ import io.hotpair.engine.internal.host.PortRange;
 import io.hotpair.engine.internal.host.PortSearch;
 
 /**
- * Finds ports for processes that are started for a while, so that several groups may run on one
- * host, beside a pair that serves.
+ * Finds free ports for temporary clusters, so that several of them can run on one host, even next to a production cluster.
  */
 public final class FreePorts {
   private FreePorts() {}
 
   /**
-   * Finds a hundred UDP ports that nobody has, below those that the system gives out by itself, and
-   * returns the first. They are not held: whoever starts at the same moment may find the same.
+   * Finds 100 free UDP ports below the ephemeral range, and returns the first. The ports are not reserved, so a concurrent caller may get the same ports.
    */
   public static int findBase() {
     return findBase(1);
   }
 
-  /** The same for several pairs, each of which takes a hundred. */
+  /**
+   * Like {@link #findBase()}, but finds 100 ports for each of several clusters.
+   */
   public static int findBase(int pairs) {
     return PortSearch.findBase(pairs)
         .orElseThrow(

@@ -4,7 +4,9 @@ import io.hotpair.engine.internal.text.ServiceCodec;
 import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
-/** Renders the bytes of a service that has no codec here as {@code {"hex":"..."}}. */
+/**
+ * Renders payloads as {@code {"hex":"..."}}, for services that have no codec.
+ */
 public final class HexCodec implements ServiceCodec {
 
   @Override

@@ -9,16 +9,16 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a process that serves runs: until a signal (SIGTERM, SIGINT), until its parent is gone
- * if it is tied to it, or until it fails.
+ * Tracks when a server process must stop. The process stops on SIGTERM or SIGINT, on a failure, or optionally when its parent exits.
  */
 public final class Lifetime {
   private final BlockingDeque<Optional<Throwable>> ends = new LinkedBlockingDeque<>();
   private final List<Lifetime> parts = new CopyOnWriteArrayList<>();
 
   /**
-   * Begins; takes the signals over. One that is tied ends when standard input does: so a process
-   * does not outlive the one that started it.
+   * Installs the signal handlers.
+   *
+   * @param isTied whether to stop at the end of standard input, so that the process does not outlive its parent
    */
   public Lifetime(boolean isTied) {
     EndSignals.handle(this::end);
@@ -34,7 +34,9 @@ public final class Lifetime {
     whole.ends.stream().findFirst().ifPresent(end -> end());
   }
 
-  /** Of one of several things that the process serves: it ends with the process at the latest. */
+  /**
+   * Returns a lifetime for one of several servers in this process. It can fail independently, and also ends when the process is asked to stop.
+   */
   public Lifetime part() {
     return new Lifetime(this);
   }
@@ -42,10 +44,10 @@ public final class Lifetime {
   private void readToEnd() {
     try {
       while (System.in.read() >= 0) {
-        // what it says does not matter
+        // Discard the input.
       }
     } catch (IOException e) {
-      // as good as its end
+      // Treat a read error as the end of the input.
     }
     end();
   }
@@ -55,12 +57,16 @@ public final class Lifetime {
     parts.forEach(Lifetime::end);
   }
 
-  /** Ends with a failure. Any thread. */
+  /**
+   * Ends this lifetime with a failure. Thread-safe.
+   */
   public void fail(Throwable cause) {
     ends.add(Optional.of(cause));
   }
 
-  /** Waits some milliseconds for the end, which {@link #await} returns all the same. */
+  /**
+   * Waits up to {@code ms} milliseconds, and returns whether this lifetime has ended. A later {@link #await} still returns the outcome.
+   */
   public boolean endsWithin(long ms) throws InterruptedException {
     Optional<Throwable> end = ends.pollFirst(ms, TimeUnit.MILLISECONDS);
     if (end != null) {
@@ -70,11 +76,8 @@ public final class Lifetime {
   }
 
   /**
-   * Waits for the end, which is a failure, or null if it was asked to end; whoever goes on after a
-   * failure waits again for the next. To be called once everything has started: what the start left
-   * behind is collected first. Else the first collection comes when the traffic, which leaves
-   * hardly anything behind, has filled the eden, in the middle of it: measured, 49 to 63 ms without
-   * a heartbeat on each node, 50 s after its start.
+   * Waits for the end, and returns the failure, or null after a requested shutdown. A caller that recovers from a failure can call this again to wait for the next outcome.
+   * <p>Call this after startup is complete, because it first runs a garbage collection to clear the startup garbage. Otherwise the first collection would happen under load, when the small amount of steady-state garbage finally fills eden. In measurements, that collection stopped each node's heartbeats for 49 to 63 ms, 50 s after startup.
    */
   public Throwable await() throws InterruptedException {
     System.gc();

@@ -14,7 +14,9 @@ import java.util.ServiceLoader.Provider;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A service of the user's own, found by the name of its class. */
+/**
+ * A user's service class, loaded by name.
+ */
 final class ServiceClass {
   private static final String SETTING = "hotpair.service (--service) = ";
 
@@ -29,7 +31,9 @@ final class ServiceClass {
     this.loader = loader;
   }
 
-  /** Name of the one class that jars name as their service. */
+  /**
+   * Returns the name of the service class that the jars declare. Throws unless they declare exactly one.
+   */
   static String provided(String classPath) {
     ServiceJars jars = new ServiceJars(classPath);
     List<Provider<ReplicatedService>> found =
@@ -48,7 +52,9 @@ final class ServiceClass {
     throw found.isEmpty() ? jars.explain(message) : new SettingsException(message);
   }
 
-  /** What jars name in META-INF/services. */
+  /**
+   * Returns the providers of a type that are declared in META-INF/services.
+   */
   private static <T> List<Provider<T>> named(Class<T> type, ServiceJars jars, ClassLoader loader) {
     return follow(jars, () -> ServiceLoader.load(type, loader).stream().toList());
   }
@@ -68,7 +74,9 @@ final class ServiceClass {
     return found.stream().map(each -> each.type().getName()).collect(Collectors.joining(" and "));
   }
 
-  /** Finds the class; whatever is wrong with it is said in one line. */
+  /**
+   * Loads the class. Any problem is thrown as a {@link SettingsException} with a one-line message.
+   */
   static ServiceClass find(String name, String classPath) {
     ServiceJars jars = new ServiceJars(classPath);
     ClassLoader loader = jars.newLoader();
@@ -118,7 +126,9 @@ final class ServiceClass {
     return "the class cannot be loaded (" + error + "); " + remedy;
   }
 
-  /** The jar or directory from which the class was loaded. */
+  /**
+   * Returns the jar or directory from which the class was loaded.
+   */
   String origin() {
     return constructor
         .getDeclaringClass()
@@ -128,12 +138,16 @@ final class ServiceClass {
         .getPath();
   }
 
-  /** Whether the named jars themselves declare a generator. */
+  /**
+   * Returns whether the user's jars declare a generator.
+   */
   boolean hasOwnGenerator() {
     return loader instanceof ServiceJarLoader own && own.declares(OperationGenerator.class);
   }
 
-  /** Refuses a class that the named jars lack, and that Hotpair's class path supplied instead. */
+  /**
+   * Throws if the class was loaded from Hotpair's class path instead of the user's jars.
+   */
   void requireInJars(String classPath) {
     Class<?> type = constructor.getDeclaringClass();
     if (type.getClassLoader() != loader) {
@@ -147,7 +161,9 @@ final class ServiceClass {
     }
   }
 
-  /** One of Hotpair's services is in no jar of the user's: the class was forgotten. */
+  /**
+   * Throws if jars were given for a built-in service. That means the user forgot to specify the service class.
+   */
   static void refuseClassPath(String name, String classPath) {
     if (!classPath.isEmpty()) {
       throw new SettingsException(
@@ -165,7 +181,7 @@ final class ServiceClass {
     }
     try {
       Constructor<? extends ReplicatedService> found = type.getDeclaredConstructor();
-      found.setAccessible(true); // it may be known to its package only
+      found.setAccessible(true); // The constructor may be package-private.
       return found;
     } catch (NoSuchMethodException e) {
       throw refuse(name, "the class has no constructor without parameters");
@@ -186,7 +202,9 @@ final class ServiceClass {
     }
   }
 
-  /** Makes operations for it, if its jars name such a class. */
+  /**
+   * Creates the service's operation generator, if one is declared.
+   */
   Optional<OperationGenerator> newGenerator() {
     List<Provider<OperationGenerator>> found = named(OperationGenerator.class, jars, loader);
     if (found.size() > 1) {

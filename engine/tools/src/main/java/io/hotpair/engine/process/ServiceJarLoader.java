@@ -18,8 +18,7 @@ final class ServiceJarLoader extends URLClassLoader {
   private static final String PROVIDERS = "META-INF/services/";
 
   /**
-   * Hotpair's copy of these is used if it has one. The service API and Agrona are passed between
-   * Hotpair and the service. The others hold native or process-wide state, which must exist once.
+   * Packages for which Hotpair's copy takes precedence, if it has one. Types from the service API and Agrona are passed between Hotpair and the service. The other packages hold native or process-wide state, so they must be loaded only once.
    */
   private static final List<String> SHARED =
       List.of(
@@ -66,14 +65,16 @@ final class ServiceJarLoader extends URLClassLoader {
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     List<URL> found = Collections.list(findResources(name));
-    // A service or generator that the jars declare replaces the one of an installed build.
+    // A service or generator declared in the user's jars replaces that of an installed build.
     if (found.isEmpty() || !name.startsWith(PROVIDERS + API)) {
       found.addAll(Collections.list(getParent().getResources(name)));
     }
     return Collections.enumeration(found);
   }
 
-  /** Whether the user's jars themselves declare a provider of a type. */
+  /**
+   * Returns whether the user's jars declare a provider of the given type.
+   */
   boolean declares(Class<?> type) {
     return findResource(PROVIDERS + type.getName()) != null;
   }

@@ -20,7 +20,9 @@ final class ServiceJars {
 
   private final List<Path> files = new ArrayList<>();
 
-  /** Takes a class path, in which {@code lib/*} stands for all jars of a directory. */
+  /**
+   * Parses a class path. An entry such as {@code lib/*} stands for all jars in that directory.
+   */
   ServiceJars(String classPath) {
     for (String entry : classPath.split(File.pathSeparator, -1)) {
       if (!entry.isEmpty()) {
@@ -49,12 +51,15 @@ final class ServiceJars {
     } catch (IOException e) {
       throw new SettingsException(SETTING + entry + " cannot be read: " + e.getMessage());
     }
-    // Directory order differs between hosts, and decides between two copies of a class.
+    // Sort, because directory order differs between hosts and determines which copy of a duplicate
+    // class is loaded.
     jars.sort(null);
     return jars;
   }
 
-  /** A loader whose classes stay loaded as long as the process lives. */
+  /**
+   * Returns a class loader for the jars. The loader is never closed.
+   */
   ClassLoader newLoader() {
     ClassLoader own = ServiceJars.class.getClassLoader();
     return files.isEmpty()
@@ -71,8 +76,7 @@ final class ServiceJars {
   }
 
   /**
-   * Explains why something was not found. A class loader silently skips a jar that it cannot use,
-   * so such a jar is named in preference to the given symptom.
+   * Returns an exception that explains a failed lookup. A class loader silently skips unusable jars, so the exception reports such a jar if there is one. Otherwise it reports the given symptom.
    */
   SettingsException explain(String symptom) {
     for (Path file : files) {

@@ -26,25 +26,35 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.agrona.ExpandableArrayBuffer;
 
-/** A service that the commands can carry: one of Hotpair's by its name, or any by its class. */
+/**
+ * A service that the commands can run. It is either a built-in service or a user's class.
+ */
 public final class ServiceKind {
   /** The reference trading engine. */
   public static final ServiceKind ORDERBOOK =
       new ServiceKind("orderbook", FlowKind.ORDERS, OrderBookService::new, OrderBookCodec::new);
 
-  /** Checks orders before they reach the order book. */
+  /**
+   * The service that checks orders before they reach the order book.
+   */
   public static final ServiceKind RISK =
       new ServiceKind("risk", FlowKind.ORDERS, RiskService::new, RiskCodec::new);
 
-  /** Books what the order book has traded. */
+  /**
+   * The service that books the order book's trades.
+   */
   public static final ServiceKind CLEARING =
       new ServiceKind("clearing", FlowKind.ORDERS, ClearingService::new, ClearingCodec::new);
 
-  /** A map of byte strings. */
+  /**
+   * A key-value store for byte strings.
+   */
   public static final ServiceKind KV =
       new ServiceKind("kv", FlowKind.KEY_VALUES, KeyValueService::new, KeyValueCodec::new);
 
-  /** One that nobody has named: its records can be read, not replayed. */
+  /**
+   * A placeholder for an unspecified service. Its records can be read, but not replayed.
+   */
   public static final ServiceKind UNKNOWN =
       new ServiceKind("unknown", FlowKind.RECORDED, UnknownService::new, HexCodec::new);
 
@@ -58,7 +68,9 @@ public final class ServiceKind {
   private final Supplier<ReplicatedService> services;
   private final Supplier<ServiceCodec> codecs;
 
-  /** Null for a built-in service. */
+  /**
+   * The user's class, or null for a built-in service.
+   */
   private final ServiceClass type;
 
   private ServiceKind(
@@ -82,16 +94,19 @@ public final class ServiceKind {
     this.type = type;
   }
 
-  /** The service that the settings name, or the jar that they name. */
+  /**
+   * Returns the service specified by {@code hotpair.service} and {@code hotpair.service.jar}.
+   */
   public static ServiceKind of(Settings settings) {
     String name = settings.isGiven(Setting.SERVICE) ? settings.get(Setting.SERVICE) : null;
     return of(name, settings.get(Setting.SERVICE_JAR));
   }
 
   /**
-   * One of Hotpair's services by its name, or a class on a class path beside this process's own.
-   * Without a name it is the one that a jar names as its service, and the order book where there is
-   * no jar.
+   * Returns a built-in service by name, or loads a service class.
+   *
+   * @param name a built-in name or a class name. If null, the service declared in the jars is used, or the order book if there are no jars.
+   * @param classPath the jars to search in addition to this process's class path
    */
   public static ServiceKind of(String name, String classPath) {
     if (name == null) {
@@ -108,8 +123,7 @@ public final class ServiceKind {
   }
 
   /**
-   * Like {@link #of(String, String)}, for a command that examines the build in the given jars.
-   * Refuses jars without the service's class, even if another build is on the class path.
+   * Like {@link #of(String, String)}, for a command that examines the build in the given jars. Throws if the jars do not contain the service's class, even if another build is on the class path.
    */
   public static ServiceKind inJars(String name, String classPath) {
     ServiceKind kind = of(name, classPath);
@@ -128,41 +142,50 @@ public final class ServiceKind {
     return kind;
   }
 
-  /** Its name, and where its class was loaded from. */
+  /**
+   * Describes the build by the service's name and the location of its class.
+   */
   public String build() {
     return name + (type == null ? ", built in" : " from " + type.origin());
   }
 
-  /** Its name as in the settings. */
+  /**
+   * Returns the name as it is written in the settings.
+   */
   public String name() {
     return name;
   }
 
-  /** A new instance with empty state. */
+  /**
+   * Creates a service instance with empty state.
+   */
   public ReplicatedService newService() {
     return services.get();
   }
 
-  /** Renders its operations and answers, for one thread. */
+  /**
+   * Creates a codec that renders the service's operations and answers. The codec is not thread-safe.
+   */
   public ServiceCodec newCodec() {
     return codecs.get();
   }
 
-  /** The operations that suit it. */
+  /**
+   * Returns the kind of operations that the service accepts.
+   */
   public FlowKind flow() {
     return flow;
   }
 
   /**
-   * The link, component and stream, over which its operations come; empty if clients offer them.
+   * Returns the link from which the service receives its operations, as {@code component.stream}. Returns an empty string if clients send the operations.
    */
   public String link() {
     return this == CLEARING ? "matching.executions" : "";
   }
 
   /**
-   * The file of operations to play: the given one, or, if that is null, one that the generator
-   * beside the service has made, if there is any.
+   * Returns the operations file to use. If {@code given} is null, a file is created with the service's generator. The result is empty if there is no generator either.
    */
   public Optional<Path> recorded(Path given) {
     return given != null || type == null
@@ -170,7 +193,9 @@ public final class ServiceKind {
         : type.newGenerator().map(ServiceKind::generate);
   }
 
-  /** Writes what a user's generator makes into a file, which goes with this process. */
+  /**
+   * Writes the generator's operations to a temporary file, which is deleted when this process exits.
+   */
   private static Path generate(OperationGenerator generator) {
     SplittableRandom random = new SplittableRandom(1);
     ExpandableArrayBuffer operation = new ExpandableArrayBuffer();
@@ -189,8 +214,7 @@ public final class ServiceKind {
   }
 
   /**
-   * Opens so many operations that suit it, out of a file or, without one, generated. The risk check
-   * takes no orders without an owner; what clearing takes is what becomes of them.
+   * Opens {@code count} operations for this service. They are read from the file if it is present, and generated otherwise. For the risk service, every order is given an owner. For clearing, the orders are converted to executions.
    */
   public OperationSource open(Optional<Path> file, long seed, long count) {
     if (this == CLEARING) {

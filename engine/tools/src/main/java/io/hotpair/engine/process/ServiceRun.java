@@ -16,22 +16,26 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A service with all that a replica has around it, but no replica: it gets operations of several
- * sessions, each a millisecond after the one before, and its timers as they are due. Now and then a
- * session ends, and another one begins. One thread.
+ * Runs a service with a replica's state machine, but without replication. Not thread-safe.
+ * <p>Operations come from several sessions, one simulated millisecond apart, and timers fire when they are due. Periodically, the oldest session is closed and a new session is opened.
  */
 public final class ServiceRun {
-  /** What a link's operations must have behind their bytes. */
+  /**
+   * The number of spare bytes that must follow an operation that arrives over a link.
+   */
   public static final int ROOM_BEHIND = LinkSession.EPOCH_LENGTH;
 
   private static final int SESSIONS = 3;
 
-  /** After so many operations the oldest session ends. */
+  /**
+   * The number of operations after which the oldest session is closed.
+   */
   private static final int SESSION_OPERATIONS = 500;
 
   private static final int WINDOW = 16;
   private static final int MOST_TIMERS = 1_000;
-  private static final long BEGIN_NS = TimeUnit.SECONDS.toNanos(1_767_225_600); // 2026 begins
+  // 2026-01-01T00:00:00Z
+  private static final long BEGIN_NS = TimeUnit.SECONDS.toNanos(1_767_225_600);
   private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long LONGEST_STEP_NS = TimeUnit.MINUTES.toNanos(5);
 
@@ -44,20 +48,27 @@ public final class ServiceRun {
   private long sequence;
   private long nowNs = BEGIN_NS;
 
-  /** Makes each call of the service, and may look at what came of it. */
+  /**
+   * Wraps each call to the service, so that the result can be inspected.
+   */
   @FunctionalInterface
   public interface Caller {
     /**
-     * The service is to be called, for what happens to it: such as {@code timer 7}, or {@link
-     * #OPERATION}.
+     * Invokes the service by running {@code call}.
+     *
+     * @param what the reason for the call, such as {@code timer 7} or {@link #OPERATION}
      */
     void call(String what, Runnable call);
   }
 
-  /** What {@link Caller} hears of an operation. */
+  /**
+   * The reason that {@link Caller} receives for an operation.
+   */
   public static final String OPERATION = "operation";
 
-  /** Starts a new instance of a service. Its operations come over the link, if it has a name. */
+  /**
+   * Creates a run for a new service instance. If {@code link} is not empty, the operations arrive over that link.
+   */
   public ServiceRun(ReplicatedService service, String link, AnswerOutput output, Caller caller) {
     this.link = link;
     this.caller = caller;
@@ -65,7 +76,9 @@ public final class ServiceRun {
     state.onRules(new RuleVersions(ReplicatedState.RULES, service.rulesVersion()));
   }
 
-  /** Opens the first sessions. */
+  /**
+   * Opens the initial sessions.
+   */
   public void begin() {
     if (link.isEmpty()) {
       for (int id = 1; id <= SESSIONS; id++) {
@@ -96,8 +109,7 @@ public final class ServiceRun {
   }
 
   /**
-   * Applies the next operation, which has {@link #ROOM_BEHIND} behind it, after the timers that are
-   * due.
+   * Fires the timers that are due, then applies the next operation. The buffer must have {@link #ROOM_BEHIND} spare bytes after the operation.
    */
   public void apply(DirectBuffer buffer, int offset, int length) {
     nowNs += STEP_NS;
@@ -128,7 +140,9 @@ public final class ServiceRun {
     }
   }
 
-  /** All clients leave, and time goes on for some minutes, faster and faster. */
+  /**
+   * Closes all client sessions, then advances time by several minutes in doubling steps to fire the remaining timers.
+   */
   public void end() {
     if (link.isEmpty()) {
       long oldest = 1 + Math.max(0, number - 1) / SESSION_OPERATIONS;
@@ -142,7 +156,9 @@ public final class ServiceRun {
     }
   }
 
-  /** Writes all that a replica writes, and how far this run is. */
+  /**
+   * Writes this run's position, followed by the same snapshot that a replica would write.
+   */
   public void writeSnapshot(SnapshotOutput output) {
     UnsafeBuffer frame = new UnsafeBuffer(new byte[3 * Long.BYTES]);
     frame.putLong(0, number);
@@ -152,7 +168,9 @@ public final class ServiceRun {
     state.writeSnapshot(output);
   }
 
-  /** Goes on from a snapshot, in place of {@link #begin}. */
+  /**
+   * Resumes from a snapshot. Call this instead of {@link #begin}.
+   */
   public void readSnapshot(SnapshotInput input) {
     input.poll(
         (frame, offset, length) -> {

@@ -8,11 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file by which a node is asked for a snapshot; it deletes it when that is done. */
+/**
+ * The marker file that requests a snapshot from a node. The node deletes the file when it has handled the request.
+ */
 public record SnapshotRequest(Path file) {
   private static final String SEE_EVENT_LOG = "see the snapshotFailed event in its event log";
 
-  /** Of the node that has these snapshots. */
+  /**
+   * Returns the request file for the node that owns the given store.
+   */
   public static SnapshotRequest of(SnapshotStore store) {
     return new SnapshotRequest(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
   }
@@ -22,18 +26,22 @@ public record SnapshotRequest(Path file) {
       Files.deleteIfExists(failureFile());
       Files.createFile(file);
     } catch (FileAlreadyExistsException e) {
-      // somebody asks for the same
+      // Another request is already pending.
     } catch (IOException e) {
       throw new CommandException(file + " cannot be created: " + e);
     }
   }
 
-  /** Whether none waits. */
+  /**
+   * Returns true if no request is pending.
+   */
   public boolean isDone() {
     return !Files.exists(file);
   }
 
-  /** Why the node could not take the snapshot; empty if it succeeded. Call it once it is done. */
+  /**
+   * Returns the reason why the snapshot failed, or an empty result if it succeeded. Call this after {@link #isDone} returns true.
+   */
   public Optional<String> failure() {
     if (!Files.exists(failureFile())) {
       return Optional.empty();

@@ -6,7 +6,9 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
-/** Stands for a service of which only the records are there: it has no streams that have names. */
+/**
+ * A placeholder for reading the records of an unspecified service. It has no named streams.
+ */
 final class UnknownService implements ReplicatedService {
   private static final String WHOSE =
       "give the service of these operations with --service or --jar";

@@ -1,6 +1,4 @@
 /**
- * What the serving processes have in common: which service they carry, how long they run, their
- * event log, the small file by which {@code status} finds them, and free ports for those that are
- * started for a while. Must never know about the commands' options.
+ * Support code that server processes share: service loading, process lifetime, the event log, and free ports for temporary clusters. This package must not depend on command-line options.
  */
 package io.hotpair.engine.process;

@@ -5,24 +5,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** A JSON object (RFC 8259), made member by member; {@link #toString} is its text, on one line. */
+/**
+ * Builds a JSON object (RFC 8259) one member at a time. {@link #toString} returns the object as a single line.
+ */
 public final class Json {
   private final StringBuilder members = new StringBuilder();
 
-  /** One with a member for each entry. */
+  /**
+   * Creates an object with one member for each map entry.
+   */
   public static <T> Json of(Map<?, T> entries, Function<T, ?> valueOf) {
     Json json = new Json();
     entries.forEach((key, value) -> json.put(key.toString(), valueOf.apply(value)));
     return json;
   }
 
-  /** Adds a member: another object, what {@link JsonText} takes, or a list of these. */
+  /**
+   * Adds a member. The value may be another {@code Json}, any value that {@link JsonText} supports, or a list of such values.
+   */
   public Json put(String name, Object value) {
     append(member(name), value);
     return this;
   }
 
-  /** Adds a member whose value, as JSON, the caller appends to what is returned. */
+  /**
+   * Starts a member. The caller must append the member's JSON value to the returned builder.
+   */
   public StringBuilder member(String name) {
     JsonText.appendString(members.append(members.isEmpty() ? "" : ","), name);
     return members.append(':');

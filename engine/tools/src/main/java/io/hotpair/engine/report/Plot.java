@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An option object of ECharts. */
+/**
+ * Builds the option object for an ECharts plot.
+ */
 public final class Plot {
   private static final int WIDEST_BAR = 90;
 
@@ -22,7 +24,9 @@ public final class Plot {
     option.put("series", series);
   }
 
-  /** Gives it an xAxis or yAxis on which each power of ten takes the same room. */
+  /**
+   * Sets a logarithmic axis. {@code axis} is "xAxis" or "yAxis".
+   */
   public Plot logAxis(String axis, String name) {
     return axis(axis, named(axis, "log", name));
   }
@@ -31,7 +35,9 @@ public final class Plot {
     return axis(axis, named(axis, "value", name));
   }
 
-  /** The name of an upright axis goes above it, where no number is. */
+  /**
+   * Builds an axis definition. The y axis has its name at the top, where the name cannot overlap a tick label.
+   */
   private static Map<String, Object> named(String axis, String type, String name) {
     return axis.equals("yAxis")
         ? Map.of(
@@ -39,7 +45,9 @@ public final class Plot {
         : Map.of("type", type, "name", name, "nameLocation", "middle", "nameGap", 30);
   }
 
-  /** Lets a part of the x axis be looked at: wheel and drag, or the handles below the plot. */
+  /**
+   * Enables zooming on the x axis with the mouse wheel, dragging, or a slider below the plot.
+   */
   public Plot zoom() {
     option.put("dataZoom", List.of(Map.of("type", "inside"), Map.of("type", "slider")));
     return this;
@@ -61,7 +69,9 @@ public final class Plot {
     }
   }
 
-  /** Marks moments on the x axis, by what happened then. */
+  /**
+   * Adds a labeled marker at each given position on the x axis.
+   */
   public void marks(Map<String, Double> marks) {
     List<Object> lines = new ArrayList<>();
     marks.forEach((what, x) -> lines.add(Map.of("xAxis", x, "name", what)));
@@ -77,7 +87,9 @@ public final class Plot {
             Map.of("symbol", "none", "data", lines, "label", label, "animation", false)));
   }
 
-  /** Adds a bar for each name of an axis; those that are stacked stand on those before. */
+  /**
+   * Adds a bar series with one value for each category. A stacked series is drawn on top of the earlier stacked series.
+   */
   public void bar(String name, List<Object> values, boolean isStacked) {
     Map<String, Object> bar = new LinkedHashMap<>();
     bar.put("name", name);
@@ -94,7 +106,9 @@ public final class Plot {
     return !series.isEmpty();
   }
 
-  /** The option object that ECharts takes. */
+  /**
+   * Returns the option object to pass to ECharts.
+   */
   Map<String, Object> option() {
     return option;
   }

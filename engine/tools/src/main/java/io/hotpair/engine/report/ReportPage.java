@@ -3,7 +3,9 @@ package io.hotpair.engine.report;
 import io.hotpair.engine.internal.text.JsonText;
 import java.nio.charset.StandardCharsets;
 
-/** One HTML page with texts and plots, made from top to bottom. */
+/**
+ * Builds an HTML page of text and plots, from top to bottom.
+ */
 public final class ReportPage {
   private static final String STYLE =
       """
@@ -41,7 +43,9 @@ public final class ReportPage {
     page.append("<p>").append(escaped(text)).append("</p>\n");
   }
 
-  /** Adds a plot, if there is anything to see in it. */
+  /**
+   * Adds a plot, unless it has no series.
+   */
   public void plot(Plot plot) {
     if (!plot.hasSeries()) {
       return;
@@ -50,12 +54,16 @@ public final class ReportPage {
     page.append(JsonText.of(plot.option()).replace("<", "\\u003c")).append("</script>\n");
   }
 
-  /** Adds lines as they are. */
+  /**
+   * Adds preformatted text.
+   */
   public void lines(String lines) {
     page.append("<pre>").append(escaped(lines)).append("</pre>\n");
   }
 
-  /** Adds lines that are seen once somebody asks for them, by their summary. */
+  /**
+   * Adds preformatted text in a collapsed section with the given summary.
+   */
   public void details(String summary, String lines) {
     page.append("<details><summary>").append(escaped(summary)).append("</summary>\n");
     lines(lines);

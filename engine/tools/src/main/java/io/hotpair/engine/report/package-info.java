@@ -1,4 +1,4 @@
 /**
- * What commands write for machines and browsers: JSON, and pages with plots that need no network.
+ * Output formats for commands: JSON, and HTML pages with plots that work offline.
  */
 package io.hotpair.engine.report;

@@ -10,9 +10,8 @@ import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 
 /**
- * What the node that runs with a directory knows to be committed. To find its counter takes
- * milliseconds of a core that the node may need, so it is looked for again only where it has stood
- * still: the node may have been started anew. One thread.
+ * Reads the commit position of the node that runs in a directory. Not thread-safe.
+ * <p>Locating the node's counter takes milliseconds of CPU time that the node may need. The search is therefore repeated only when the counter stops advancing, which may mean that the node has restarted.
  */
 public final class CommittedPosition implements LongSupplier, AutoCloseable {
   private static final long STILL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -23,7 +22,9 @@ public final class CommittedPosition implements LongSupplier, AutoCloseable {
   private long known = -1;
   private long nextSearchNs = System.nanoTime();
 
-  /** Creates it; the node is looked for with the first question. */
+  /**
+   * Creates the reader. The node is located on the first call to {@link #getAsLong}.
+   */
   public CommittedPosition(Path directory) {
     this.directory = directory;
   }
@@ -59,7 +60,7 @@ public final class CommittedPosition implements LongSupplier, AutoCloseable {
       counters = found;
       counter = found.follow(process.group(), process.name().replace('-', ' ') + " committed");
     } catch (IOException e) {
-      // It ended between the look at its file and this one.
+      // The process exited after its process file was read.
     }
   }
 

@@ -12,14 +12,20 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/** What two builds made of the operations of each kind, and how fast. One thread. */
+/**
+ * Collects differences and timings of two builds, for each kind of operation. Not thread-safe.
+ */
 final class Figures {
   private static final double NS_PER_US = 1_000;
 
-  /** The first ones run in code that is not compiled yet. */
+  /**
+   * The number of initial operations of each kind that are not timed, because their code is not JIT-compiled yet.
+   */
   private static final long COLD = 10_000;
 
-  /** What a codec says first of an operation is what it is. */
+  /**
+   * Extracts the operation's kind, which is the first value in the codec's JSON.
+   */
   private static final Pattern NAME = Pattern.compile("\\{\"(?!hex)[^\"]+\":\"([^\"]+)\".*");
 
   private final ServiceCodec codec;
@@ -63,7 +69,9 @@ final class Figures {
     this.codec = codec;
   }
 
-  /** Both builds have applied an operation. */
+  /**
+   * Records an operation that both builds have applied.
+   */
   void add(RecordFlyweight record, TriedBuild present, TriedBuild next, boolean isDifferent) {
     int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
     String name = nameOf(record.buffer(), record.payloadOffset(), length);
@@ -85,12 +93,14 @@ final class Figures {
     kinds.forEach((name, kind) -> out.println(kind.row(name)));
   }
 
-  /** The kind as far as can be seen from outside: by its name, or else by its first byte. */
+  /**
+   * Returns an operation's kind: its name if the codec provides one, or else its first byte.
+   */
   private String nameOf(DirectBuffer buffer, int offset, int length) {
     if (length < Integer.BYTES) {
       return byFirstByte(buffer, offset, length);
     }
-    // Where it has a name, its header says which: no need to render each one.
+    // The header determines the name, so cache by header instead of rendering each operation.
     int header = buffer.getInt(offset);
     String known = names.get(header);
     if (known == null) {

@@ -19,13 +19,14 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * Applies a node's committed records to two builds of its service, and compares what they make of
- * each. It follows the node as fast as it can, and nobody waits for it. One thread.
+ * Applies a node's committed records to two builds of a service, and compares the results. The shadow reads as fast as it can, and the cluster never waits for it. Not thread-safe.
  */
 public final class Shadow implements AutoCloseable {
   private static final int LONGEST_TEXT = 300;
 
-  /** As often as nodes compare their states, if nobody says otherwise. */
+  /**
+   * The number of records between state comparisons. It matches the nodes' default digest interval.
+   */
   private static final long DIGEST_INTERVAL = 1_000;
 
   private final Plan plan;
@@ -39,15 +40,15 @@ public final class Shadow implements AutoCloseable {
   private long differences;
 
   /**
-   * What is compared.
+   * The parameters of a comparison.
    *
-   * @param directory of a node, which may be running.
-   * @param present build that the pair has.
-   * @param next build that is tried.
-   * @param sessionWindow that the pair has.
-   * @param rules of the service that the next build goes by; -1 for those that the journal says.
-   * @param committed the last record that counts; asked again and again.
-   * @param pacer has it rest between records.
+   * @param directory the directory of a node, which may be running
+   * @param present the build that the cluster runs
+   * @param next the build under test
+   * @param sessionWindow the cluster's session window
+   * @param rules the service version for the build under test, or -1 to use the version in the journal
+   * @param committed supplies the last committed record, and is called repeatedly
+   * @param pacer limits CPU use by pausing between records
    */
   public record Plan(
       Path directory,
@@ -58,7 +59,9 @@ public final class Shadow implements AutoCloseable {
       LongSupplier committed,
       Pacer pacer) {}
 
-  /** Starts both builds from the newest snapshot of the node, or else from its first record. */
+  /**
+   * Starts both builds from the node's newest snapshot, or from record 1 if there is no snapshot.
+   */
   public Shadow(Plan plan, PrintWriter out) {
     this.plan = plan;
     this.out = out;
@@ -125,8 +128,7 @@ public final class Shadow implements AutoCloseable {
   }
 
   /**
-   * Applies so many records at the most; returns how many there were, 0 if it has come as far as
-   * the node.
+   * Applies at most {@code limit} records, and returns the number applied. Returns 0 if the shadow has caught up with the node.
    */
   public int run(int limit) {
     long committed = plan.committed().getAsLong();
@@ -146,16 +148,18 @@ public final class Shadow implements AutoCloseable {
       scan.close();
       scan = JournalScan.open(plan.directory(), sequence + 1);
       if (scan.firstSequence() > sequence + 1) {
-        scan.close(); // pruned before it was read
+        scan.close(); // The next record was pruned before it could be read.
         begin();
       }
-      return scan.next(); // a cut took nothing that was committed; what is damaged stays so
+      // Retry once. A truncation removes no committed record, and real corruption fails again.
+      return scan.next();
     }
   }
 
   private void apply(RecordFlyweight record) {
     sequence = record.sequence();
-    if (sequence % 2 == 0) { // the second finds the record in the cache
+    // Alternate the order, because the second build finds the record in the CPU cache.
+    if (sequence % 2 == 0) {
       apply(present, "present", record);
       apply(next, "new", record);
     } else {
@@ -185,7 +189,7 @@ public final class Shadow implements AutoCloseable {
   private void onDifference(RecordFlyweight record) {
     differences++;
     if (differences > 1) {
-      return; // the others are counted: they may follow from the first
+      return; // Only count later differences, because the first difference may have caused them.
     }
     out.println("first difference: " + describe(record));
     Effects one = present.effects();
@@ -232,24 +236,30 @@ public final class Shadow implements AutoCloseable {
     return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "…";
   }
 
-  /** How many records it is behind the node. */
+  /**
+   * Returns the number of records by which the shadow lags the node.
+   */
   public long behind() {
     return Math.max(0, plan.committed().getAsLong() - sequence);
   }
 
-  /** The last record that both builds have applied. */
+  /**
+   * Returns the last record that both builds have applied.
+   */
   public long sequence() {
     return sequence;
   }
 
   /**
-   * Records of which the builds made something else, and once for a state that differs otherwise.
+   * Returns the number of records whose results differed. A state difference without any different result counts as one.
    */
   public long differences() {
     return differences;
   }
 
-  /** Says what was found so far, kind by kind. */
+  /**
+   * Prints the results so far, by kind of operation.
+   */
   public void report() {
     figures.print(out);
     out.printf(

@@ -11,9 +11,13 @@ import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import java.lang.management.ManagementFactory;
 
-/** One build with all that a replica has around it, and what it made of the last record. */
+/**
+ * Runs one build of a service in a replica's state machine, and keeps the result of the last record.
+ */
 final class TriedBuild {
-  /** The rules that the journal says. */
+  /**
+   * Selects the service version that is recorded in the journal.
+   */
   static final int RECORDED = -1;
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -51,7 +55,9 @@ final class TriedBuild {
     }
   }
 
-  /** Applies a record, and notes what comes of it, how long it takes and what it allocates. */
+  /**
+   * Applies a record, and measures its effects, duration and allocations.
+   */
   void apply(RecordFlyweight next) {
     record.wrap(next.buffer(), next.offset(), next.length());
     effects.clear();

@@ -1,5 +1,4 @@
 /**
- * Tries another build of a service on what a pair applies now, or has applied: both builds get each
- * committed record out of a node's journal, and are compared. It must only read.
+ * Compares a new build of a service with the current build. Both builds apply each committed record from a node's journal, either live or afterwards. This package must never write to the node's directory.
  */
 package io.hotpair.engine.shadow;

@@ -15,10 +15,8 @@ import java.util.Locale;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Checks that the snapshots, the journal and the outputs of a directory are parts of one history.
- * Each of them can be intact while the directory is not, for example after a copy of a running
- * node. Pass it the snapshots, then the journal, then the outputs: a running node writes them in
- * the opposite order, so nothing that it adds meanwhile looks like a loss.
+ * Checks that the snapshots, the journal and the outputs in a directory belong to the same history. Each part can be intact even though the parts are inconsistent, for example in a copy of a running node.
+ * <p>Supply the snapshots first, then the journal, then the outputs. A running node writes them in the opposite order, so data that it adds during the check is not mistaken for a loss.
  */
 final class BelongTogether {
   private final Path directory;
@@ -26,7 +24,9 @@ final class BelongTogether {
   private final OutputRecord output = new OutputRecord();
   private final boolean isBackup;
 
-  /** A running node may be ahead of what was read, or may be installing a peer's snapshot. */
+  /**
+   * Whether the files may change during the check. A running node may be ahead of what was read, or may be installing a peer's snapshot.
+   */
   private final boolean isChanging;
 
   private JournalVerification journal;
@@ -53,7 +53,9 @@ final class BelongTogether {
     epochs = found.history();
   }
 
-  /** The position is that of the last output; 0 if there is no output log. */
+  /**
+   * Runs the final checks. {@code lastOutput} is the position of the last output, or 0 if there is no output log.
+   */
   void finish(long lastOutput) {
     checkSnapshots();
     checkOutputs(lastOutput);
@@ -76,7 +78,8 @@ final class BelongTogether {
         throw foreign(snapshot);
       }
     }
-    // An archive, or an output log by itself, never has snapshots.
+    // Only a node's directory needs a snapshot. An archive or a standalone output log never has
+    // one.
     boolean isOfNode = Files.exists(directory.resolve(NodeFiles.MEMBERSHIP));
     require(
         hasBase || !isOfNode || isChanging,
@@ -101,7 +104,7 @@ final class BelongTogether {
 
   private void checkOutputs(long position) {
     for (SnapshotFile snapshot : snapshots.values()) {
-      // A backup lacks the outputs that the node had pruned, and says so when it is taken.
+      // A backup may lack outputs that the node had pruned. The backup command warns about that.
       require(
           snapshot.outputs() <= position || snapshot.sequence() > epochs.lastSequence() || isBackup,
           "the output log ends at position %d, but the snapshot %s includes outputs up to %d. The"
@@ -116,7 +119,9 @@ final class BelongTogether {
     }
   }
 
-  /** Two clusters can have the same epochs and sequences, but not the same timestamps. */
+  /**
+   * Checks the last output's timestamp against its record. Two clusters can have the same epochs and sequence numbers, but not the same timestamps.
+   */
   private void requireSameTime() {
     try (JournalScan scan = JournalScan.open(directory, lastMadeBy)) {
       require(

@@ -1,8 +1,10 @@
 package io.hotpair.engine.tools;
 
 /**
- * What a comparison found: both are the same up to the last sequence, which is the end of both if
- * they are equal, and of one if that is a prefix.
+ * The result of comparing two journals or two replays.
+ *
+ * @param isPrefix whether the two sides are equal, or one side is a prefix of the other
+ * @param last the sequence number up to which both sides match
  */
 public record Comparison(boolean isEqual, boolean isPrefix, long last, String text) {
   static Comparison equal(long last, String text) {

@@ -9,11 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * How much disk a directory takes: a journal's files are sparse, so their lengths say little. Java
- * cannot ask for the blocks, the system's {@code du} can.
+ * Measures the disk space that a directory uses. Journal files are sparse, so their lengths are misleading. Java cannot query allocated blocks, so this class runs {@code du}.
  */
 public final class DiskUsage {
-  /** In place of a size that cannot be found out. */
+  /**
+   * The result when a size cannot be determined.
+   */
   public static final long UNKNOWN = -1;
 
   private static final long TIMEOUT_S = 30;
@@ -22,8 +23,7 @@ public final class DiskUsage {
   private DiskUsage() {}
 
   /**
-   * Bytes of the blocks that a directory's files have, in all its subdirectories; {@link #UNKNOWN}
-   * if there is no such directory, or no du. Starts a process.
+   * Returns the bytes allocated to a directory and its subdirectories, by starting a {@code du} process. Returns {@link #UNKNOWN} if the directory does not exist or {@code du} is unavailable.
    */
   public static long realBytes(Path directory) {
     try {
@@ -46,7 +46,9 @@ public final class DiskUsage {
     }
   }
 
-  /** Sum of the lengths of the files in a directory; 0 if a running node has removed it. */
+  /**
+   * Returns the total length of the files in a directory, or 0 if a running node has deleted the directory.
+   */
   static long apparentBytes(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.mapToLong(file -> file.toFile().length()).sum();

@@ -7,7 +7,9 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints records. */
+/**
+ * Prints a journal's records.
+ */
 @Command(name = "dump", description = "Prints a journal's records with decoded payloads.")
 final class DumpCommand extends RecordTool {
 
@@ -22,7 +24,6 @@ final class DumpCommand extends RecordTool {
   @Option(names = "--hex", description = "Also print the payloads in hex.")
   private boolean isHexShown;
 
-  /** How records are printed. */
   enum Format {
     TEXT,
     JSON

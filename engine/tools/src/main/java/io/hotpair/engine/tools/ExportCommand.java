@@ -39,7 +39,6 @@ final class ExportCommand extends RecordTool {
   @Option(names = "--overwrite", description = "Replace the file if it exists.")
   private boolean isOverwriting;
 
-  /** How records are written. */
   enum Format {
     CSV,
     JSONL,

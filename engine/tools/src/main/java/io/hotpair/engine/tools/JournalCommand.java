@@ -5,7 +5,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command {@code journal}: parent of the tools that read a node's journal. */
+/**
+ * The {@code journal} command, whose subcommands read a node's journal.
+ */
 @Command(
     name = "journal",
     description =

@@ -11,21 +11,27 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts records: in all, by kind, by epoch and by session; rates and gaps by their timestamps. */
+/**
+ * Counts records in total and by kind, epoch and session. Derives rates and gaps from the records' timestamps.
+ */
 final class JournalStatistics {
   private static final long NS_PER_S = 1_000_000_000L;
   private static final int GAPS_KEPT = 5;
   private static final int SESSIONS_SHOWN = 20;
   private static final double NS_PER_MS = 1e6;
 
-  /** A time without records before one. */
+  /**
+   * The idle time before the record with the given sequence number.
+   */
   private record Gap(long sequence, long lengthNs) {
     Json json() {
       return new Json().put("beforeSequence", sequence).put("ns", lengthNs);
     }
   }
 
-  /** Records of one kind, epoch or session. */
+  /**
+   * The totals for one kind, epoch or session.
+   */
   private static final class Tally {
     private long records;
     private long firstSequence;
@@ -45,7 +51,9 @@ final class JournalStatistics {
       payloadBytes += record.payloadLength();
     }
 
-    /** Records a second between the first and the last; NaN if no time passed. */
+    /**
+     * Returns the mean number of records per second, or NaN if no time passed between the first and last record.
+     */
     double rate() {
       long spanNs = lastNs - firstNs;
       return spanNs <= 0 ? Double.NaN : (double) (records - 1) * NS_PER_S / spanNs;
@@ -81,7 +89,9 @@ final class JournalStatistics {
   private long leastPayload = Long.MAX_VALUE;
   private long greatestPayload;
 
-  /** How often a record's time was before that of the record before it. */
+  /**
+   * The number of records whose timestamp is earlier than that of the previous record.
+   */
   private long stepsBack;
 
   private long second;
@@ -165,7 +175,9 @@ final class JournalStatistics {
     }
   }
 
-  /** In an output log the streams take the place of sessions. */
+  /**
+   * Returns the label for a session id. In an output log, that field identifies a stream or an owner instead.
+   */
   private String sessionOrStream(long id) {
     if (!kinds.containsKey(RecordKind.OUTPUT)) {
       return "session   " + id;

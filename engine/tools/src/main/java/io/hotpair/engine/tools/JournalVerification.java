@@ -13,9 +13,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What verifying a whole journal found, as {@code hotpair journal verify} does it: every record's
- * checksum, sequences without a gap, epochs that begin as they must. The last sequence is 0 if
- * there is no record; the tail is what lies behind that and is no damage, if anything does.
+ * The result of verifying a journal, as {@code hotpair journal verify} does. Verification checks every record's checksum, the continuity of sequence numbers, and the start of each epoch.
+ *
+ * @param lastSequence the last record's sequence number, or 0 if the journal is empty
+ * @param tail a description of harmless data after the last record, or an empty string
  */
 public record JournalVerification(
     long firstSequence,
@@ -30,12 +31,16 @@ public record JournalVerification(
     EpochTable history,
     List<SequenceRange> gaps) {
 
-  /** Verifies the journal in a node's directory from outside the node; throws the first damage. */
+  /**
+   * Verifies the journal in a node's directory without involving the node. Throws a {@link JournalException} at the first corruption.
+   */
   public static JournalVerification of(Path directory) {
     return of(directory, scan -> {});
   }
 
-  /** The same; the progress is told of each record. */
+  /**
+   * Like {@link #of(Path)}, and calls {@code progress} for each record.
+   */
   static JournalVerification of(Path directory, Consumer<JournalScan> progress) {
     OrderCheck order = new OrderCheck();
     Set<String> segments = new HashSet<>();
@@ -77,7 +82,9 @@ public record JournalVerification(
     }
   }
 
-  /** The records, in words. */
+  /**
+   * Describes the number and range of the records.
+   */
   String range() {
     return range(firstSequence, lastSequence, records);
   }

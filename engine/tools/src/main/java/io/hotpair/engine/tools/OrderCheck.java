@@ -10,9 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Checks that an epoch's first record is an EpochStart that names the epoch before it, and that no
- * other record is one. An output log has none: an epoch in which nothing was said leaves no trace.
- * There, each stream must have every number, behind the one that it names.
+ * Checks the order of records. In a journal, each epoch must begin with an EpochStart record that names the previous epoch. No other record may be an EpochStart.
+ * <p>An output log has no EpochStart records, and an epoch without outputs does not appear in it. Instead, each stream's outputs must be numbered consecutively, and each output must name the epoch of its predecessor.
  */
 final class OrderCheck {
   private final Map<Long, Last> streams = new HashMap<>();
@@ -22,7 +21,9 @@ final class OrderCheck {
 
   private record Last(long number, long epoch) {}
 
-  /** Checks the record that a scan is on. */
+  /**
+   * Checks the scan's current record.
+   */
   void onRecord(JournalScan scan) {
     RecordFlyweight record = scan.record();
     if (!isBegun) {
@@ -42,7 +43,9 @@ final class OrderCheck {
     epoch = record.epoch();
   }
 
-  /** The next record starts a new segment of a backup, and does not follow the previous one. */
+  /**
+   * Handles a gap in a backup. The next record starts a new segment, and need not follow the previous record.
+   */
   void onGap() {
     isBegun = false;
     streams.clear();

@@ -11,8 +11,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * A bar on the standard error output for what takes more than a second; it shows on a terminal
- * only. One thread.
+ * Shows a progress bar on standard error for tasks that take more than a second. The bar appears only on a terminal. Not thread-safe.
  */
 final class ProgressBar implements AutoCloseable {
   private static final Path ERROR_OUTPUT = Path.of("/proc/self/fd/2");
@@ -40,7 +39,9 @@ final class ProgressBar implements AutoCloseable {
     nextNs = startNs + QUIET_NS;
   }
 
-  /** A bar for reading a journal, if there is a terminal. */
+  /**
+   * Creates a bar for reading the journal in the given directory.
+   */
   static ProgressBar of(PrintWriter err, Path directory) {
     return new ProgressBar(
         err, hasTerminal(), SystemNanoClock.INSTANCE, () -> DiskUsage.realBytes(directory));
@@ -55,17 +56,23 @@ final class ProgressBar implements AutoCloseable {
     }
   }
 
-  /** Whether it is time to {@link #show}; call it for each record. */
+  /**
+   * Returns whether it is time to call {@link #show}. Call this for each record.
+   */
   boolean isDue() {
     return isShown && ++calls % CALLS_PER_LOOK == 0 && clock.nanoTime() - nextNs >= 0;
   }
 
-  /** Shows how far a scan is, if it is time to; call it for each record. */
+  /**
+   * Shows a scan's progress if an update is due. Call this for each record.
+   */
   void onRecord(JournalScan scan) {
     onRead(scan.bytesRead(), scan.sequence());
   }
 
-  /** The same for whatever else reads a journal. */
+  /**
+   * Like {@link #onRecord}, for readers that do not use a {@link JournalScan}.
+   */
   void onRead(long doneBytes, long sequence) {
     if (isDue()) {
       show(doneBytes, sequence);
@@ -94,7 +101,9 @@ final class ProgressBar implements AutoCloseable {
     err.flush();
   }
 
-  /** Wipes the bar away. */
+  /**
+   * Erases the bar.
+   */
   @Override
   public void close() {
     if (isDrawn) {

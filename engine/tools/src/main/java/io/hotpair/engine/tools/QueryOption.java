@@ -13,7 +13,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The query of {@code journal replay}, in one of three notations, and its printed response. */
+/**
+ * The three alternative options that specify the query for {@code journal replay}.
+ */
 final class QueryOption {
   @Option(
       names = "--query",
@@ -57,7 +59,9 @@ final class QueryOption {
       return HexFormat.of().formatHex(bytes);
     }
 
-    /** Control characters could be commands to a terminal, so they make a response binary. */
+    /**
+     * Returns the response as text, or an empty result if it is binary. A response with control characters counts as binary, because a terminal could interpret them as commands.
+     */
     private Optional<String> text() {
       try {
         return Optional.of(UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString())
@@ -72,7 +76,9 @@ final class QueryOption {
     }
   }
 
-  /** Reads the query. Call this before the replay, so that a mistake costs no time. */
+  /**
+   * Returns the query's bytes. Call this before the replay, so that an invalid option fails early.
+   */
   byte[] read() {
     if (text != null) {
       return text.getBytes(UTF_8);

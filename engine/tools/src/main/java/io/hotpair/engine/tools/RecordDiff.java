@@ -14,14 +14,18 @@ public final class RecordDiff {
   private final Path right;
   private final RecordText text;
 
-  /** The service is the one whose operations they hold. */
+  /**
+   * Creates a comparison. The service is used to decode the records that differ.
+   */
   public RecordDiff(Path left, Path right, ServiceKind service) {
     this.left = left;
     this.right = right;
     text = new RecordText(service);
   }
 
-  /** Compares them byte by byte; the progress is told of each record. */
+  /**
+   * Compares the journals byte by byte, and calls {@code progress} for each record.
+   */
   public Comparison compare(Consumer<JournalScan> progress) {
     try (JournalScan first = JournalScan.open(left);
         JournalScan second = JournalScan.open(right)) {
@@ -57,7 +61,7 @@ public final class RecordDiff {
   private Comparison atEnd(boolean hasLeft, boolean hasRight, long from, long last) {
     String same = same(from, last);
     if (last < from && from > 1) {
-      // One was pruned up to where the other has not come yet.
+      // The journals do not overlap: one was pruned beyond the end of the other.
       return Comparison.different(
           last,
           "nothing was compared: "

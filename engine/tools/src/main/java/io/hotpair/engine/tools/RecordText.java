@@ -20,7 +20,9 @@ import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/** Renders records: a line for people, a JSON object for machines, a payload for tables. */
+/**
+ * Renders a record as a line of text or as a JSON object, or renders only its payload.
+ */
 final class RecordText {
   private final ServiceKind service;
   private final ServiceCodec codec;
@@ -64,7 +66,9 @@ final class RecordText {
     return json;
   }
 
-  /** The payload as one JSON object; {@code {}} if there is none. */
+  /**
+   * Appends the payload as a JSON object, or {@code {}} if there is no payload.
+   */
   void appendPayload(RecordFlyweight record, StringBuilder out) {
     if (record.kind() == RecordKind.OPERATION) {
       codec.describeOperation(
@@ -83,13 +87,17 @@ final class RecordText {
     out.append(json);
   }
 
-  /** The payload from an index on. */
+  /**
+   * Returns the payload in hex, starting at the given index.
+   */
   static String hex(RecordFlyweight record, int from) {
     return HexCodec.hex(
         record.buffer(), record.payloadOffset() + from, record.payloadLength() - from);
   }
 
-  /** Whether the payload of one of Hotpair's own records is as long as it must be. */
+  /**
+   * Returns whether the payload of an internal record has the length that its kind requires.
+   */
   private static boolean hasForm(RecordFlyweight record) {
     int length = record.payloadLength();
     return switch (record.kind()) {
@@ -167,12 +175,14 @@ final class RecordText {
       }
       case QUERY -> json.put("question", hex(record, QueryDecoder.BLOCK_LENGTH));
       case OPERATION, SESSION_CLOSE, TIMER, NULL_VAL -> {
-        // they have none
+        // These kinds have no internal payload.
       }
     }
   }
 
-  /** As the service calls it; its number if the service is another one. */
+  /**
+   * Returns a stream's name, or its number if the selected service has no such stream.
+   */
   private String streamName(int stream) {
     if (streams == null) {
       streams = StreamNames.of(service.newService());

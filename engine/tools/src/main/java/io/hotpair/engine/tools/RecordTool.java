@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A tool that goes through the records which its options choose. */
+/**
+ * Base class for tools that process the records selected by filter options.
+ */
 abstract class RecordTool extends Tool.OfNode {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})(?:-(\\d{1,18}))?");
 
@@ -83,12 +85,16 @@ abstract class RecordTool extends Tool.OfNode {
   private long firstNumber;
   private long lastNumber = Long.MAX_VALUE;
 
-  /** Whether all but clients' operations are left out. */
+  /**
+   * Returns whether only operation records are selected.
+   */
   boolean isOfOperations() {
     return false;
   }
 
-  /** Complains of options that do not fit together. */
+  /**
+   * Throws a usage error if the options conflict.
+   */
   private void check() {
     refuseIf(
         (order != null || symbol != null) && service != ServiceKind.ORDERBOOK,
@@ -123,17 +129,16 @@ abstract class RecordTool extends Tool.OfNode {
   }
 
   /**
-   * A scan that begins where it must for these options; it is said what the journal does not have
-   * any more.
+   * Opens a scan at the first record that the options need. Reports requested records that have been pruned.
    */
   final JournalScan open() {
-    // What is said to others is in a journal of its own, beside the one of the node.
+    // Outputs are stored in a separate journal inside the node's directory.
     Path outputs = Records.outputsIn(directory);
     boolean isOfOutputs = !isOfOperations() && (stream != null || owner != null);
     journal = isOfOutputs && Files.isDirectory(outputs) ? outputs : directory;
     service = whose.choiceIn(journal);
     check();
-    // Which symbol an order belongs to is known only from its beginning.
+    // Filtering by symbol must scan from the start, because only the new order names its symbol.
     JournalScan scan = JournalScan.open(journal, from == null || symbol != null ? 1 : from);
     scan.skipGaps(
         (start, end) -> err().println("note: the backup lacks records " + start + " to " + end));
@@ -154,20 +159,23 @@ abstract class RecordTool extends Tool.OfNode {
     return scan;
   }
 
-  /** Renders the records of what was opened. */
+  /**
+   * Creates a renderer for the journal's records. Call this after {@link #open}.
+   */
   final RecordText newText() {
     return new RecordText(service);
   }
 
-  /** Takes the records that are chosen. */
+  /**
+   * Receives the selected records.
+   */
   @FunctionalInterface
   interface Taker {
     void take(RecordFlyweight record) throws IOException;
   }
 
   /**
-   * Goes over a scan that is at its beginning; returns how many records were chosen, and says if
-   * there were none.
+   * Passes each selected record of a newly opened scan to {@code taker}, and returns the number of such records. Prints a note if no record matches.
    */
   final long forEach(JournalScan scan, Taker taker) throws IOException {
     long count = 0;
@@ -200,7 +208,9 @@ abstract class RecordTool extends Tool.OfNode {
         && record.clientSequence() <= lastNumber;
   }
 
-  /** Whether an output is on a stream or to an owner, if one was named. */
+  /**
+   * Returns whether the record is an output for the given stream or owner. Returns true if {@code to} is null.
+   */
   private static boolean isSaidTo(Long to, RecordFlyweight record) {
     return to == null || (record.kind() == RecordKind.OUTPUT && record.sessionId() == to);
   }

@@ -7,16 +7,22 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2LongHashMap;
 
-/** Goes through what a node has journaled, whether it runs or not. */
+/**
+ * Helpers for reading a node's journal. The node may be running.
+ */
 public final class Records {
   private Records() {}
 
-  /** The journal that a node has of its service's outputs, within its own directory. */
+  /**
+   * Returns the directory of the output log inside a node's directory.
+   */
   public static Path outputsIn(Path directory) {
     return directory.resolve("outputs");
   }
 
-  /** Each record is valid only during its call. */
+  /**
+   * Calls the action for every record. A record is valid only during the call.
+   */
   public static void forEach(JournalReader journal, Consumer<RecordFlyweight> action) {
     RecordFlyweight record = new RecordFlyweight();
     try (JournalCursor cursor = journal.cursor(journal.firstSequence())) {
@@ -26,7 +32,9 @@ public final class Records {
     }
   }
 
-  /** The greatest number of each session, or in a journal of outputs of each stream; else 0. */
+  /**
+   * Returns the highest client sequence number of each session. For an output log, returns the highest output number of each stream. Missing keys map to 0.
+   */
   public static Long2LongHashMap lastNumbers(Path directory) {
     Long2LongHashMap numbers = new Long2LongHashMap(0);
     forEach(

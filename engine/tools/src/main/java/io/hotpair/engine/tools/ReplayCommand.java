@@ -25,7 +25,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Replays a journal through a service and answers questions. */
+/**
+ * Replays a journal through a service, and inspects the resulting state.
+ */
 @Command(
     name = "replay",
     description = {
@@ -100,7 +102,9 @@ final class ReplayCommand extends Tool.OfNode {
       description = "Print one JSON object per line. The last line is the summary.")
   private boolean isJson;
 
-  /** Where it ends: one of these, or the end of the journal. */
+  /**
+   * The options that select where the replay stops. The default is the end of the journal.
+   */
   static final class End {
     @Option(names = "--to-sequence", paramLabel = "N", description = "Stop after this record.")
     private Long sequence;
@@ -114,8 +118,7 @@ final class ReplayCommand extends Tool.OfNode {
   }
 
   /**
-   * Takes what follows for a snapshot's file unless it is an option, or a directory: that is the
-   * node's, whose newest snapshot is meant.
+   * Consumes the next argument as a snapshot file, unless it is an option or a directory. A directory is the node's directory, so the newest snapshot is used in that case.
    */
   static final class SnapshotConsumer implements IParameterConsumer {
     @Override
@@ -128,7 +131,6 @@ final class ReplayCommand extends Tool.OfNode {
     }
   }
 
-  /** Reads a speed. */
   static final class SpeedConverter implements ITypeConverter<ReplaySpeed> {
     @Override
     public ReplaySpeed convert(String value) {
@@ -192,10 +194,12 @@ final class ReplayCommand extends Tool.OfNode {
     return end.momentNs == null ? Long.MAX_VALUE : end.momentNs;
   }
 
-  /** The snapshot to begin with; null for record 1. */
+  /**
+   * Returns the snapshot to start from, or null to start from record 1.
+   */
   private ReplayStart snapshot() {
     if (snapshot == null) {
-      // A query needs only the final state. The other outputs cover the records on the way to it.
+      // A query needs only the final state. The session and digest options need every record.
       boolean isFinalStateEnough = query != null && session == null && digestInterval == 0;
       return isFinalStateEnough ? newestSnapshot().orElse(null) : null;
     }

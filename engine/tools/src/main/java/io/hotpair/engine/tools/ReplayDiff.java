@@ -11,13 +11,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Replays two journals, or one twice, side by side, and finds the first record after which the
- * answers or the states differ.
+ * Runs two replays in lockstep, and finds the first record after which their answers or states differ. Both replays may use the same journal.
  */
 record ReplayDiff(Path left, Path right, ServiceKind service) {
   private static final String ANSWERED = "answered";
 
-  /** One replay, with what became of the operation in its last record. */
+  /**
+   * One of the two replays, and the outcome of its last operation.
+   */
   private final class Side implements ReplayListener, AutoCloseable {
     private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();

@@ -14,7 +14,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The option {@code --service}, for every tool that looks into operations. */
+/**
+ * The {@code --service} and {@code --jar} options, for tools that decode operations.
+ */
 final class ServiceOption {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -48,16 +50,16 @@ final class ServiceOption {
   }
 
   /**
-   * The same for one journal: where nobody has said whose it is, it is the order book's only if
-   * what it begins with is. Else another service's records would be shown as orders, each
-   * malformed, and its streams under names that are not theirs.
+   * Returns the service for decoding a journal. If no service was specified, the order book is assumed only if the first operation or output belongs to it. Otherwise another service's records would appear as malformed orders, and its streams would have the wrong names.
    */
   ServiceKind choiceIn(Path directory) {
     boolean isNamed = name != null || !classPath.isEmpty();
     return isNamed || firstOfOthers(directory) == 0 ? choice() : ServiceKind.UNKNOWN;
   }
 
-  /** The same for a replay, which needs the service itself. */
+  /**
+   * Like {@link #choiceIn}, but throws if the service is unknown, because a replay must run the service.
+   */
   ServiceKind choiceFor(Path directory) {
     if (choiceIn(directory) == ServiceKind.UNKNOWN) {
       throw new JournalException(
@@ -69,7 +71,9 @@ final class ServiceOption {
     return choice();
   }
 
-  /** The first operation or output, if it is none of the order book's; else 0. */
+  /**
+   * Returns the sequence number of the first operation or output if it does not belong to the order book, and 0 otherwise.
+   */
   private static long firstOfOthers(Path directory) {
     try (JournalScan scan = JournalScan.open(directory)) {
       while (scan.next()) {

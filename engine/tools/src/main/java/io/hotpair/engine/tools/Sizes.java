@@ -2,14 +2,18 @@ package io.hotpair.engine.tools;
 
 import java.util.Locale;
 
-/** Writes numbers of bytes for people. */
+/**
+ * Formats byte counts for display.
+ */
 public final class Sizes {
   private static final String UNITS = "KMGTP";
   private static final int STEP = 1024;
 
   private Sizes() {}
 
-  /** A number of bytes, or {@link DiskUsage#UNKNOWN}, in words such as "1.5 MiB". */
+  /**
+   * Formats a byte count, such as "1.5 MiB". Returns "unknown" for {@link DiskUsage#UNKNOWN}.
+   */
   public static String text(long bytes) {
     if (bytes == DiskUsage.UNKNOWN) {
       return "unknown";

@@ -5,12 +5,14 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.List;
 
-/** The public streams of a service. */
+/**
+ * Discovers the public streams of a service.
+ */
 public final class StreamNames {
   private StreamNames() {}
 
   /**
-   * What a new service, which is of no other use afterwards, calls its streams, from stream 1 on.
+   * Returns the service's stream names, starting with stream 1. Pass a new service instance, and discard it afterwards.
    */
   public static List<String> of(ReplicatedService service) {
     OutputStreams streams = streamsOf(service);
@@ -18,15 +20,14 @@ public final class StreamNames {
   }
 
   /**
-   * Whether a new service, which is of no other use afterwards, may say anything unasked, be it
-   * only to owners.
+   * Returns whether the service can publish outputs, either on streams or to owners. Pass a new service instance, and discard it afterwards.
    */
   public static boolean isSpeaking(ReplicatedService service) {
     return streamsOf(service) != null;
   }
 
   private static OutputStreams streamsOf(ReplicatedService service) {
-    // Nothing is applied, so nothing comes out.
+    // The output can be null, because no record is applied.
     return new ReplicatedState(service, null, 1).outputStreams();
   }
 }

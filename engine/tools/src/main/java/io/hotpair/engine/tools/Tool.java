@@ -13,7 +13,9 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** A command that reads journals: it prints lines, and tells what went wrong in one. */
+/**
+ * Base class for commands that read journals. Output is buffered, and each error is reported as one line.
+ */
 @Command(mixinStandardHelpOptions = true)
 abstract class Tool implements Callable<Integer> {
   static final int FINE = ExitCode.OK;
@@ -21,7 +23,9 @@ abstract class Tool implements Callable<Integer> {
 
   @Spec CommandSpec spec;
 
-  /** Does it; returns the exit code. */
+  /**
+   * Runs the command, and returns its exit code.
+   */
   abstract int run(Lines lines) throws IOException;
 
   @Override
@@ -29,7 +33,7 @@ abstract class Tool implements Callable<Integer> {
     try (Lines lines = new Lines(spec.commandLine().getOut())) {
       return run(lines);
     } catch (Lines.ClosedException e) {
-      return FINE; // whoever reads the output has seen enough
+      return FINE; // The reader has closed standard output.
     } catch (JournalException | SnapshotException | IllegalArgumentException e) {
       err().println(spec.qualifiedName() + ": " + e.getMessage());
     } catch (IOException e) {
@@ -44,19 +48,25 @@ abstract class Tool implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
-  /** Refuses options that do not fit, with the command's usage. */
+  /**
+   * Throws a usage error if {@code isWrong} is true.
+   */
   final void refuseIf(boolean isWrong, String why) {
     if (isWrong) {
       throw new ParameterException(spec.commandLine(), why);
     }
   }
 
-  /** Shows how much of a journal has been read. */
+  /**
+   * Creates a progress bar for reading a journal.
+   */
   final ProgressBar progressOf(Path journal) {
     return ProgressBar.of(err(), journal);
   }
 
-  /** One that reads the journal of one node. */
+  /**
+   * Base class for commands that read a single node's journal.
+   */
   abstract static class OfNode extends Tool {
     @Parameters(
         paramLabel = "DIR",

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 
-/** Verifies a whole journal. */
+/**
+ * Verifies a node's directory or a backup.
+ */
 @Command(
     name = "verify",
     description = {
@@ -28,7 +30,9 @@ import picocli.CommandLine.Command;
       "The exit code is 0 if everything is intact, and 1 at the first damage."
     })
 final class VerifyCommand extends Tool.OfNode {
-  /** Reported after the logs, whose state decides how serious it is. */
+  /**
+   * The first snapshot corruption found. It is reported after the logs are verified, because their state determines how serious it is.
+   */
   private RuntimeException snapshotDamage;
 
   @Override
@@ -55,7 +59,9 @@ final class VerifyCommand extends Tool.OfNode {
     return FINE;
   }
 
-  /** Returns the newest manifest. */
+  /**
+   * Verifies all manifests of a backup, and returns the newest manifest.
+   */
   private BackupManifest verifyManifests() throws IOException {
     BackupManifest newest = BackupManifests.newest(directory);
     for (BackupFile file : newest.files()) {
@@ -110,7 +116,7 @@ final class VerifyCommand extends Tool.OfNode {
       } catch (UncheckedIOException e) {
         if (Files.exists(entry.path())) {
           throw e;
-        } // else a running node has replaced it
+        } // Otherwise a running node has just replaced the snapshot.
       }
     }
     return intact;

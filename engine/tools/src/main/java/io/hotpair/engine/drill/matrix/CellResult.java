@@ -10,7 +10,9 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** What came of a cell's runs. One thread. */
+/**
+ * Accumulates the results of one matrix cell's runs. Not thread-safe.
+ */
 final class CellResult {
   private final MatrixCell cell;
   private final List<Verdict> verdicts = new ArrayList<>();
@@ -25,7 +27,9 @@ final class CellResult {
     problems.addAll(verdict.problems());
   }
 
-  /** A run could not be carried through. */
+  /**
+   * Records a run that could not be completed.
+   */
   void fail(String problem) {
     problems.add(problem);
   }
@@ -45,7 +49,9 @@ final class CellResult {
         "|---|---:|---:|---:|---:|---|---:|---|");
   }
 
-  /** The cell as a line of a Markdown table. */
+  /**
+   * Formats the result as a row of a Markdown table.
+   */
   String row() {
     List<Double> gapsMs = verdicts.stream().flatMap(CellResult::gapsMs).sorted().toList();
     boolean isInOrder = verdicts.stream().allMatch(it -> it.misplaced().isEmpty());

@@ -20,9 +20,12 @@ import java.util.Optional;
 import org.agrona.IoUtil;
 
 /**
- * The fault matrix on real processes: for every cell a drill, or several, with the fault so many
- * times, at a rate of two clients together. Cells are chosen by parts of their names, several with
- * commas, or all by none. With operations, the user's own service gets every fault.
+ * Runs the fault matrix with real processes. Each cell runs one or more drills with two clients.
+ *
+ * @param runs how many times each cell's fault is injected
+ * @param cells comma-separated substrings of the names of the cells to run, or an empty string for all cells
+ * @param rate the combined rate of both clients
+ * @param operations the operations for a user's own service. If present, every fault is tested on that service.
  */
 public record Matrix(
     int runs,
@@ -35,7 +38,9 @@ public record Matrix(
     Optional<Path> operations) {
   private static final int FAULTS_PER_DRILL = 2;
 
-  /** A storm is many faults in a row, and a drill's flow ends a minute after its operations. */
+  /**
+   * The limit is lower for storms, because a storm is a series of kills and a drill's load ends at most a minute after its planned count.
+   */
   private static final int STORMS_PER_DRILL = 1;
 
   private static final int CLIENTS = 2;
@@ -43,7 +48,7 @@ public record Matrix(
   private static final long RESTART_AFTER_MS = 300;
 
   /**
-   * Longer than any stall of a busy disk: what is judged is what the pair does, not the machine.
+   * Exceeds any stall of a busy disk, so that a slow machine does not fail the verdict.
    */
   private static final long SESSION_TIMEOUT_MS = 120_000;
 
@@ -55,8 +60,7 @@ public record Matrix(
   }
 
   /**
-   * Runs the cells and prints a Markdown table; returns whether every cell holds. A run that fails
-   * keeps its log and its files in the directory.
+   * Runs the cells, prints a Markdown table, and returns whether every cell passed. The log and files of a failed run are kept in the directory.
    */
   public boolean run(PrintWriter out) throws IOException, InterruptedException {
     List<MatrixCell> chosen = chosen();

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A fault on a service; without a fault, processes are killed one after the other. */
+/**
+ * One combination of a fault and a service. If the fault is empty, {@code kill} specifies processes to kill in sequence.
+ */
 public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind service) {
   private static final List<String> OF_PROCESSES =
       List.of(
@@ -68,14 +70,18 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
           "loss:all",
           "reorder:all");
 
-  /** All cells; the history of the key-value service can be judged, so it gets every fault. */
+  /**
+   * Returns all cells. The key-value service is tested with every fault, because its history can be checked.
+   */
   public static List<MatrixCell> all() {
     List<MatrixCell> cells = of(ServiceKind.KV);
     cells.addAll(of(WITH_ORDERS, ServiceKind.ORDERBOOK));
     return cells;
   }
 
-  /** Every fault on one service. */
+  /**
+   * Returns a cell for every fault on the given service.
+   */
   static List<MatrixCell> of(ServiceKind service) {
     List<MatrixCell> cells = new ArrayList<>(of(OF_PROCESSES, service));
     cells.add(new MatrixCell(Optional.empty(), KillTarget.WATCHDOG_PRIMARY, service));
@@ -89,12 +95,16 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
         .toList();
   }
 
-  /** A few cells, for a first look. */
+  /**
+   * Returns a small selection of cells for a quick check.
+   */
   static List<MatrixCell> quick(ServiceKind service) {
     return of(QUICK, service);
   }
 
-  /** Name for people, and for choosing: {@code kill:primary/kv}. */
+  /**
+   * Returns the name used to display and select the cell, such as {@code kill:primary/kv}.
+   */
   String name() {
     String what =
         fault

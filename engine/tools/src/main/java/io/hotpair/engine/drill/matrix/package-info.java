@@ -1,2 +1,4 @@
-/** Drills with every fault, one after the other, and a table of their verdicts. */
+/**
+ * Runs a drill for every kind of fault, and prints a table of the verdicts.
+ */
 package io.hotpair.engine.drill.matrix;

@@ -21,8 +21,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Adds up, for every account, what matching traded, and holds it against what clearing says: every
- * position, and all money to the last unit.
+ * Checks the clearing component against the trades of the matching component. Every account's positions and money must match exactly.
  */
 public final class AccountsProof implements OutputSink {
   private final long streamId;
@@ -42,7 +41,9 @@ public final class AccountsProof implements OutputSink {
       money = money.subtract(paid);
     }
 
-    /** What clearing names: no position of 0. */
+    /**
+     * Returns the nonzero positions. Clearing reports only those.
+     */
     Map<Integer, BigInteger> open() {
       Map<Integer, BigInteger> open = new TreeMap<>(positions);
       open.values().removeIf(position -> position.signum() == 0);
@@ -50,7 +51,12 @@ public final class AccountsProof implements OutputSink {
     }
   }
 
-  /** The stream is that of matching's executions; accounts are numbered from 1 on. */
+  /**
+   * Creates the checker.
+   *
+   * @param streamId the id of the matching component's executions stream
+   * @param accountCount the number of accounts, which are numbered from 1
+   */
   public AccountsProof(long streamId, int accountCount) {
     this.streamId = streamId;
     for (long account = 1; account <= accountCount; account++) {
@@ -81,7 +87,9 @@ public final class AccountsProof implements OutputSink {
     return accounts.computeIfAbsent(account, any -> new Holdings());
   }
 
-  /** Asks clearing for every account. */
+  /**
+   * Queries the clearing service for every account, and records any mismatch.
+   */
   public void compare(ReplicatedService clearing) {
     accounts.forEach(
         (account, traded) -> {

@@ -1,8 +1,9 @@
 package io.hotpair.engine.drill.proof;
 
 /**
- * A time in which the client got no answer: from one answer to the next, which came from a node;
- * that is -1 if there is no gap.
+ * The interval between two consecutive answers to a client.
+ *
+ * @param nodeId the node that sent the second answer, or -1 if no gap was found
  */
 public record AnswerGap(long fromNs, long toNs, int nodeId) {
   static final AnswerGap NONE = new AnswerGap(0, 0, -1);

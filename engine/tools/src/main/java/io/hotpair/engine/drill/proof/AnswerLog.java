@@ -7,8 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * All that the client saw: when each operation was sent and answered, by whom, and with which
- * bytes. The load thread writes; others may read what {@link #answered} has counted.
+ * Records a client's history: the send time of each operation, and the time, source node and bytes of its answer. Only the load thread writes. Other threads may read the entries that {@link #answered} has counted.
  */
 public final class AnswerLog implements LoadObserver {
   private static final long NONE = Long.MIN_VALUE;
@@ -25,7 +24,9 @@ public final class AnswerLog implements LoadObserver {
   private long outOfOrder;
   private int last;
 
-  /** Makes room for so many operations. */
+  /**
+   * Creates a log with capacity for {@code count} operations.
+   */
   public AnswerLog(int count) {
     sentAtNs = new long[count + 1];
     answeredAtNs = new long[count + 1];
@@ -33,7 +34,7 @@ public final class AnswerLog implements LoadObserver {
     answerLength = new int[count + 1];
     answeredBy = new byte[count + 1];
     recordOf = new long[count + 1];
-    // Writing touches the pages now, not while the load runs.
+    // Filling the arrays faults their pages in before the load starts.
     Arrays.fill(sentAtNs, NONE);
     Arrays.fill(answeredAtNs, NONE);
   }
@@ -60,19 +61,25 @@ public final class AnswerLog implements LoadObserver {
     answered.lazySet(answered.get() + 1);
   }
 
-  /** Takes note of the record that carries an operation, once the journals are read. */
+  /**
+   * Stores the sequence number of the journal record that contains an operation. Called while the journals are read.
+   */
   void recorded(long clientSequence, long sequence) {
     if (clientSequence > 0 && clientSequence <= capacity()) {
       recordOf[(int) clientSequence] = sequence;
     }
   }
 
-  /** Sequence of the record that carries an operation; 0 if none is known to. */
+  /**
+   * Returns the sequence number of the record that contains an operation, or 0 if it is unknown.
+   */
   long recordOf(long clientSequence) {
     return recordOf[(int) clientSequence];
   }
 
-  /** Takes note that one operation more than is known may have been sent. */
+  /**
+   * Marks one more operation as sent. A killed client may have sent its last operation without recording it.
+   */
   public void offerMayBeMissing() {
     for (int i = capacity() - 1; i > 0; i--) {
       if (sentAtNs[i] != NONE) {
@@ -82,12 +89,16 @@ public final class AnswerLog implements LoadObserver {
     }
   }
 
-  /** How many operations are known to have been sent. */
+  /**
+   * Returns the number of operations that are known to have been sent.
+   */
   long offered() {
     return Arrays.stream(sentAtNs).filter(atNs -> atNs != NONE).count();
   }
 
-  /** Greatest client sequence that there is room for. */
+  /**
+   * Returns the highest client sequence number that the log can store.
+   */
   public int capacity() {
     return sentAtNs.length - 1;
   }
@@ -116,39 +127,53 @@ public final class AnswerLog implements LoadObserver {
     return answeredBy[(int) clientSequence];
   }
 
-  /** The bytes of an answer that has come. */
+  /**
+   * Returns the bytes of an answer. The operation must have been answered.
+   */
   DirectBuffer answer(long clientSequence) {
     return store.get(answerAt[(int) clientSequence], answerLength[(int) clientSequence]);
   }
 
-  /** Whether the client got exactly these bytes. */
+  /**
+   * Returns whether the client received exactly these bytes as the answer.
+   */
   boolean isAnswer(long clientSequence, DirectBuffer buffer, int length) {
     return isAnswered(clientSequence)
         && answer(clientSequence).equals(new UnsafeBuffer(buffer, 0, length));
   }
 
-  /** Answers that came after that of a later operation. */
+  /**
+   * Returns the number of answers that arrived after the answer to a later operation.
+   */
   long outOfOrder() {
     return outOfOrder;
   }
 
-  /** Answers delivered to the application once more. */
+  /**
+   * Returns the number of duplicate answers delivered to the application.
+   */
   long repeated() {
     return repeated;
   }
 
-  /** Operations that have an answer; what came before can be read by any thread. */
+  /**
+   * Returns the number of answered operations. Any thread may call this, and may then read the entries of those operations.
+   */
   public long answered() {
     return answered.get();
   }
 
-  /** When the last answer came, or {@link Long#MIN_VALUE} if there is none yet. Any thread. */
+  /**
+   * Returns the time of the last answer, or {@link Long#MIN_VALUE} if there is no answer yet. Thread-safe.
+   */
   public long lastAnswerNs() {
     int count = (int) Math.min(answered(), capacity());
     return count == 0 ? NONE : answeredAtNs[count];
   }
 
-  /** The longest time without an answer that overlaps a span. Any thread. */
+  /**
+   * Returns the longest gap between answers that overlaps the given time range. Thread-safe.
+   */
   public AnswerGap longestGap(long fromNs, long toNs) {
     long count = Math.min(answered(), capacity());
     AnswerGap longest = AnswerGap.NONE;

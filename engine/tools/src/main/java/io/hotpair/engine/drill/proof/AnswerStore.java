@@ -6,7 +6,9 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Keeps bytes outside the heap, in chunks, in the order of adding. One thread at a time. */
+/**
+ * An append-only store for answer bytes, in off-heap chunks. Not thread-safe.
+ */
 final class AnswerStore {
   private static final int CHUNK_BITS = 22;
   private static final int CHUNK_LENGTH = 1 << CHUNK_BITS;
@@ -14,7 +16,9 @@ final class AnswerStore {
   private final List<UnsafeBuffer> chunks = new ArrayList<>();
   private long end;
 
-  /** Adds bytes; returns where they are. */
+  /**
+   * Appends bytes, and returns their position.
+   */
   long add(DirectBuffer source, int offset, int length) {
     if (length > CHUNK_LENGTH) {
       throw new IllegalArgumentException("answer of " + length + " bytes");

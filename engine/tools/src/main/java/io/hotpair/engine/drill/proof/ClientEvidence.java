@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a client got for what it offered, beside the reference run. Lost is what was not answered
- * though it could wait for it; repeated, what was answered or applied more than once. Answers that
- * are not the reference run's are mismatched, the first in words or null, and those whose records
- * were pruned are uncompared.
+ * A client's results, compared with the reference run.
+ *
+ * @param lost the number of unanswered operations; always 0 for a killed client, which could not wait for answers
+ * @param repeated the number of operations that were answered or applied more than once
+ * @param mismatched the number of answers that differ from those of the reference run
+ * @param uncompared the number of answers that could not be compared because their records were pruned
+ * @param firstMismatch a description of the first mismatch, or null
  */
 public record ClientEvidence(
     long offered,
@@ -33,7 +36,9 @@ public record ClientEvidence(
         reference.firstMismatch());
   }
 
-  /** What this client offered and was answered, and what went wrong for either. */
+  /**
+   * Adds another client's error counts to this client's. The offered and answered counts remain those of this client.
+   */
   public ClientEvidence with(ClientEvidence other) {
     return new ClientEvidence(
         offered,
@@ -58,7 +63,7 @@ public record ClientEvidence(
       problems.add(repeated + " operations were answered or applied more than once");
     }
     if (outOfOrder != 0) {
-      // The client hands answers over in the order of its operations, whatever fails meanwhile.
+      // The client must deliver answers in operation order, even across failures.
       problems.add(outOfOrder + " answers came out of order");
     }
     if (mismatched != 0) {

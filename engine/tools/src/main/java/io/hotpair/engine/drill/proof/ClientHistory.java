@@ -4,8 +4,10 @@ import io.hotpair.engine.flow.OperationSource;
 import java.util.function.Supplier;
 
 /**
- * What one client did and saw; its operations can be opened again, from the first. One whose
- * process was killed could not wait for answers.
+ * The operations that one client sent and the answers that it received.
+ *
+ * @param operations reopens the client's operations from the beginning
+ * @param isKilled whether the client's process was killed, and so could not wait for its answers
  */
 public record ClientHistory(
     long sessionId, AnswerLog answers, Supplier<OperationSource> operations, boolean isKilled) {}

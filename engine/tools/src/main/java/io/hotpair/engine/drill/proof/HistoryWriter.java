@@ -12,9 +12,13 @@ import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes what clients did and saw, an operation a line, for an independent checker. */
+/**
+ * Writes client histories for an independent checker, with one operation per line.
+ */
 public record HistoryWriter(ServiceCodec codec, IntFunction<String> letterOf) {
-  /** Writes all clients' histories into one file, in place of what it had. */
+  /**
+   * Writes all histories to one file, replacing the file if it exists.
+   */
   public void write(Path file, List<ClientHistory> clients) throws IOException {
     Files.deleteIfExists(file);
     try (BufferedWriter writer = Files.newBufferedWriter(file)) {

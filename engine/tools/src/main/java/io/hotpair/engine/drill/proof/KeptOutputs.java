@@ -9,16 +9,19 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A node's output log, read along with a reference run: from here whoever was not followed in the
- * drill gets what it was told. One thread.
+ * Compares a node's output log with the outputs of a reference run. This verifies the streams and owners to which the drill did not subscribe. Not thread-safe.
  */
 public final class KeptOutputs implements AutoCloseable {
-  /** What the log says of an output. */
+  /**
+   * The result of looking up an output in the log.
+   */
   enum Finding {
     SAME,
     DIFFERENT,
 
-    /** It was there, and is too old. */
+    /**
+     * The output has been pruned.
+     */
     GONE,
     MISSING
   }
@@ -30,7 +33,9 @@ public final class KeptOutputs implements AutoCloseable {
   private final UnsafeBuffer said = new UnsafeBuffer(0, 0);
   private JournalCursor cursor;
 
-  /** Opens the log of a node that has ended, which people call so. */
+  /**
+   * Opens the output log of a stopped node. {@code node} is the node's display name.
+   */
   public KeptOutputs(String node, Path directory) {
     this.node = node;
     log = JournalReader.open(Records.outputsIn(directory));
@@ -41,7 +46,9 @@ public final class KeptOutputs implements AutoCloseable {
     return node;
   }
 
-  /** Looks for what the reference run says, which is a record of such a log. */
+  /**
+   * Looks up an output of the reference run, which is given as an output log record.
+   */
   Finding find(OutputRecord output, DirectBuffer record, int length) {
     long position = output.position();
     if (position < log.firstSequence()) {

@@ -15,8 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Holds what a component said on a stream, by the reference run over its journal, against the
- * operations that another one has of it in its own: each once, in order, the same bytes.
+ * Verifies a link between two components. The source's outputs come from a reference run over its journal. Each output must appear in the target's journal exactly once, in order, and with the same bytes.
  */
 public final class LinkProof implements OutputSink {
   private final SystemSettings.Link link;
@@ -27,7 +26,9 @@ public final class LinkProof implements OutputSink {
   private final List<String> problems = new ArrayList<>();
   private long taken;
 
-  /** The stream is -n for the source's public stream n. */
+  /**
+   * Creates the checker. {@code streamId} is -n for the source's public stream n.
+   */
   public LinkProof(SystemSettings.Link link, long streamId) {
     this.link = link;
     this.streamId = streamId;
@@ -46,7 +47,9 @@ public final class LinkProof implements OutputSink {
     }
   }
 
-  /** Reads what came over the link; so many outputs must have, and more may. */
+  /**
+   * Checks the target's journal, which must contain at least {@code due} outputs from the link.
+   */
   public void compare(JournalReader target, long due) {
     long sessionId = LinkSession.idOf(link.source());
     Records.forEach(
@@ -63,7 +66,7 @@ public final class LinkProof implements OutputSink {
 
   private void check(RecordFlyweight record, long expected) {
     if (!problems.isEmpty()) {
-      return; // the first one says where to look
+      return; // The first problem is enough to locate the cause.
     }
     String where = "record " + record.sequence();
     long number = record.clientSequence();

@@ -7,9 +7,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What followers took, held against what the reference run said. Different is what that says
- * otherwise or not at all; the first output that was missed or is different is named in words, if
- * there is one.
+ * The result of comparing the subscribers' outputs with those of the reference run.
+ *
+ * @param said the number of outputs that the reference run published
+ * @param different the number of outputs that differ from the reference run's, or that the reference run did not publish
+ * @param first a description of the first missed or different output, or null
  */
 public record OutputEvidence(
     long said, long missed, long repeated, long outOfOrder, long different, String first) {

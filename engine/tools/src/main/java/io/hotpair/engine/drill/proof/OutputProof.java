@@ -7,8 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Holds what the reference run says against what followers took, and against what the nodes have
- * kept for everybody else, output by output.
+ * Compares each output of the reference run with the output that a subscriber received, and with the nodes' output logs.
  */
 public class OutputProof implements OutputSink {
   private final List<TakenOutputs> all;
@@ -21,7 +20,9 @@ public class OutputProof implements OutputSink {
   private long different;
   private String first;
 
-  /** Over one reference run, of all that followers took and the nodes' logs have. */
+  /**
+   * Creates a checker for one reference run, from the subscribers' outputs and the nodes' logs.
+   */
   public OutputProof(List<TakenOutputs> all, List<KeptOutputs> logs) {
     this.all = all;
     this.logs = logs;
@@ -45,7 +46,9 @@ public class OutputProof implements OutputSink {
     }
   }
 
-  /** Who is told something asks one node after the other, so one that has it is enough. */
+  /**
+   * Checks an output against the nodes' logs. One copy is enough, because a subscriber tries each node in turn.
+   */
   private void compareLogs(DirectBuffer record, int length) {
     boolean isKept = logs.isEmpty();
     for (KeptOutputs log : logs) {
@@ -57,7 +60,7 @@ public class OutputProof implements OutputSink {
         }
         case SAME, GONE -> isKept = true;
         case MISSING -> {
-          // it may have ended before the others
+          // This node may have stopped before the others.
         }
       }
     }
@@ -85,7 +88,9 @@ public class OutputProof implements OutputSink {
     first = first == null ? number + " of " + stream : first;
   }
 
-  /** The reference run has ended: nobody may have heard more than it said. */
+  /**
+   * Checks that no subscriber received more outputs than the reference run published.
+   */
   @Override
   public void end(OutputStreams streams) {
     for (TakenOutputs stream : all) {

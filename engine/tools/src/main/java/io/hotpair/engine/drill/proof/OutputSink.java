@@ -3,9 +3,13 @@ package io.hotpair.engine.drill.proof;
 import io.hotpair.engine.internal.session.OutputStreams;
 import org.agrona.DirectBuffer;
 
-/** Told what a reference run says unasked. */
+/**
+ * Receives the outputs of a reference run.
+ */
 public interface OutputSink {
-  /** The run says something; the record is that of an output log, at index 0. */
+  /**
+   * Handles one output. The buffer contains an output log record at index 0.
+   */
   void onOutput(DirectBuffer record, int length);
 
   default void end(OutputStreams streams) {}

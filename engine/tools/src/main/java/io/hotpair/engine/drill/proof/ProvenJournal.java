@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's journal, and what a proof over it begins with: nothing where it has record 1, else the
- * oldest whole snapshot that it goes on from, which stands for what was pruned.
+ * A node's journal, and the snapshot from which its verification starts.
+ *
+ * @param snapshot empty if the journal starts at record 1. Otherwise, the oldest intact snapshot that covers the pruned records.
  */
 public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapshot) {
   public static ProvenJournal open(Path directory) {
@@ -32,7 +33,7 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
         try {
           return SnapshotFile.verify(entry.path(), Pacer.none());
         } catch (SnapshotException e) {
-          // a newer one may be whole
+          // A newer snapshot may be intact.
         }
       }
     }
@@ -44,7 +45,9 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
             + ", and no intact snapshot covers the pruned records");
   }
 
-  /** The one that proves most: it begins first, and ends last. */
+  /**
+   * Returns the journal that starts earliest. Ties go to the journal that ends latest.
+   */
   public static ProvenJournal longest(List<ProvenJournal> journals) {
     return journals.stream()
         .min(
@@ -53,7 +56,9 @@ public record ProvenJournal(JournalReader reader, Optional<SnapshotFile> snapsho
         .orElseThrow();
   }
 
-  /** The last record that the proof takes from the snapshot; 0 for none. */
+  /**
+   * Returns the last record that the snapshot covers, or 0 if there is no snapshot.
+   */
   public long begin() {
     return snapshot.map(SnapshotFile::sequence).orElse(0L);
   }

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Whether the journal's order is one that clients could see: what was offered after an answer was
- * heard lies behind it. The {@link ReferenceRun} shows that each answer is right for its place in
- * that order. Both together make a history linearizable, whatever the service; no order has to be
- * searched for.
+ * Checks that the journal order is consistent with real time. An operation that was offered after another operation's answer arrived must come later in the journal.
+ * <p>{@link ReferenceRun} checks that each answer is correct for its position in the journal. Together, the two checks prove that a history is linearizable for any service, without searching for a valid order.
  */
 public final class RealTimeOrder {
-  /** Goes through the recorded operations of one client, which lie in its order. */
+  /**
+   * Iterates over one client's journaled operations. The journal has them in the order in which the client sent them.
+   */
   private static final class Client {
     private final long sessionId;
     private final AnswerLog answers;
@@ -50,7 +50,9 @@ public final class RealTimeOrder {
 
   private RealTimeOrder() {}
 
-  /** What lies before an operation though it was offered after that one's answer; once recorded. */
+  /**
+   * Describes the first violation of real-time order, if any. Call this after the reference run has matched the operations to their records.
+   */
   public static Optional<String> violation(List<ClientHistory> clients) {
     PriorityQueue<Client> next = new PriorityQueue<>(Comparator.comparingLong(Client::record));
     clients.stream().map(Client::new).filter(Client::advance).forEach(next::add);

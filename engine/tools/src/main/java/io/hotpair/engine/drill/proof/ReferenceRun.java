@@ -16,8 +16,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Applies a journal to a fresh service, on one thread and without the pipeline, and compares every
- * answer with the one that the client got.
+ * Applies a journal to a new service instance, and compares every answer with the answer that the client received. Runs on one thread, without the replication pipeline.
  */
 public final class ReferenceRun implements AnswerOutput {
   private static final long NO_END = Long.MAX_VALUE;
@@ -39,8 +38,10 @@ public final class ReferenceRun implements AnswerOutput {
   }
 
   /**
-   * What came of it, counted as {@link ClientEvidence} says: the digest of the state after the last
-   * record, and by sequence after those that a node ended with.
+   * The result of a reference run. The counts are defined in {@link ClientEvidence}.
+   *
+   * @param digest the digest of the state after the last record
+   * @param digests the digest after each node's last applied record, keyed by sequence number
    */
   public record Result(
       long digest,
@@ -55,10 +56,10 @@ public final class ReferenceRun implements AnswerOutput {
   }
 
   /**
-   * Runs it from record 1 on, or from a snapshot where the journal begins later. The ends are the
-   * last record that each node applied, 0 if that is not known: what is behind all of them never
-   * counted, and if none is known the run goes to the journal's end. What the service says unasked
-   * goes to the outputs.
+   * Performs a reference run from record 1, or from a snapshot if the journal has been pruned.
+   *
+   * @param ends the last record that each node applied, or 0 if it is unknown. The run stops at the highest of these, because no node applied later records. If all are unknown, the run continues to the end of the journal.
+   * @param outputs the receivers of the service's outputs
    */
   public static Result of(
       ProvenJournal journal,
@@ -131,7 +132,9 @@ public final class ReferenceRun implements AnswerOutput {
     firstMismatch = firstMismatch == null ? what : firstMismatch;
   }
 
-  /** What was answered must be there. */
+  /**
+   * Reports each acknowledged operation that is missing from the journal.
+   */
   private void findUnrecorded() {
     for (int i = 1; i <= answers.capacity(); i++) {
       if (answers.isAnswered(i) && !applied.get(i)) {

@@ -10,11 +10,12 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What was taken of one stream: of each output a checksum, nothing else. One thread, but for what
- * says otherwise.
+ * Records a checksum of each output that a subscriber receives from one stream. Not thread-safe, except where noted.
  */
 public final class TakenOutputs implements OutputListener {
-  /** In place of a checksum. */
+  /**
+   * The checksum value for an output that was not received.
+   */
   static final long NONE = 0;
 
   private final long streamId;
@@ -27,7 +28,9 @@ public final class TakenOutputs implements OutputListener {
   private long due = Long.MAX_VALUE;
   private volatile String trouble;
 
-  /** Over all that an output says, its record and its bytes; never {@link #NONE}. */
+  /**
+   * Computes a checksum over an output's epoch, sequence number, timestamp and bytes. The result is never {@link #NONE}.
+   */
   static final class Checksum {
     private static final int SAID_OFFSET = 3 * Long.BYTES;
 
@@ -47,7 +50,9 @@ public final class TakenOutputs implements OutputListener {
     }
   }
 
-  /** Nothing yet of a stream, which is -n for public stream n, else an owner. */
+  /**
+   * Creates an empty recorder. {@code streamId} is -n for public stream n, or else an owner id.
+   */
   public TakenOutputs(long streamId, String name) {
     this.streamId = streamId;
     this.name = name;
@@ -91,17 +96,23 @@ public final class TakenOutputs implements OutputListener {
     trouble = name + ": " + reason;
   }
 
-  /** So many had been said when the follower was last waited for; later ones may have missed it. */
+  /**
+   * Sets how many outputs the subscriber must receive. Later outputs may be missing, because the drill does not wait for them.
+   */
   public void due(long number) {
     due = number;
   }
 
-  /** Whether so many are there. Any thread. */
+  /**
+   * Returns whether the number of outputs set by {@link #due} has been received. Thread-safe.
+   */
   public boolean hasAllDue() {
     return count() >= due;
   }
 
-  /** Whether an output had to come. */
+  /**
+   * Returns whether the subscriber was required to receive the given output.
+   */
   boolean isDue(long number) {
     return number <= due;
   }
@@ -114,17 +125,23 @@ public final class TakenOutputs implements OutputListener {
     return name;
   }
 
-  /** How many different numbers were taken. Any thread. */
+  /**
+   * Returns the number of distinct outputs received. Thread-safe.
+   */
   long count() {
     return count.get();
   }
 
-  /** The greatest number that was taken. */
+  /**
+   * Returns the highest output number received.
+   */
   long last() {
     return checksums.size();
   }
 
-  /** Of an output; {@link #NONE} if it was not taken. */
+  /**
+   * Returns an output's checksum, or {@link #NONE} if the output was not received.
+   */
   long checksum(long number) {
     return number <= checksums.size() ? checksums.getLong((int) number - 1) : NONE;
   }
@@ -133,12 +150,16 @@ public final class TakenOutputs implements OutputListener {
     return repeated;
   }
 
-  /** Outputs that came behind a later one. */
+  /**
+   * Returns the number of outputs that arrived after a later output.
+   */
   long outOfOrder() {
     return outOfOrder;
   }
 
-  /** What went wrong, in words; null if nothing did. Any thread. */
+  /**
+   * Returns a description of the subscription's failure, or null if there was no failure. Thread-safe.
+   */
   public String trouble() {
     return trouble;
   }

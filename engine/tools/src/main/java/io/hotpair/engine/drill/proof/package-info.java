@@ -1,5 +1,4 @@
 /**
- * What clients and followers saw, held against a reference run over the journals: every answer,
- * every output, every link, every account. Must never start a process, nor know of one.
+ * Verifies what clients and subscribers received against a reference run over the journals. The checks cover every answer, output, link and account. This package must not start processes or depend on them.
  */
 package io.hotpair.engine.drill.proof;

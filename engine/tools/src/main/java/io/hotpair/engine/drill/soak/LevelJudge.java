@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Whether disk use and memory level off: the most in the last third of the samples is held against
- * the most in the third before. The first third does not count. Disk use moves in steps of a
- * journal segment.
+ * Checks that disk use and memory use level off. Compares the maximum in the last third of the samples with the maximum in the middle third. The first third is ignored. Disk use may grow by an extra journal segment, because it changes in steps of that size.
  */
 record LevelJudge(List<SoakSample> samples, long segmentBytes) {
   private static final int THIRDS = 3;
@@ -22,7 +20,9 @@ record LevelJudge(List<SoakSample> samples, long segmentBytes) {
         + " % plus 16 MiB";
   }
 
-  /** Everything that does not level off, in words. */
+  /**
+   * Returns a description of each resource whose use does not level off.
+   */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     if (samples.size() < 2 * THIRDS) {

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * What a node takes of the disk and of the memory, and how many snapshots and prunings it has made
- * so far. Resident memory has its mapped files in it, its own has not.
+ * A node's disk and memory use, and its total number of snapshots and prunings.
+ *
+ * @param memoryBytes resident memory, excluding mapped files
+ * @param residentBytes resident memory, including mapped files
  */
 record NodeUsage(
     long journalBytes,

@@ -34,7 +34,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.HdrHistogram.SingleWriterRecorder;
 
-/** A pair under load for a while, nobody killed; what it takes, and how fast it answers. */
+/**
+ * Keeps a cluster under load without injecting faults, and measures its resource use and latency.
+ */
 public final class Soak implements LoadObserver {
   private static final long STEP_MS = 20;
   private static final long WARM_UP_S = 3;
@@ -62,8 +64,7 @@ public final class Soak implements LoadObserver {
   }
 
   /**
-   * Runs it; returns whether the verdict holds. Whatever happens, no process that it started is
-   * left behind. On a terminal lines are redrawn.
+   * Runs the soak test, and returns whether all checks passed. Always stops the processes that it started. If {@code isTerminal} is true, the status line is redrawn in place.
    */
   public static boolean run(SoakPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
@@ -110,13 +111,17 @@ public final class Soak implements LoadObserver {
     return problems.isEmpty();
   }
 
-  /** On the load's thread; this one takes what was recorded, window by window. */
+  /**
+   * Records a latency on the load thread. The main thread collects the recorded values after each window.
+   */
   @Override
   public void onLatency(long intendedNs, long latencyNs) {
     latencies.recordValue(latencyNs);
   }
 
-  /** Reads the event logs on; whatever ended by itself ends the run. */
+  /**
+   * Reads new events, and throws if a process has exited.
+   */
   private void step() {
     pair.poll();
     pair.fleet().requireAlive();
@@ -130,7 +135,9 @@ public final class Soak implements LoadObserver {
     until(() -> System.nanoTime() - atNs >= 0, Polling.FOR_EVER);
   }
 
-  /** Loads the pair, on a thread of its own. */
+  /**
+   * Starts a load on a new thread.
+   */
   private LoadRunner load(OperationSource source, long count, long rate, LoadObserver observer) {
     Settings settings = pair.site().clientSettings();
     LoadRunner load = new LoadRunner(settings, source, LoadPlan.of(count, rate), observer);
@@ -138,7 +145,9 @@ public final class Soak implements LoadObserver {
     return load;
   }
 
-  /** Waits until all was offered and answered. */
+  /**
+   * Waits until all operations have been offered and answered.
+   */
   private LoadResult await(LoadRunner load, long aboutSeconds) throws InterruptedException {
     if (!until(load::isDone, aboutSeconds + PATIENCE_S)) {
       throw new CommandException(
@@ -209,7 +218,9 @@ public final class Soak implements LoadObserver {
         });
   }
 
-  /** What the nodes take now, by letter. */
+  /**
+   * Returns each node's current resource use, keyed by node letter.
+   */
   private Map<String, NodeUsage> usage() throws IOException {
     Map<String, NodeUsage> usage = new LinkedHashMap<>();
     for (int nodeId : site.nodeIds()) {
@@ -245,15 +256,16 @@ public final class Soak implements LoadObserver {
     try (OperationSource source = plan.open(Long.MAX_VALUE)) {
       LoadRunner load = load(source, Long.MAX_VALUE >> 1, plan.rate(), this);
       until(load::isFlowing, SNAPSHOT_TIMEOUT_S);
-      // The first snapshot has the whole history to replay; those that are measured have not.
+      // Take an unmeasured snapshot first, because it must replay the whole history.
       Path hot = site.directoryOf(observer.otherThan(observer.primary()));
       SnapshotRequest request = SnapshotRequest.of(new SnapshotStore(hot));
       request.make();
       awaitDone(request);
-      // Nor are these: while they are taken the node compiles what takes them.
+      // Do not measure this window either, because the node is still JIT-compiling the snapshot
+      // code.
       screen.line("not measured: " + window(request, true).text());
       for (int i = 0; i < 2 * plan.windows(); i++) {
-        // By turns, and the order within a pair by turns too, so that no drift favours either.
+        // Alternate the order within each pair of windows, so that drift favors neither kind.
         boolean isWithSnapshots = (i % 2 == 1) != (i / 2 % 2 == 1);
         SnapshotWindow window = window(request, isWithSnapshots);
         windows.add(window);
@@ -280,7 +292,8 @@ public final class Soak implements LoadObserver {
       throws InterruptedException {
     awaitDone(request);
     untilNs(System.nanoTime() + WARM_UP_S * NS_PER_SECOND);
-    // A request that comes before there is anything new is done at once: so events are counted.
+    // Count events, not requests: a request completes without a snapshot if there are no new
+    // records.
     long before = snapshots();
     latencies.getIntervalHistogram();
     long endNs = System.nanoTime() + plan.windowSeconds() * NS_PER_SECOND;

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a soak does: either some seconds under load with snapshots and retention on, and a look at
- * the nodes now and then, or pairs of windows, one without and one with snapshots on the hot node.
- * Before that the book may be filled with so many resting orders. Without a file of operations they
- * are generated; without a directory there is a fresh one, which goes after a success unless it is
- * kept.
+ * The parameters of a soak test. By default, the test runs a load with snapshots and retention enabled, and samples the nodes periodically. If {@code windows} is positive, the test instead compares pairs of time windows, with and without snapshots on the hot standby.
+ *
+ * @param book the number of resting orders to add before the test
+ * @param directory the working directory. If empty, a new directory is created, and is deleted after a successful test unless {@code isKept} is true.
+ * @param operations the input file, or empty to generate operations
  */
 public record SoakPlan(
     long rate,

@@ -8,8 +8,12 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * One look at a soaking pair, so many seconds into the load: what was answered since the last one
- * and how fast, and what each node takes, by its letter.
+ * One sample of a soak test.
+ *
+ * @param seconds the time since the load started
+ * @param answered the number of answers since the previous sample
+ * @param latencies the latencies of those answers
+ * @param nodes each node's resource use, keyed by node letter
  */
 record SoakSample(long seconds, long answered, Histogram latencies, Map<String, NodeUsage> nodes) {
 

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The windows with snapshots held against those without, taken by turns in one run. */
+/**
+ * Compares latencies in the windows with snapshots and the windows without them. Both kinds alternate within one run.
+ */
 record WindowComparison(List<SnapshotWindow> windows) {
   private static final double[] PERCENTILES = {50, 99, 99.9};
 
@@ -15,7 +17,9 @@ record WindowComparison(List<SnapshotWindow> windows) {
         + " without";
   }
 
-  /** Values of the windows of one kind, ascending. */
+  /**
+   * Returns the given percentile of each window of one kind, in ascending order.
+   */
   private List<Double> values(boolean isWithSnapshots, double percentile) {
     return windows.stream()
         .filter(window -> window.isWithSnapshots() == isWithSnapshots)

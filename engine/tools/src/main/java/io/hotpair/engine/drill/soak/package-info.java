@@ -1,5 +1,4 @@
 /**
- * A drill's pair under load for a long time, with nobody killed: whether what it takes of disk and
- * memory levels off, and what snapshots cost its clients.
+ * Soak tests, which keep a cluster under load for a long time without injecting faults. They check that disk and memory use level off, and measure how snapshots affect client latency.
  */
 package io.hotpair.engine.drill.soak;

@@ -1,9 +1,13 @@
 package io.hotpair.engine.harness.lab;
 
 /**
- * How a link treats the frames that go one way: which fractions of them, 0 to 1, are lost, arrive
- * twice, or are late and so overtaken. Every frame takes the delay and, at random, up to the jitter
- * more, which reorders frames if it exceeds their distance.
+ * The behavior of a link in one direction. Probabilities range from 0 to 1.
+ *
+ * @param loss the probability that a frame is dropped
+ * @param duplication the probability that a frame is delivered twice
+ * @param late the probability that a frame is delayed by an extra {@code lateNs}, so that later frames overtake it
+ * @param delayNs the fixed delay of every frame
+ * @param jitterNs the maximum random extra delay. Frames are reordered if this exceeds the interval between them.
  */
 public record LinkState(
     double loss, double duplication, double late, long delayNs, long jitterNs, long lateNs) {
@@ -11,21 +15,33 @@ public record LinkState(
   private static final double SOME = 0.05;
   private static final double MANY = 0.2;
 
-  /** As good as links get. */
+  /**
+   * Delivers every frame immediately.
+   */
   public static final LinkState GOOD = new LinkState(0, 0, 0, 0, 0, 0);
 
-  /** Nothing arrives. */
+  /**
+   * Drops every frame.
+   */
   public static final LinkState CUT = new LinkState(1, 0, 0, 0, 0, 0);
 
-  /** One frame in twenty is lost. */
+  /**
+   * Drops one frame in twenty.
+   */
   public static final LinkState LOSSY = new LinkState(SOME, 0, 0, 0, 0, 0);
 
-  /** Every frame takes 3 to 6 ms. */
+  /**
+   * Delays every frame by 3 to 6 ms.
+   */
   public static final LinkState SLOW = new LinkState(0, 0, 0, 3 * NS_PER_MS, 3 * NS_PER_MS, 0);
 
-  /** One frame in five arrives twice. */
+  /**
+   * Duplicates one frame in five.
+   */
   public static final LinkState DUPLICATING = new LinkState(0, MANY, 0, 0, 0, 0);
 
-  /** One frame in five takes 2 ms longer than those behind it. */
+  /**
+   * Delays one frame in five by 2 ms, so that later frames overtake it.
+   */
   public static final LinkState REORDERING = new LinkState(0, 0, MANY, 0, 0, 2 * NS_PER_MS);
 }

@@ -12,8 +12,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Network namespaces on a switch, each with one host: they hear nobody else, and nobody hears them.
- * Everything is gone after {@link #close}. One thread makes and closes it; links may be set by any.
+ * An isolated test network. Each host is a network namespace, and a switch connects the hosts. {@link #close} removes everything. One thread creates and closes the lab, but any thread may change the links.
  */
 public final class NetworkLab implements AutoCloseable {
   private static final String NETWORK = "10.20.26.";
@@ -32,7 +31,9 @@ public final class NetworkLab implements AutoCloseable {
     this.hosts = List.copyOf(hosts);
   }
 
-  /** Says why there can be no lab here; empty if there can be one. */
+  /**
+   * Returns the reason why a lab cannot be created on this machine, or an empty result if it can.
+   */
   public static Optional<String> whyUnavailable() {
     try (NetworkLab lab = create(List.of("probe"), 0)) {
       return lab.hosts.isEmpty() ? Optional.of("there is no host") : Optional.empty();
@@ -44,8 +45,7 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Makes a lab of 200 hosts at most, with all links good. What links do by chance follows from the
-   * seed.
+   * Creates a lab with at most 200 hosts. All links start as {@link LinkState#GOOD}. The seed determines their random behavior.
    */
   public static NetworkLab create(List<String> hosts, long seed) {
     NetworkLab lab = new NetworkLab(hosts);
@@ -58,8 +58,7 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Makes a lab on the kernel's own bridge: as near as one host comes to several. Its links are
-   * fast, and cannot be disturbed.
+   * Creates a lab that uses a kernel bridge, which is the closest that one machine gets to several hosts. Its links are fast, but do not support fault injection.
    */
   public static NetworkLab bridged(List<String> hosts) {
     NetworkLab lab = new NetworkLab(hosts);
@@ -67,7 +66,9 @@ public final class NetworkLab implements AutoCloseable {
     return lab;
   }
 
-  /** Each gets the device that the wiring makes in its namespace. */
+  /**
+   * Creates a namespace for each host, and configures the device that {@code wiring} creates in that namespace.
+   */
   private void addHosts(IntFunction<String> wiring) {
     try {
       for (int i = 0; i < hosts.size(); i++) {
@@ -92,7 +93,9 @@ public final class NetworkLab implements AutoCloseable {
             .toArray(String[]::new));
   }
 
-  /** A device whose other end is this process's switch. */
+  /**
+   * Creates a TAP device that connects a host to the switch in this process.
+   */
   private String addTap(int host) {
     TapDevice tap = TapDevice.create(namespaces.get(host));
     taps.add(tap);
@@ -102,7 +105,9 @@ public final class NetworkLab implements AutoCloseable {
     return tap.name();
   }
 
-  /** A device whose other end is a port of the bridge, which is in the first host's namespace. */
+  /**
+   * Creates a veth pair that connects a host to the bridge. The bridge is in the first host's namespace.
+   */
   private String addCable(int host) {
     if (host == 0) {
       ipIn(0, "link", "add", BRIDGE, "type", "bridge", "mcast_snooping", "0");
@@ -131,14 +136,15 @@ public final class NetworkLab implements AutoCloseable {
     return addressOf(indexOf(host));
   }
 
-  /** What comes before a command line that is to run on a host. */
+  /**
+   * Returns the arguments to prepend to a command line so that it runs on the given host.
+   */
   public List<String> prefix(String host) {
     return List.of("ip", "netns", "exec", namespaces.get(indexOf(host)));
   }
 
   /**
-   * Moves the calling thread to a host, for good: sockets that it, or a thread that it starts,
-   * opens from now on are that host's.
+   * Permanently moves the calling thread to a host. Sockets that the thread opens afterwards belong to that host. Threads that it starts later inherit the host.
    */
   public void enter(String host) {
     String path = "/run/netns/" + namespaces.get(indexOf(host));
@@ -150,12 +156,16 @@ public final class NetworkLab implements AutoCloseable {
     }
   }
 
-  /** Sets how frames go from one host to another, that way only. */
+  /**
+   * Sets the state of the link from one host to another. The opposite direction is unchanged.
+   */
   public void link(String from, String to, LinkState state) {
     network.link(indexOf(from), indexOf(to), state);
   }
 
-  /** Sets how frames go over those links, from a host to another one, that are meant. */
+  /**
+   * Sets the state of every link whose source and destination hosts match the predicate.
+   */
   public void links(BiPredicate<String, String> isMeant, LinkState state) {
     for (String from : hosts) {
       for (String to : hosts) {
@@ -172,7 +182,7 @@ public final class NetworkLab implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    // An interrupt (Ctrl-C) must not keep anything from being cleared away.
+    // An interrupt (Ctrl-C) must not abort the cleanup.
     boolean isInterrupted = Thread.interrupted();
     if (thread != null) {
       network.stop();
@@ -198,7 +208,9 @@ public final class NetworkLab implements AutoCloseable {
     }
   }
 
-  /** Runs {@code ip}, of iproute2, or says what it said. */
+  /**
+   * Runs iproute2's {@code ip} command. On failure, throws an exception that contains the command's output.
+   */
   private static void ip(String... arguments) {
     List<String> command = new ArrayList<>(List.of("ip"));
     command.addAll(List.of(arguments));

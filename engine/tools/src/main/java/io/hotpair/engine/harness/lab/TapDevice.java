@@ -5,7 +5,9 @@ import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import io.hotpair.engine.process.CommandException;
 
-/** A TAP device: what its host sends can be read, what is written its host receives. One thread. */
+/**
+ * A TAP device. Reading returns the frames that its host sends, and writing delivers frames to its host. Not thread-safe.
+ */
 record TapDevice(String name, int descriptor) implements AutoCloseable {
   private static final String CLONE = "/dev/net/tun";
   private static final long SET_INTERFACE = 0x400454caL;
@@ -13,7 +15,9 @@ record TapDevice(String name, int descriptor) implements AutoCloseable {
   private static final int REQUEST_LENGTH = 40;
   private static final int FLAGS_OFFSET = 16;
 
-  /** Makes a device in this thread's namespace; it goes away when it is closed. */
+  /**
+   * Creates a device in the calling thread's namespace. Closing the device removes it.
+   */
   static TapDevice create(String name) {
     int descriptor = LibC.opened(CLONE, LibC.READ_WRITE | LibC.NON_BLOCKING | LibC.CLOSE_ON_EXEC);
     Memory request = new Memory(REQUEST_LENGTH);
@@ -28,12 +32,16 @@ record TapDevice(String name, int descriptor) implements AutoCloseable {
     return new TapDevice(name, descriptor);
   }
 
-  /** Length of the next frame; 0 or less if there is none. */
+  /**
+   * Reads the next frame and returns its length. Returns 0 or less if no frame is available.
+   */
   int read(Pointer into, int capacity) {
     return (int) LibC.read(descriptor, into, capacity);
   }
 
-  /** A frame that finds no room is lost, as on a real link. */
+  /**
+   * Writes a frame. If the queue is full, the frame is dropped, as on a real link.
+   */
   void write(Pointer frame, int length) {
     LibC.write(descriptor, frame, length);
   }

@@ -10,9 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Carries Ethernet frames between TAP devices, each link as its state says. Hosts are known by the
- * last byte of their address, which is their port. One thread runs it; link states may be set by
- * any thread.
+ * Forwards Ethernet frames between TAP devices, and applies each link's {@link LinkState}. The last byte of a host's MAC address is its port number. One thread runs the switch, but any thread may set link states.
  */
 final class VirtualSwitch implements Runnable {
   private static final int FRAME_CAPACITY = 2048;
@@ -37,7 +35,9 @@ final class VirtualSwitch implements Runnable {
   private volatile boolean isStopping;
   private long order;
 
-  /** A frame on its way to a port; of those that are due at the same time the order decides. */
+  /**
+   * A frame that is waiting for delivery. {@code order} breaks ties between frames that are due at the same time.
+   */
   private record DelayedFrame(long dueNs, long order, int to, byte[] bytes)
       implements Comparable<DelayedFrame> {
     @Override

@@ -1,8 +1,5 @@
 /**
- * A network for a drill: every process in a network namespace of its own, on the kernel's bridge or
- * on a switch that the drill itself is. The switch can lose, delay, repeat and reorder frames and
- * cut links in either direction. It is made of TAP devices instead of {@code tc netem}, because not
- * every kernel has netem, and because a seed then decides what happens to a frame. Linux and root
- * only; must never touch an interface or namespace that it did not make.
+ * A test network in which each process has its own network namespace. The namespaces are connected by a kernel bridge, or by a switch that runs inside the drill. The switch can drop, delay, duplicate and reorder frames, and can cut a link in either direction.
+ * <p>The switch uses TAP devices instead of {@code tc netem}, because some kernels lack netem and because a seed can then determine each frame's fate. This package needs Linux and root. It must never modify an interface or a namespace that it did not create.
  */
 package io.hotpair.engine.harness.lab;

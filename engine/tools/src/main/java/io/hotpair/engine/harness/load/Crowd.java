@@ -22,11 +22,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Many client sessions on an order book pair, and as many subscribers to its trades. They share one
- * media driver and are polled by the calling thread.
+ * Runs many client sessions against an order book cluster, with an equal number of subscribers to its trades. All of them share one media driver, and the calling thread polls them.
  */
 public final class Crowd implements AutoCloseable {
-  /** The least number of orders in one {@link #trade} call, enough for some to match. */
+  /**
+   * The minimum number of orders in one {@link #trade} call. It is large enough for some orders to match.
+   */
   private static final int ORDERS_PER_ROUND = 1_024;
 
   /** How many sessions connect, or have an order in flight, at a time. */
@@ -48,7 +49,9 @@ public final class Crowd implements AutoCloseable {
   private long answered;
   private long deliveredTrades;
 
-  /** Waits for a condition, and throws with the state of the pair if that takes too long. */
+  /**
+   * Waits for a condition. On timeout, throws an exception that describes the cluster's state.
+   */
   @FunctionalInterface
   public interface Waiter {
     void await(String what, BooleanSupplier condition);
@@ -105,7 +108,9 @@ public final class Crowd implements AutoCloseable {
         () -> trades() > before && subscribers.stream().allMatch(s -> s.number() == trades()));
   }
 
-  /** Keeps the sessions alive until the condition holds. Throws if the pair ends any of them. */
+  /**
+   * Keeps the sessions alive until the condition is true. Throws if the cluster closes any session or subscription.
+   */
   public void await(String what, BooleanSupplier condition) {
     waiter.await(
         what,
@@ -130,12 +135,16 @@ public final class Crowd implements AutoCloseable {
     return answered;
   }
 
-  /** The number of trades that the first subscriber has received. */
+  /**
+   * Returns the number of trades that the first subscriber has received.
+   */
   public long trades() {
     return subscribers.get(0).number();
   }
 
-  /** The number of trades that all subscribers together have received. */
+  /**
+   * Returns the total number of trades that all subscribers have received.
+   */
   public long deliveredTrades() {
     return deliveredTrades;
   }

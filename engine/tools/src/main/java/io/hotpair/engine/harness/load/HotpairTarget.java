@@ -7,7 +7,9 @@ import io.hotpair.engine.process.CommandException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/** Hotpair's own client under load. */
+/**
+ * A load target that uses {@link HotpairClient}.
+ */
 public final class HotpairTarget implements LoadTarget, AnswerListener {
   private static final long OPEN_TIMEOUT_MS = 60_000;
   private static final long WHY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -15,7 +17,9 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
   private final AnswerSink sink;
   private final HotpairClient client;
 
-  /** Connects, and waits until it has a session. */
+  /**
+   * Connects, and waits until the session is open.
+   */
   public HotpairTarget(ClientContext context, AnswerSink sink) {
     this.sink = sink;
     client = HotpairClient.connect(context.listener(this));
@@ -30,7 +34,9 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
     }
   }
 
-  /** What the pair waits for is said at once, not only when this client's patience is over. */
+  /**
+   * Waits for the session to open. If the cluster reports that it is stalled, prints the reason without waiting for the timeout.
+   */
   private void awaitOpen() {
     long untilNs = System.nanoTime() + WHY_TIMEOUT_NS;
     while (!client.isOpen() && System.nanoTime() - untilNs < 0) {

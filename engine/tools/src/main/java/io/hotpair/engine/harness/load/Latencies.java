@@ -4,19 +4,25 @@ import io.hotpair.engine.report.Json;
 import java.util.Collection;
 import org.HdrHistogram.Histogram;
 
-/** How latencies, which are recorded in nanoseconds, are told. */
+/**
+ * Helpers for reporting latencies that were recorded in nanoseconds.
+ */
 public final class Latencies {
   private static final double NS_PER_US = 1_000.0;
   private static final double NS_PER_TENTH_US = 100.0;
 
   private Latencies() {}
 
-  /** A percentile, 0 to 100, in microseconds. */
+  /**
+   * Returns the latency at a percentile (0 to 100), in microseconds.
+   */
   public static double micros(Histogram latencies, double percentile) {
     return latencies.getValueAtPercentile(percentile) / NS_PER_US;
   }
 
-  /** The usual percentiles for machines, in microseconds to a tenth. */
+  /**
+   * Returns the standard percentiles as JSON, in microseconds with one decimal place.
+   */
   public static Json json(Histogram latencies) {
     return new Json()
         .put("p50", rounded(latencies, 50))
@@ -29,7 +35,9 @@ public final class Latencies {
     return Math.round(latencies.getValueAtPercentile(percentile) / NS_PER_TENTH_US) / 10.0;
   }
 
-  /** Of several runs' figures, in any order, the middle one, or the mean of the two there. */
+  /**
+   * Returns the median. The values need not be sorted.
+   */
   public static double median(Collection<Double> values) {
     double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     int half = sorted.length / 2;

@@ -2,18 +2,31 @@ package io.hotpair.engine.harness.load;
 
 import org.agrona.DirectBuffer;
 
-/** Is told of every operation and answer of a load. Load thread only; must not block. */
+/**
+ * Receives a callback for every operation and answer of a load. Callbacks run on the load thread, and must not block.
+ */
 public interface LoadObserver {
-  /** Watches nothing. */
+  /**
+   * An observer that ignores all callbacks.
+   */
   LoadObserver NONE = new LoadObserver() {};
 
-  /** An operation was sent, the first one as number 1. */
+  /**
+   * Called when an operation has been sent. Operations are numbered from 1.
+   */
   default void onOffered(long clientSequence, long atNs) {}
 
-  /** An answer was delivered; the buffer that holds it is valid only during the call. */
+  /**
+   * Called when an answer is delivered. The buffer is valid only during the call.
+   */
   default void onAnswer(
       long clientSequence, int nodeId, long atNs, DirectBuffer buffer, int offset, int length) {}
 
-  /** An operation that was to be sent so long after the start has taken so long since then. */
+  /**
+   * Called with an operation's latency.
+   *
+   * @param intendedNs the intended send time, relative to the start of the load
+   * @param latencyNs the time from the intended send time to the answer
+   */
   default void onLatency(long intendedNs, long latencyNs) {}
 }

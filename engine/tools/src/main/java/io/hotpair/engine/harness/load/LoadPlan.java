@@ -3,11 +3,14 @@ package io.hotpair.engine.harness.load;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much load, and how fast, over all clients. The count includes the warm-up, which is left out
- * of the latencies; a load that is told to go on does so up to the most. One that lags too far ends
- * without the rest, and after the last operation it has some patience for answers. If it is
- * settling the warm-up must be answered before the rest begins: the backlog of code that was not
- * compiled yet is not the system's at that rate.
+ * The size and rate of a load, summed over all clients.
+ *
+ * @param warmUpCount the number of initial operations whose latencies are not recorded
+ * @param count the number of operations, including the warm-up
+ * @param mostCount the maximum number of operations if the load is extended
+ * @param mostLagNs how long the load may overrun its planned end before the remaining operations are dropped
+ * @param patienceNs how long to wait for answers after the last operation
+ * @param isSettling whether to wait for all warm-up answers before continuing. This keeps a backlog caused by uncompiled code out of the measurement.
  */
 public record LoadPlan(
     long ratePerSecond,
@@ -30,7 +33,9 @@ public record LoadPlan(
     }
   }
 
-  /** So many operations; a quarter of them, but at most 3 s, warms up. */
+  /**
+   * Returns a plan for {@code count} operations. The first quarter of them is the warm-up, which lasts at most 3 s.
+   */
   public static LoadPlan of(long count, long ratePerSecond) {
     return new LoadPlan(
         ratePerSecond,
@@ -42,7 +47,9 @@ public record LoadPlan(
         false);
   }
 
-  /** For a time that is to be measured, after a warm-up. */
+  /**
+   * Returns a plan for a warm-up followed by a measured period.
+   */
   public static LoadPlan ofSeconds(long ratePerSecond, double warmUpSeconds, double seconds) {
     long warmUp = Math.round(ratePerSecond * warmUpSeconds);
     long count = warmUp + Math.round(ratePerSecond * seconds);
@@ -50,17 +57,23 @@ public record LoadPlan(
     return new LoadPlan(ratePerSecond, warmUp, count, count, patienceNs, patienceNs, true);
   }
 
-  /** The same, but it ends when its time is over, whatever could not be sent. */
+  /**
+   * Returns a copy that ends at the planned time, even if some operations have not been sent.
+   */
   public LoadPlan inTime() {
     return new LoadPlan(ratePerSecond, warmUpCount, count, mostCount, 0, patienceNs, isSettling);
   }
 
-  /** The same, but it may be told to go on. */
+  /**
+   * Returns a copy that can be extended to {@code most} operations.
+   */
   public LoadPlan upTo(long most) {
     return new LoadPlan(ratePerSecond, warmUpCount, count, most, mostLagNs, patienceNs, isSettling);
   }
 
-  /** When an operation, counted from 0, is meant to be sent; since the start. */
+  /**
+   * Returns an operation's intended send time, relative to the start of the load. The index starts at 0.
+   */
   public long intendedNs(long index) {
     long seconds = index / ratePerSecond;
     long rest = index % ratePerSecond;

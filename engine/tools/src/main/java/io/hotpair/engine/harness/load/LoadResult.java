@@ -3,10 +3,12 @@ package io.hotpair.engine.harness.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * What came of a load. Offered and answered include the warm-up. Of the time that counts are the
- * late operations, which found no room when they were due, the answers per second, and the
- * latencies, from the intended sending. Given up is what the system lost without an answer; the
- * measured rate is what was really sent.
+ * The result of a load. The offered and answered counts include the warm-up. The late count, the answer rate and the latencies cover the measured period.
+ *
+ * @param givenUp the number of operations that the system dropped without an answer
+ * @param late the number of operations that met back pressure when they were due
+ * @param measuredRate the actual send rate, in operations per second
+ * @param latencies the latencies, measured from each intended send time
  */
 public record LoadResult(
     long offered,
@@ -18,12 +20,16 @@ public record LoadResult(
     double answersPerSecond,
     Histogram latencies) {
 
-  /** A percentile of the latencies, 0 to 100, in microseconds. */
+  /**
+   * Returns the latency at a percentile (0 to 100), in microseconds.
+   */
   public double latencyMicros(double percentile) {
     return Latencies.micros(latencies, percentile);
   }
 
-  /** Operations that were never answered, those that were given up among them. */
+  /**
+   * Returns the number of unanswered operations, including {@link #givenUp}.
+   */
   public long lost() {
     return offered - answered;
   }

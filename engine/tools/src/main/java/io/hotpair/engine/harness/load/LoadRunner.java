@@ -9,7 +9,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * A load by one client of Hotpair, from its session to the last answer, for a thread of its own.
+ * Runs a load with one Hotpair client, from opening the session to the last answer. Run it on a dedicated thread.
  */
 public final class LoadRunner extends OpenLoop implements Runnable {
   private final Settings settings;
@@ -18,7 +18,9 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   private volatile Throwable failure;
   private volatile boolean isDone;
 
-  /** The settings are those of the pair; the source is closed by whoever opened it. */
+  /**
+   * Creates a runner for the cluster that the settings describe. The caller must close the source.
+   */
   public LoadRunner(
       Settings settings, OperationSource source, LoadPlan plan, LoadObserver observer) {
     super(source, observer, SystemNanoClock.INSTANCE);
@@ -26,7 +28,9 @@ public final class LoadRunner extends OpenLoop implements Runnable {
     this.plan = plan;
   }
 
-  /** Connects, offers everything, waits for the answers, closes. Failures are kept for others. */
+  /**
+   * Connects, sends all operations, waits for the answers, and closes the client. A failure is not thrown, but is reported by {@link #trouble}.
+   */
   @Override
   public void run() {
     try {
@@ -47,23 +51,31 @@ public final class LoadRunner extends OpenLoop implements Runnable {
     }
   }
 
-  /** Whether {@link #run()} has ended; what it wrote can be seen then. */
+  /**
+   * Returns whether {@link #run()} has finished. If so, its results are visible to the calling thread.
+   */
   public boolean isDone() {
     return isDone;
   }
 
-  /** Id of the client's session; 0 before it is open. */
+  /**
+   * Returns the client's session id, or 0 before the session is open.
+   */
   public long sessionId() {
     HotpairClient current = client;
     return current == null ? 0 : current.sessionId();
   }
 
-  /** The client, closed; null if it never had a session. */
+  /**
+   * Returns the client, or null if it never opened a session. The client is closed when the load ends.
+   */
   public HotpairClient client() {
     return client;
   }
 
-  /** Why the load ended early; null if it did not. */
+  /**
+   * Returns the reason why the load failed, or null if it did not fail.
+   */
   public String trouble() {
     Throwable cause = failure;
     if (cause == null) {

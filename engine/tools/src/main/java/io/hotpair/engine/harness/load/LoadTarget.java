@@ -3,32 +3,48 @@ package io.hotpair.engine.harness.load;
 import org.agrona.DirectBuffer;
 
 /**
- * A client of a system under load. One thread calls everything, and calls {@link #poll} all the
- * time; nothing here blocks.
+ * A client of the system under load. One thread calls all methods, and calls {@link #poll} continuously. No method blocks.
  */
 public interface LoadTarget extends AutoCloseable {
-  /** {@link #offer}: no room now. */
+  /**
+   * The result of {@link #offer} under back pressure.
+   */
   long NO_ROOM = -1;
 
-  /** Hears the first answer to each operation, from within {@link #poll}. */
+  /**
+   * Receives the first answer to each operation. Called from within {@link #poll}.
+   */
   @FunctionalInterface
   interface AnswerSink {
-    /** The number is that which {@link #offer} returned, the node the one whose answer it is. */
+    /**
+     * Handles an answer.
+     *
+     * @param number the operation's number, as returned by {@link #offer}
+     * @param nodeId the node that sent the answer
+     */
     void onAnswer(long number, int nodeId, long atNs, DirectBuffer buffer, int offset, int length);
 
-    /** An answer of which only the time counts. */
+    /**
+     * Handles an answer whose content and source are not needed.
+     */
     default void onAnswer(long number, long atNs) {
       onAnswer(number, -1, atNs, null, 0, 0);
     }
   }
 
-  /** Offers a copy of an operation; returns its number, from 1 on, or {@link #NO_ROOM}. */
+  /**
+   * Offers a copy of an operation. Returns the operation's number, starting at 1, or {@link #NO_ROOM}.
+   */
   long offer(DirectBuffer buffer, int offset, int length);
 
-  /** Does what is due; returns 0 if the caller may idle. */
+  /**
+   * Performs any pending work. Returns 0 if the caller may idle.
+   */
   int poll();
 
-  /** Operations that the system lost without saying so: they will never be answered. */
+  /**
+   * Returns the number of operations that the system dropped silently and will never answer.
+   */
   default long givenUp() {
     return 0;
   }

@@ -14,9 +14,7 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A file in which a load writes down each operation and answer at once, so that what it saw
- * survives when its process is killed: the file is mapped, and an entry counts once its kind is
- * written. One thread writes; it is read when the process has ended.
+ * Records each operation and answer of a load in a memory-mapped file, so that the history survives if the process is killed. An entry becomes valid when its kind is written, which happens last. One thread writes the file. Read it after the process has exited.
  */
 public final class LoadTrace implements LoadObserver, AutoCloseable {
   private static final long CAPACITY = 1L << 28;
@@ -39,7 +37,9 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
     file = new UnsafeBuffer((ByteBuffer) mapped);
   }
 
-  /** Makes a file that does not exist. */
+  /**
+   * Creates the file, which must not exist yet.
+   */
   public static LoadTrace create(Path path) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
@@ -51,7 +51,9 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
     }
   }
 
-  /** Sets where the session's id comes from, which is asked at every entry. */
+  /**
+   * Sets the supplier of the session id. The supplier is called for every entry.
+   */
   public void session(LongSupplier source) {
     sessionId = source;
   }
@@ -83,8 +85,7 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
   }
 
   /**
-   * Tells an observer what is in a file; returns the session's id, 0 if the load never offered
-   * anything. The last operation may be missing, if its process died just after sending it.
+   * Replays a trace file to an observer. Returns the session id, or 0 if the load never offered an operation. The last operation may be missing if the process died just after sending it.
    */
   public static long read(Path path, LoadObserver observer) throws IOException {
     if (!Files.exists(path) || Files.size(path) < CAPACITY) {

@@ -13,10 +13,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Offers operations at a fixed rate, whatever the answers do: each has its time, and latency counts
- * from that time, so that a system that stalls cannot hide it (no coordinated omission). Several
- * clients take turns. One thread connects and runs it; any other may ask how far it is, and have it
- * end. Nothing is allocated per operation.
+ * An open-loop load generator, which sends operations at a fixed rate without waiting for answers. Latency is measured from each operation's intended send time, which avoids coordinated omission. Multiple clients are used round-robin. Nothing is allocated per operation.
+ * <p>One thread connects and runs the load. Other threads may read its progress and stop it.
  */
 public class OpenLoop implements AutoCloseable {
   private enum Phase {
@@ -58,7 +56,9 @@ public class OpenLoop implements AutoCloseable {
   private long late;
   private int operationLength;
 
-  /** The source is closed by whoever opened it; the observer is told of everything. */
+  /**
+   * Creates a generator that reports every operation and answer to the observer. The caller must close the source.
+   */
   public OpenLoop(OperationSource source, LoadObserver observer, NanoClock clock) {
     this.source = source;
     this.observer = observer;
@@ -66,7 +66,9 @@ public class OpenLoop implements AutoCloseable {
     operation = new UnsafeBuffer(new byte[source.longest()]);
   }
 
-  /** Connects clients; if one cannot be, the others are closed. */
+  /**
+   * Connects the clients. If any connection fails, the clients that are already connected are closed.
+   */
   public void connect(int clients, Function<LoadTarget.AnswerSink, LoadTarget> connector) {
     try {
       for (int i = 0; i < clients; i++) {
@@ -82,13 +84,15 @@ public class OpenLoop implements AutoCloseable {
     }
   }
 
-  /** Offers, waits for the answers and says what came of it. May be called again. */
+  /**
+   * Sends the planned operations, waits for the answers, and returns the result. May be called repeatedly.
+   */
   public LoadResult run(LoadPlan newPlan, IdleStrategy idle) {
     begin(newPlan);
     while (phase != Phase.IDLE) {
       long before = offered.get();
       int work = turn();
-      // One that is behind must not give the core away after each burst: it would never catch up.
+      // Count offers as work. A sender that idled after each burst would never catch up.
       idle.idle(work + (int) (offered.get() - before));
     }
     return result();
@@ -108,7 +112,8 @@ public class OpenLoop implements AutoCloseable {
     late = 0;
     givenUpBefore = givenUp();
     isFinishing = false;
-    System.gc(); // else a collection stops this thread later, and looks like a slow answer
+    // Collect now, because a later GC pause in this thread would look like a slow answer.
+    System.gc();
     startNs = clock.nanoTime();
     phase = Phase.WARMING_UP;
   }
@@ -159,7 +164,9 @@ public class OpenLoop implements AutoCloseable {
         || clock.nanoTime() - deadlineNs > 0;
   }
 
-  /** Returns whether no more is to be offered until something else has happened. */
+  /**
+   * Sends the operations that are due. Returns true if the current phase has nothing more to send.
+   */
   private boolean offerDue(long end) {
     for (int i = 0; i < BURST_LIMIT; i++) {
       long done = offered.get();
@@ -176,7 +183,7 @@ public class OpenLoop implements AutoCloseable {
       if (isFirstTry) {
         operationLength = Math.max(0, source.next(operation, 0));
         if (operationLength == 0) {
-          return true; // the source has ended
+          return true; // The source is exhausted.
         }
       }
       LoadTarget target = targets.get((int) ((offeredBefore + done) % targets.size()));
@@ -197,7 +204,7 @@ public class OpenLoop implements AutoCloseable {
     long own = index - offeredBefore;
     observer.onAnswer(own + 1, nodeId, atNs, buffer, offset, length);
     if (own < 0) {
-      return; // of an earlier run
+      return; // This answer belongs to an earlier run.
     }
     long intendedNs = plan.intendedNs(own);
     long sinceStartNs = atNs - startNs;
@@ -222,7 +229,9 @@ public class OpenLoop implements AutoCloseable {
     return sum;
   }
 
-  /** What has come of it; once {@link #run} has ended. */
+  /**
+   * Returns the result. Call this after {@link #run} has returned.
+   */
   public LoadResult result() {
     long count = offered.get();
     return new LoadResult(
@@ -236,28 +245,38 @@ public class OpenLoop implements AutoCloseable {
         latencies);
   }
 
-  /** Sets whether to go on after the planned count, up to the greatest. */
+  /**
+   * Sets whether the load continues beyond the planned count, up to {@link LoadPlan#mostCount}.
+   */
   public void goOn(boolean value) {
     isGoingOn = value;
   }
 
-  /** Offers no more in the current {@link #run}, which ends once all is answered. */
+  /**
+   * Stops sending. The current {@link #run} returns when all outstanding operations are answered.
+   */
   public void finish() {
     isFinishing = true;
   }
 
-  /** Ends {@link #run} soon, whatever is unanswered. */
+  /**
+   * Makes {@link #run} return soon, without waiting for outstanding answers.
+   */
   public void stop() {
     isStopping = true;
   }
 
-  /** Whether operations are being offered. */
+  /**
+   * Returns whether the load has started and has not finished sending.
+   */
   public boolean isFlowing() {
     Phase now = phase;
     return now != Phase.IDLE && now != Phase.ENDING;
   }
 
-  /** Whether what is offered now counts in the latencies. */
+  /**
+   * Returns whether the load is in its measured period.
+   */
   public boolean isCounting() {
     return phase == Phase.COUNTING;
   }
@@ -270,12 +289,16 @@ public class OpenLoop implements AutoCloseable {
     return answered.get();
   }
 
-  /** When the first operation was meant to be sent, by the clock; 0 before. */
+  /**
+   * Returns the intended send time of the first operation, or 0 before the load starts.
+   */
   public long startNs() {
     return startNs;
   }
 
-  /** When an operation was meant to be sent, the first one as number 1; once it has begun. */
+  /**
+   * Returns an operation's intended send time. Operations are numbered from 1. Call this only after the load has started.
+   */
   public long intendedNs(long clientSequence) {
     return startNs + plan.intendedNs(clientSequence - 1);
   }

@@ -1,6 +1,4 @@
 /**
- * A load on a pair: operations offered at a fixed rate whatever the answers do (open loop), with
- * latency counted from when each was meant to be sent. Must never look at what operations or
- * answers mean.
+ * Open-loop load generation. Operations are sent at a fixed rate without waiting for answers, and latency is measured from each intended send time. This package must treat operations and answers as opaque bytes.
  */
 package io.hotpair.engine.harness.load;

@@ -3,28 +3,39 @@ package io.hotpair.engine.harness.runqueue;
 import java.util.Locale;
 
 /**
- * For how long threads were ready to run and had no core: what an operation that comes at any
- * moment meets of it in one of a hundred cases, and the longest wait of one thread. What a tail has
- * beyond it is the program's own.
+ * The time that runnable threads spent waiting for a core. Tail latency beyond these values is caused by the program itself.
+ *
+ * @param p99Micros the 99th percentile of the wait that an operation arriving at a random time would encounter
+ * @param maxMicros the longest single wait of any thread
  */
 public record RunQueueLatency(double p99Micros, double maxMicros) {
-  /** Where the system does not tell. */
+  /**
+   * The result when the operating system provides no scheduler statistics.
+   */
   public static final RunQueueLatency UNKNOWN = new RunQueueLatency(Double.NaN, Double.NaN);
 
-  /** What tables call it. */
+  /**
+   * The label used in tables.
+   */
   public static final String NAME = "run queue";
 
-  /** What to make of it, in one sentence. */
+  /**
+   * An explanation of the metric for reports.
+   */
   public static final String MEANING =
       "Run queue: how long a node or client thread was runnable but had no core. The machine causes"
           + " that part of the tail latency.";
 
-  /** Whether the system told, which it does by Linux's /proc. */
+  /**
+   * Returns whether the values were measured. Measuring needs Linux's {@code /proc}.
+   */
   public boolean isKnown() {
     return !Double.isNaN(p99Micros);
   }
 
-  /** The figures for people, or "unknown". */
+  /**
+   * Formats the values for display, or returns "unknown".
+   */
   public String text() {
     return isKnown()
         ? String.format(Locale.ROOT, "p99 %,.0f µs  max %,.0f µs", p99Micros, maxMicros)

@@ -11,9 +11,7 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * Looks each millisecond of a quarter of the time for how long the busy threads of this process and
- * some others waited for a core. It has a thread of its own. To look all the time takes a twentieth
- * of a core, and makes the tail that it explains a fifth longer where cores are few.
+ * Samples how long the busy threads of this process and other processes wait for a core. A dedicated thread samples once a millisecond, but only for a quarter of the time. Continuous sampling would use 5% of a core, and would increase tail latency by a fifth on a machine with few cores.
  */
 public final class RunQueueSampler implements AutoCloseable {
   private static final Path PROC = Path.of("/proc");
@@ -22,7 +20,9 @@ public final class RunQueueSampler implements AutoCloseable {
   private static final long SPELL_NS = TimeUnit.MILLISECONDS.toNanos(250);
   private static final long REST_NS = 3 * SPELL_NS;
 
-  /** It takes a millisecond or two, which others may wait for. */
+  /**
+   * The interval between selections of the busy threads. A selection takes 1 to 2 ms, which may delay other threads.
+   */
   private static final long CHOICE_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final Path proc;
@@ -45,8 +45,10 @@ public final class RunQueueSampler implements AutoCloseable {
   }
 
   /**
-   * Starts one, which knows its threads when this returns. Its own thread asks again which other
-   * processes there are, and whether the time counts at the moment.
+   * Selects the threads to sample, and starts the sampler. The sampler's thread calls both suppliers repeatedly.
+   *
+   * @param pids supplies the ids of the other processes to sample
+   * @param isMeasured supplies whether the current time is part of the measurement
    */
   public static RunQueueSampler start(Supplier<List<Long>> pids, BooleanSupplier isMeasured) {
     return start(PROC, pids, isMeasured);
@@ -102,7 +104,7 @@ public final class RunQueueSampler implements AutoCloseable {
       try {
         account.read();
       } catch (IOException e) {
-        CloseHelper.quietClose(accounts.remove(i)); // it has ended
+        CloseHelper.quietClose(accounts.remove(i)); // The thread has exited.
         continue;
       }
       if (isCounted) {
@@ -111,7 +113,9 @@ public final class RunQueueSampler implements AutoCloseable {
     }
   }
 
-  /** Ends it, and says what it found, if the system tells and any time counted. */
+  /**
+   * Stops sampling and returns the result. Returns {@link RunQueueLatency#UNKNOWN} if no statistics are available or no time was measured.
+   */
   public RunQueueLatency stop() {
     close();
     return isKnown && measuredNs > 0 ? waits.over(measuredNs) : RunQueueLatency.UNKNOWN;

@@ -11,14 +11,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
-/** What Linux's scheduler tells of a thread in {@code /proc/PID/task/TID/schedstat}. One thread. */
+/**
+ * Reads a thread's Linux scheduler statistics from {@code /proc/PID/task/TID/schedstat}. Not thread-safe.
+ */
 final class ThreadAccount implements AutoCloseable {
   private static final int LONGEST = 80;
 
-  /** Compilers and collectors stand back for the program's own threads, or stop them all. */
+  /**
+   * Matches the JVM's compiler and collector threads. They are excluded because they either yield to the application's threads or stop them all.
+   */
   private static final Pattern OF_JVM = Pattern.compile("(C1|C2|G1|GC|VM|Sweeper) .*");
 
-  /** One that has run for less than this part of what the busiest has does something else. */
+  /**
+   * A thread counts as busy if its CPU time is at least that of the busiest thread divided by this number.
+   */
   private static final int PART = 10;
 
   private final FileChannel file;
@@ -32,8 +38,9 @@ final class ThreadAccount implements AutoCloseable {
   }
 
   /**
-   * Opens those that operations wait for, by the directory of a process in /proc: of the threads
-   * that work most, but for the JVM's. None if the system has no such.
+   * Opens the statistics of a process's busiest application threads, which are the threads that operations wait for. Returns an empty list if the system has no such statistics.
+   *
+   * @param process the process's directory in {@code /proc}
    */
   static List<ThreadAccount> ofBusy(Path process) {
     List<ThreadAccount> own = new ArrayList<>();
@@ -48,7 +55,7 @@ final class ThreadAccount implements AutoCloseable {
           own.add(account);
         }
       } catch (IOException e) {
-        CloseHelper.quietClose(account); // it has ended
+        CloseHelper.quietClose(account); // The thread has exited.
       }
     }
     long least = own.stream().mapToLong(account -> account.ranNs).max().orElse(0) / PART;
@@ -56,7 +63,9 @@ final class ThreadAccount implements AutoCloseable {
     return own.stream().filter(account -> account.ranNs >= least).toList();
   }
 
-  /** Reads it again; fails once the thread has ended. */
+  /**
+   * Rereads the statistics. Throws if the thread has exited.
+   */
   void read() throws IOException {
     file.read(text.clear(), 0);
     String[] fields =
@@ -69,12 +78,16 @@ final class ThreadAccount implements AutoCloseable {
     turns = Long.parseLong(fields[2]);
   }
 
-  /** Time in which it was ready to run and had no core, of waits that have ended. */
+  /**
+   * Returns the total time that the thread has waited for a core, excluding a wait that is still in progress.
+   */
   long waitedNs() {
     return waitedNs;
   }
 
-  /** How often it was given a core. */
+  /**
+   * Returns how many times the thread has been scheduled.
+   */
   long turns() {
     return turns;
   }

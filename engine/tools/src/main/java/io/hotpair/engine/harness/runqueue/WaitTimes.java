@@ -4,7 +4,9 @@ import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 
-/** Waits for a core, and what an operation that comes at any moment meets of them. One thread. */
+/**
+ * Records waits for a core, and estimates the wait that an operation arriving at a random time would encounter. Not thread-safe.
+ */
 final class WaitTimes {
   private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(10);
   private static final int DIGITS = 3;
@@ -14,8 +16,7 @@ final class WaitTimes {
   private final Histogram waits = new Histogram(LONGEST_NS, DIGITS);
 
   /**
-   * Adds what a thread waited between two looks, in so many turns. The system tells the sum only,
-   * but what exceeds the time between the looks is one wait that began before.
+   * Records a thread's waits between two samples. The kernel reports only their sum and count. Any excess of the sum over the sampling interval must belong to a single wait that began before the interval.
    */
   void add(long waitedNs, long turns, long betweenNs) {
     if (waitedNs <= 0) {
@@ -29,7 +30,9 @@ final class WaitTimes {
     }
   }
 
-  /** What was found in the measured time. */
+  /**
+   * Returns the statistics for a measured period of the given length.
+   */
   RunQueueLatency over(long measuredNs) {
     long low = 0;
     long high = waits.getMaxValue();
@@ -44,7 +47,9 @@ final class WaitTimes {
     return new RunQueueLatency(low / NS_PER_US, waits.getMaxValue() / NS_PER_US);
   }
 
-  /** Time of all moments at which the rest of a wait was longer than that. */
+  /**
+   * Returns the total time during which the remaining part of a wait was longer than {@code restNs}.
+   */
   private double beyond(long restNs) {
     double sum = 0;
     for (HistogramIterationValue wait : waits.recordedValues()) {

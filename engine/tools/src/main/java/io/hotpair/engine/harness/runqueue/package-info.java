@@ -1,5 +1,4 @@
 /**
- * How much of a tail the machine made: for how long threads that were ready to run had no core.
- * Must never be used by a node or the watchdog.
+ * Measures how long runnable threads wait for a core, which shows how much tail latency the machine causes. Nodes and watchdogs must not depend on this package.
  */
 package io.hotpair.engine.harness.runqueue;
