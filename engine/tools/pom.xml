@@ -30,7 +30,7 @@
       <groupId>io.prometheus</groupId>
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
-    <!-- Plots; the script goes into the page, so that it needs no network. -->
+    <!-- For plots. The script is embedded in each page, so that the page works offline. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>echarts</artifactId>
@@ -51,7 +51,7 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A build with another version of the wire. -->
+    <!-- Lets tests generate a build with another wire protocol version. -->
     <dependency>
       <groupId>uk.co.real-logic</groupId>
       <artifactId>sbe-tool</artifactId>
@@ -61,7 +61,7 @@
   </dependencies>
 
   <profiles>
-    <!-- There is no such jar where the tests are not built. -->
+    <!-- The test jar exists only if the tests are built. -->
     <profile>
       <id>fixtures</id>
       <activation>

@@ -5,16 +5,17 @@ import java.util.List;
 import org.agrona.UnsafeApi;
 
 /**
- * Fixes the iteration order of {@code Set.of}, {@code Map.of} and their copies. Each JVM derives a salt for that order from its clock, and has no option to set it. This class therefore overwrites the JDK's field before the service under test iterates over such a collection.
+ * Fixes the iteration order of {@code Set.of}, {@code Map.of} and their copies. Each JVM derives a
+ * salt for that order from its clock, and has no option to set it. This class therefore overwrites
+ * the JDK's field before the service under test iterates over such a collection.
  */
 final class CollectionOrder {
-  /**
-   * The JVM option that reverses the iteration order.
-   */
+  /** The JVM option that reverses the iteration order. */
   static final String REVERSED = "-Dcheck.reversed=true";
 
   /**
-   * JVM options that keep the methods that read the salt interpreted. Compiled code would keep using the original salt.
+   * JVM options that keep the methods that read the salt interpreted. Compiled code would keep
+   * using the original salt.
    */
   static final List<String> JVM_OPTIONS =
       List.of(
@@ -30,7 +31,8 @@ final class CollectionOrder {
   private CollectionOrder() {}
 
   /**
-   * Sets the iteration order for this process. On a JDK that stores the salt elsewhere, each run keeps its own order, and {@link DeterminismCheck} reports that identical runs differ.
+   * Sets the iteration order for this process. On a JDK that stores the salt elsewhere, each run
+   * keeps its own order, and {@link DeterminismCheck} reports that identical runs differ.
    */
   static void set() {
     boolean isReversed = Boolean.getBoolean("check.reversed");

@@ -28,9 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class DeterminismCheck {
   private static final int LONGEST_VALUE = 300;
 
-  /**
-   * The number of extra identical runs. A random result may repeat once, but rarely this often.
-   */
+  /** The number of extra identical runs. A random result may repeat once, but rarely this often. */
   private static final int MORE_RUNS = 3;
 
   private static final String ROW = "%-40s %s%n";
@@ -46,9 +44,7 @@ public final class DeterminismCheck {
   private int tried;
   private int different;
 
-  /**
-   * The index of the first service call at which two identical runs differed.
-   */
+  /** The index of the first service call at which two identical runs differed. */
   private long chanceFrom = Long.MAX_VALUE;
 
   private int moreRuns = MORE_RUNS;
@@ -92,9 +88,7 @@ public final class DeterminismCheck {
     }
   }
 
-  /**
-   * Writes the operations to the file that every run reads.
-   */
+  /** Writes the operations to the file that every run reads. */
   private void write(OperationSource source) throws IOException {
     UnsafeBuffer buffer = new UnsafeBuffer(new byte[source.longest()]);
     try (FrameWriter file = new FrameWriter(Files.newOutputStream(operations))) {
@@ -228,9 +222,7 @@ public final class DeterminismCheck {
     return text.length() <= LONGEST_VALUE ? text : text.substring(0, LONGEST_VALUE) + "...";
   }
 
-  /**
-   * Runs the service once in a separate process, and returns the directory with its trace.
-   */
+  /** Runs the service once in a separate process, and returns the directory with its trace. */
   private Path trial(Variation variation) throws IOException, InterruptedException {
     Path trace = Files.createTempDirectory(directory, "trace");
     Path output = trace.resolve("output");

@@ -9,17 +9,14 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The first service call at which two runs differ. The index refers to the first run. The event and the number have the same meaning as in {@link Step}.
+ * The first service call at which two runs differ. The index refers to the first run. The event and
+ * the number have the same meaning as in {@link Step}.
  */
 record Difference(long index, String event, long number, String what, String first, String second) {
-  /**
-   * The value of {@link #what} when the snapshots of two runs differ.
-   */
+  /** The value of {@link #what} when the snapshots of two runs differ. */
   static final String SNAPSHOT = "snapshot";
 
-  /**
-   * Finds the first difference between two traces. Not thread-safe.
-   */
+  /** Finds the first difference between two traces. Not thread-safe. */
   static final class Search {
     private final Path first;
     private final Path second;
@@ -27,9 +24,7 @@ record Difference(long index, String event, long number, String what, String fir
     private final ServiceCodec codec;
     private long index;
 
-    /**
-     * Creates a search that compares snapshots only if {@code hasSnapshots} is true.
-     */
+    /** Creates a search that compares snapshots only if {@code hasSnapshots} is true. */
     Search(Path first, Path second, boolean hasSnapshots, ServiceCodec codec) {
       this.first = first;
       this.second = second;
@@ -40,7 +35,8 @@ record Difference(long index, String event, long number, String what, String fir
     /**
      * Returns the first difference, if any.
      *
-     * @param isFromSnapshot whether the second run started from the snapshot that the first run wrote halfway through
+     * @param isFromSnapshot whether the second run started from the snapshot that the first run
+     *     wrote halfway through
      */
     Optional<Difference> run(boolean isFromSnapshot) throws IOException {
       try (DataInputStream one = StateFrames.open(TrialTrace.steps(first));

@@ -10,8 +10,11 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records the answer and the outputs of one service call, for comparison with another run or build. Recording does not allocate. Not thread-safe.
- * <p>Each output is stored as its destination, its length and its bytes. The destination is a stream if it is negative, and an owner otherwise.
+ * Records the answer and the outputs of one service call, for comparison with another run or build.
+ * Recording does not allocate. Not thread-safe.
+ *
+ * <p>Each output is stored as its destination, its length and its bytes. The destination is a
+ * stream if it is negative, and an owner otherwise.
  */
 public final class Effects implements AnswerOutput {
   private static final int HEADER = Long.BYTES + Integer.BYTES;
@@ -22,9 +25,7 @@ public final class Effects implements AnswerOutput {
   private int answerLength;
   private int saidLength;
 
-  /**
-   * Discards the recorded answer and outputs. Call this before each service call.
-   */
+  /** Discards the recorded answer and outputs. Call this before each service call. */
   public void clear() {
     answerLength = 0;
     saidLength = 0;
@@ -46,23 +47,17 @@ public final class Effects implements AnswerOutput {
     saidLength += HEADER + output.length();
   }
 
-  /**
-   * Returns a copy of the answer, or an empty array if there was no answer.
-   */
+  /** Returns a copy of the answer, or an empty array if there was no answer. */
   public byte[] answer() {
     return Arrays.copyOf(answer.byteArray(), answerLength);
   }
 
-  /**
-   * Returns a copy of all outputs, concatenated.
-   */
+  /** Returns a copy of all outputs, concatenated. */
   public byte[] said() {
     return Arrays.copyOf(said.byteArray(), saidLength);
   }
 
-  /**
-   * Returns whether both instances recorded the same answer and the same outputs.
-   */
+  /** Returns whether both instances recorded the same answer and the same outputs. */
   public boolean isSameAs(Effects other) {
     return Arrays.equals(
             answer.byteArray(), 0, answerLength, other.answer.byteArray(), 0, other.answerLength)
@@ -70,9 +65,7 @@ public final class Effects implements AnswerOutput {
             said.byteArray(), 0, saidLength, other.said.byteArray(), 0, other.saidLength);
   }
 
-  /**
-   * Formats an answer as text.
-   */
+  /** Formats an answer as text. */
   public static String describe(byte[] answer, ServiceCodec codec) {
     StringBuilder text = new StringBuilder();
     codec.describeAnswer(new UnsafeBuffer(answer), 0, answer.length, text);
@@ -80,7 +73,8 @@ public final class Effects implements AnswerOutput {
   }
 
   /**
-   * Finds the first output that differs between two results of {@link #said}, and returns both versions as text. The text is "none" for a result that has no more outputs.
+   * Finds the first output that differs between two results of {@link #said}, and returns both
+   * versions as text. The text is "none" for a result that has no more outputs.
    */
   public static String[] firstDifferentOutput(byte[] one, byte[] other, ServiceCodec codec) {
     int at = 0;

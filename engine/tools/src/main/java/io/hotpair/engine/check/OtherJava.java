@@ -8,16 +8,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 
-/**
- * Finds an installed JDK whose feature release differs from that of the running JDK.
- */
+/** Finds an installed JDK whose feature release differs from that of the running JDK. */
 final class OtherJava {
   private static final int OLDEST = 17;
 
   private OtherJava() {}
 
   /**
-   * Returns the newest JDK of another release that is installed in the same parent directory as the running JDK.
+   * Returns the newest JDK of another release that is installed in the same parent directory as the
+   * running JDK.
    */
   static Optional<Path> find() {
     Path own = Path.of(System.getProperty("java.home"));
@@ -38,7 +37,8 @@ final class OtherJava {
   }
 
   /**
-   * Returns the feature version in a JDK's {@code release} file, or 0 if the directory is not a usable JDK.
+   * Returns the feature version in a JDK's {@code release} file, or 0 if the directory is not a
+   * usable JDK.
    */
   private static int releaseOf(Path home) {
     Path file = home.resolve("release");

@@ -15,7 +15,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Writes the frames of a snapshot to a file, and computes their fingerprint.
- * <p>Equal states may be written in different orders, because the iteration order of a hash map depends on its history. The fingerprint therefore counts how often each byte value occurs, and ignores positions.
+ *
+ * <p>Equal states may be written in different orders, because the iteration order of a hash map
+ * depends on its history. The fingerprint therefore counts how often each byte value occurs, and
+ * ignores positions.
  */
 final class StateFrames implements SnapshotOutput, AutoCloseable {
   private static final int SHOWN_BYTES = 24;
@@ -57,9 +60,7 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
     return new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
   }
 
-  /**
-   * Returns the next frame, or null at the end of the file.
-   */
+  /** Returns the next frame, or null at the end of the file. */
   static byte[] read(DataInputStream in) {
     try {
       return in.available() == 0 ? null : in.readNBytes(in.readInt());
@@ -69,7 +70,8 @@ final class StateFrames implements SnapshotOutput, AutoCloseable {
   }
 
   /**
-   * Describes the first difference between two snapshot files. Returns one text for each file, with the position and the bytes that follow.
+   * Describes the first difference between two snapshot files. Returns one text for each file, with
+   * the position and the bytes that follow.
    */
   static String[] difference(Path first, Path second) throws IOException {
     try (DataInputStream one = open(first);

@@ -7,8 +7,10 @@ import java.io.IOException;
 /**
  * The result of one call to the service.
  *
- * @param event the reason for the call, such as {@link io.hotpair.engine.process.ServiceRun#OPERATION}
- * @param number the number of this operation, or of the previous operation if the call has another reason
+ * @param event the reason for the call, such as {@link
+ *     io.hotpair.engine.process.ServiceRun#OPERATION}
+ * @param number the number of this operation, or of the previous operation if the call has another
+ *     reason
  * @param failure the exception as text, or an empty string if the service did not throw
  * @param answer the answer to an operation, or the fingerprint of a snapshot
  * @param said the outputs, in the format of {@link Effects}
@@ -25,16 +27,12 @@ record Step(String event, long number, String failure, byte[] answer, byte[] sai
     out.writeLong(digest);
   }
 
-  /**
-   * Writes the marker that ends a trace.
-   */
+  /** Writes the marker that ends a trace. */
   static void writeEnd(DataOutputStream out) throws IOException {
     out.writeUTF("");
   }
 
-  /**
-   * Returns the next step, or null at the end of the trace.
-   */
+  /** Returns the next step, or null at the end of the trace. */
   static Step read(DataInputStream in) throws IOException {
     String event = in.readUTF();
     return event.isEmpty()

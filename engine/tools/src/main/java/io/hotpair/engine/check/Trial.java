@@ -13,24 +13,20 @@ import java.util.Optional;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs a service over a file of operations in the current process. Records the result of each call, and takes a snapshot halfway through and at the end.
+ * Runs a service over a file of operations in the current process. Records the result of each call,
+ * and takes a snapshot halfway through and at the end.
  */
 public final class Trial {
-  /**
-   * The starting point of a run.
-   */
+  /** The starting point of a run. */
   public enum Begin {
-    /**
-     * The run starts with the first operation.
-     */
+    /** The run starts with the first operation. */
     FIRST,
     /**
-     * The run starts with the first operation, after another service instance has run in the same process.
+     * The run starts with the first operation, after another service instance has run in the same
+     * process.
      */
     SECOND_INSTANCE,
-    /**
-     * The run starts from the snapshot that another run wrote.
-     */
+    /** The run starts from the snapshot that another run wrote. */
     SNAPSHOT
   }
 
@@ -46,7 +42,8 @@ public final class Trial {
    *
    * @param operations a file of length-prefixed operations
    * @param count the number of operations to apply
-   * @param offset the offset of each operation in its buffer. If the offset is not 0, the surrounding bytes are nonzero.
+   * @param offset the offset of each operation in its buffer. If the offset is not 0, the
+   *     surrounding bytes are nonzero.
    * @param snapshot the snapshot file that the run writes or starts from
    */
   public Trial(ServiceKind kind, Path operations, long count, int offset, Path snapshot) {
@@ -58,7 +55,8 @@ public final class Trial {
   }
 
   /**
-   * Runs until the operations end or the service fails, and writes the results to the {@code trace} directory.
+   * Runs until the operations end or the service fails, and writes the results to the {@code trace}
+   * directory.
    */
   public void run(Begin begin, Path trace) throws IOException {
     CollectionOrder.set();

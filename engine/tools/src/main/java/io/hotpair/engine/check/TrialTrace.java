@@ -10,9 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Records the result of each call to a service. Not thread-safe.
- */
+/** Records the result of each call to a service. Not thread-safe. */
 final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   static final String BEGINNING = "the beginning";
   static final String HALF_WAY = "half way";
@@ -29,15 +27,14 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   private byte[] fingerprint;
   private long number;
 
-  /**
-   * Thrown when the service has failed. A replica would stop at this point.
-   */
+  /** Thrown when the service has failed. A replica would stop at this point. */
   static final class Stopped extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
   /**
-   * Starts a trace. {@code number} is the number of operations that another run has already applied.
+   * Starts a trace. {@code number} is the number of operations that another run has already
+   * applied.
    */
   TrialTrace(Path directory, long number) throws IOException {
     this.directory = directory;
@@ -49,16 +46,12 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     return directory.resolve(STEPS);
   }
 
-  /**
-   * Returns the snapshot file for {@link #HALF_WAY} or {@link #AT_THE_END}.
-   */
+  /** Returns the snapshot file for {@link #HALF_WAY} or {@link #AT_THE_END}. */
   static Path snapshot(Path directory, String moment) {
     return directory.resolve(moment);
   }
 
-  /**
-   * Creates a service instance, and returns a run whose calls are recorded in this trace.
-   */
+  /** Creates a service instance, and returns a run whose calls are recorded in this trace. */
   ServiceRun start(ServiceKind kind) {
     service = kind.newService();
     return new ServiceRun(service, kind.link(), effects, this);
@@ -90,7 +83,8 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
   }
 
   /**
-   * Takes a snapshot of the service and records its fingerprint. The service's state does not change.
+   * Takes a snapshot of the service and records its fingerprint. The service's state does not
+   * change.
    */
   void snapshot(String moment) {
     call(

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An environmental factor that may differ between two nodes, and must not affect a service's results.
+ * An environmental factor that may differ between two nodes, and must not affect a service's
+ * results.
  *
  * @param advice the likely cause if this variation changes the results
  * @param jvmOptions JVM options that override those of the first run
@@ -22,14 +23,14 @@ record Variation(
     int offset) {
   private static final int ELSEWHERE = 64;
 
-  /**
-   * Repeats the first run without any change.
-   */
+  /** Repeats the first run without any change. */
   static final Variation AGAIN =
       of("the same again", "a clock, a random source, other threads, the process id");
 
   /**
-   * The baseline run. All objects have the same identity hash code, so a dependency on those codes shows only in the run that varies them. The time zone is at the edge of the date line, so that its date differs from that of the other tested zone.
+   * The baseline run. All objects have the same identity hash code, so a dependency on those codes
+   * shows only in the run that varies them. The time zone is UTC-12, so its date always differs
+   * from the date in the other tested zone.
    */
   static final Variation FIRST =
       of(
@@ -44,9 +45,7 @@ record Variation(
           "-Duser.country=US",
           "-Dfile.encoding=UTF-8");
 
-  /**
-   * Returns all variations to test on this machine.
-   */
+  /** Returns all variations to test on this machine. */
   static List<Variation> all(Optional<Path> otherJava) {
     List<Variation> all = new ArrayList<>();
     all.add(AGAIN);

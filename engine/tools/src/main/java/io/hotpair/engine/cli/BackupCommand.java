@@ -200,7 +200,8 @@ final class BackupCommand extends Subcommand implements BackupListener {
   }
 
   /**
-   * Prints a warning unless it repeats the previous warning. While a node is down, every run fails with the same message.
+   * Prints a warning unless it repeats the previous warning. While a node is down, every run fails
+   * with the same message.
    */
   private void warn(String message) {
     if (!message.equals(lastWarning)) {

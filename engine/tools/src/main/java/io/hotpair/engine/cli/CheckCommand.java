@@ -12,9 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Checks that a service is deterministic.
- */
+/** Checks that a service is deterministic. */
 @Command(
     name = "check",
     description = {

@@ -44,9 +44,7 @@ final class CommandGroups {
     return text.toString();
   }
 
-  /**
-   * Renders the group's commands, and removes them from {@code unlisted}.
-   */
+  /** Renders the group's commands, and removes them from {@code unlisted}. */
   private static String render(Group group, Map<String, Help> unlisted, Help help) {
     Help.TextTable table =
         Help.TextTable.forColumns(

@@ -11,9 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Serves a status page and Prometheus metrics for this host's processes.
- */
+/** Serves a status page and Prometheus metrics for this host's processes. */
 @Command(
     name = "console",
     description = {

@@ -41,9 +41,7 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
 
   abstract DecisionRequests requests(Path directory);
 
-  /**
-   * Returns the nodes that the operator named, or an empty list to let the watchdog choose.
-   */
+  /** Returns the nodes that the operator named, or an empty list to let the watchdog choose. */
   abstract List<String> nodes();
 
   @Override
@@ -69,9 +67,7 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
     }
   }
 
-  /**
-   * Asks the operator for confirmation, and returns the confirmed view version.
-   */
+  /** Asks the operator for confirmation, and returns the confirmed view version. */
   private long prompt(DecisionRequests.Plan plan, NodeNames names) {
     String version = ViewNumbers.format(plan.version());
     if (!isInputATerminal()) {

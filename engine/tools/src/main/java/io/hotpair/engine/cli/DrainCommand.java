@@ -8,9 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Moves all primaries away from a host before a reboot or an upgrade.
- */
+/** Moves all primaries away from a host before a reboot or an upgrade. */
 @Command(
     name = "drain",
     description = {

@@ -29,9 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/**
- * Runs a drill: starts real processes, kills one of them under load, and verifies the result.
- */
+/** Runs a drill: starts real processes, kills one of them under load, and verifies the result. */
 @Command(
     name = "drill",
     description = {
@@ -235,9 +233,7 @@ final class DrillCommand extends Subcommand {
     return options.systemName().isPresent();
   }
 
-  /**
-   * Returns the layout of the built-in trading system, or the layout from a system file.
-   */
+  /** Returns the layout of the built-in trading system, or the layout from a system file. */
   private SystemLayout layout(String name) {
     if (name.equals(TradingSystem.NAME)) {
       return TradingSystem.layout(onHosts(options.settingsOfAll()));
@@ -364,7 +360,8 @@ final class DrillCommand extends Subcommand {
   }
 
   /**
-   * Removes the configured observers, which run on other hosts. Adds a local observer if the drill is going to kill an observer.
+   * Removes the configured observers, which run on other hosts. Adds a local observer if the drill
+   * is going to kill an observer.
    */
   private Settings observed(Settings settings, KillTarget killed) {
     if (killed != KillTarget.OBSERVER) {

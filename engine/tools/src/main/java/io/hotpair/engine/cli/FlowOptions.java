@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/**
- * Options that select the input file for any service, including the order book.
- */
+/** Options that select the input file for any service, including the order book. */
 final class FlowOptions extends OperationsOption {
   @Option(
       names = "--orders",

@@ -24,9 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/**
- * Subscribes to the outputs of a running cluster, and prints them.
- */
+/** Subscribes to the outputs of a running cluster, and prints them. */
 @Command(
     name = "follow",
     description = {
@@ -179,7 +177,8 @@ final class FollowCommand extends Subcommand implements OutputListener {
   }
 
   /**
-   * Appends an output as text, or in hex if the codec cannot decode it. The cluster does not publish which service it runs, so the settings may name the wrong service.
+   * Appends an output as text, or in hex if the codec cannot decode it. The cluster does not
+   * publish which service it runs, so the settings may name the wrong service.
    */
   private void describe(Output output, StringBuilder text) {
     int start = text.length();
@@ -208,9 +207,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
     stopped = reason;
   }
 
-  /**
-   * Prints the buffered lines. Returns false if standard output has been closed.
-   */
+  /** Prints the buffered lines. Returns false if standard output has been closed. */
   private boolean flush() {
     if (lines.isEmpty()) {
       return true;

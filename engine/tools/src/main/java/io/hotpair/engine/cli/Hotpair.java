@@ -7,9 +7,7 @@ import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/**
- * The entry point of the {@code hotpair} command.
- */
+/** The entry point of the {@code hotpair} command. */
 @Command(
     name = "hotpair",
     description =
@@ -53,7 +51,8 @@ public final class Hotpair {
   private Hotpair() {}
 
   /**
-   * A reduced root command for the processes whose startup time matters. Loading the options of all commands would delay their start.
+   * A reduced root command for the processes whose startup time matters. Loading the options of all
+   * commands would delay their start.
    */
   @Command(
       name = "hotpair",
@@ -61,7 +60,8 @@ public final class Hotpair {
   private static final class Serving {}
 
   /**
-   * Runs a command and exits the process. The exit code is 0 on success, 1 on failure, and 2 if an option or a setting is invalid.
+   * Runs a command and exits the process. The exit code is 0 on success, 1 on failure, and 2 if an
+   * option or a setting is invalid.
    */
   public static void main(String[] arguments) {
     System.exit(
@@ -78,9 +78,7 @@ public final class Hotpair {
     return command;
   }
 
-  /**
-   * Runs a command and returns its exit code. Each error is printed as one line.
-   */
+  /** Runs a command and returns its exit code. Each error is printed as one line. */
   static int execute(PrintWriter out, PrintWriter err, String... arguments) {
     boolean isServing = arguments.length > 0 && SERVING.contains(arguments[0]);
     CommandLine command =

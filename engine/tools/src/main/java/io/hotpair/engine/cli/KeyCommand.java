@@ -14,9 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Creates and rotates the keys with which a cluster's processes authenticate each other.
- */
+/** Creates and rotates the keys with which a cluster's processes authenticate each other. */
 @Command(
     name = "key",
     description = {
@@ -43,9 +41,7 @@ final class KeyCommand extends Subcommand {
 
   @ArgGroup private Change change;
 
-  /**
-   * The options for the steps of a key rotation.
-   */
+  /** The options for the steps of a key rotation. */
   private static final class Change {
     @Option(
         names = "--add",

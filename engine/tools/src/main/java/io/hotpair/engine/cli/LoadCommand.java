@@ -19,9 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Sends load to a running cluster as a remote client.
- */
+/** Sends load to a running cluster as a remote client. */
 @Command(
     name = "load",
     description = {
@@ -87,7 +85,8 @@ final class LoadCommand extends Subcommand {
   }
 
   /**
-   * Handles a termination signal. The first signal waits for the answers to operations in flight. A second signal stops the load immediately.
+   * Handles a termination signal. The first signal waits for the answers to operations in flight. A
+   * second signal stops the load immediately.
    */
   private void end(LoadRunner load) {
     if (isEnding) {

@@ -26,9 +26,7 @@ final class MoveCommand extends WatchdogRequestCommand {
   @ArgGroup(multiplicity = "1")
   private Which which;
 
-  /**
-   * The mutually exclusive options that select the node.
-   */
+  /** The mutually exclusive options that select the node. */
   private static final class Which {
     @Option(
         names = "--to",

@@ -11,9 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Runs one node, or all of a system's replicas on one host.
- */
+/** Runs one node, or all of a system's replicas on one host. */
 @Command(
     name = "node",
     description = {

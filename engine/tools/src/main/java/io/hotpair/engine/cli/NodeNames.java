@@ -5,7 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Formats node names for display. A node is shown by its id. In a system with several components, the host name is shown too.
+ * Formats node names for display. A node is shown by its id. In a system with several components,
+ * the host name is shown too.
  *
  * @param hosts the host names, indexed by node id
  */
@@ -16,9 +17,7 @@ record NodeNames(List<String> hosts) {
     return nodeId < hosts.size() ? nodeId + " (" + hosts.get(nodeId) + ")" : "" + nodeId;
   }
 
-  /**
-   * Adds the host name after each node id in a text.
-   */
+  /** Adds the host name after each node id in a text. */
   String in(String text) {
     return NODE.matcher(text)
         .replaceAll(

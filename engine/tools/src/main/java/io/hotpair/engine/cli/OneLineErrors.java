@@ -13,28 +13,23 @@ import io.hotpair.transport.TransportException;
 import picocli.CommandLine;
 
 /**
- * Prints each error as one line. A stack trace is added only for unexpected errors, which indicate a bug.
+ * Prints each error as one line. A stack trace is added only for unexpected errors, which indicate
+ * a bug.
  */
 public final class OneLineErrors {
-  /**
-   * The exit code that shells report for a process terminated by SIGINT.
-   */
+  /** The exit code that shells report for a process terminated by SIGINT. */
   private static final int INTERRUPTED_EXIT = 130;
 
   private OneLineErrors() {}
 
-  /**
-   * Reports an invalid option, and returns the exit code.
-   */
+  /** Reports an invalid option, and returns the exit code. */
   public static int onWrongParameter(CommandLine.ParameterException error, String[] arguments) {
     CommandLine command = error.getCommandLine();
     print(command, line(error) + "; see '" + command.getCommandSpec().qualifiedName() + " --help'");
     return CommandLine.ExitCode.USAGE;
   }
 
-  /**
-   * Reports an exception from a command, and returns the exit code.
-   */
+  /** Reports an exception from a command, and returns the exit code. */
   public static int onFailure(
       Exception error, CommandLine command, CommandLine.ParseResult parseResult) {
     if (error instanceof SettingsException) {
@@ -55,7 +50,8 @@ public final class OneLineErrors {
   }
 
   /**
-   * Reports an {@link Error}, which picocli does not catch. Rethrows the error if it has no known remedy.
+   * Reports an {@link Error}, which picocli does not catch. Rethrows the error if it has no known
+   * remedy.
    */
   static int onError(Error error, CommandLine command) {
     if (error instanceof OutOfMemoryError) {
@@ -72,7 +68,8 @@ public final class OneLineErrors {
   }
 
   /**
-   * Returns the error or its direct cause if either is an {@link OutOfMemoryError}, and null otherwise.
+   * Returns the error or its direct cause if either is an {@link OutOfMemoryError}, and null
+   * otherwise.
    */
   private static OutOfMemoryError outOfMemoryIn(Throwable error) {
     if (error instanceof OutOfMemoryError itself) {
@@ -93,7 +90,8 @@ public final class OneLineErrors {
   }
 
   /**
-   * Formats an error's message as one line. Adds the class name if the message was not written for users.
+   * Formats an error's message as one line. Adds the class name if the message was not written for
+   * users.
    */
   static String describe(Throwable error) {
     OutOfMemoryError memory = outOfMemoryIn(error);

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/**
- * The option that selects the operations file for a user's own service.
- */
+/** The option that selects the operations file for a user's own service. */
 class OperationsOption {
   @Option(
       names = "--operations",
@@ -20,15 +18,14 @@ class OperationsOption {
   private Path operations;
 
   /**
-   * Returns the input file without restricting the option to a user's own service. The result is empty if operations are generated.
+   * Returns the input file without restricting the option to a user's own service. The result is
+   * empty if operations are generated.
    */
   Optional<Path> anyFileFor(ServiceKind service) {
     return service.recorded(operations);
   }
 
-  /**
-   * Returns the input file, or an empty result if operations are generated.
-   */
+  /** Returns the input file, or an empty result if operations are generated. */
   Optional<Path> fileFor(ServiceKind service) {
     boolean isOwn = service.flow() == FlowKind.RECORDED;
     if (!isOwn && operations != null) {

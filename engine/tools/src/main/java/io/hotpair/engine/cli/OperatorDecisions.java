@@ -77,9 +77,7 @@ final class OperatorDecisions {
     }
   }
 
-  /**
-   * Returns whether any decision was given.
-   */
+  /** Returns whether any decision was given. */
   boolean areAny() {
     return !all().isEmpty();
   }
@@ -99,7 +97,9 @@ final class OperatorDecisions {
   }
 
   /**
-   * Executes the decisions, unless the process is stopped first. Each decision waits up to a minute for its node. A decision that no longer applies is only reported, so it can safely remain in a start script.
+   * Executes the decisions, unless the process is stopped first. Each decision waits up to a minute
+   * for its node. A decision that no longer applies is only reported, so it can safely remain in a
+   * start script.
    */
   void carryOut(RunningWatchdog watchdog, Lifetime lifetime, PrintWriter out)
       throws InterruptedException {

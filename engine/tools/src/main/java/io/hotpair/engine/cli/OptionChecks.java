@@ -6,31 +6,23 @@ import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
-/**
- * Validates options before a command starts its work.
- */
+/** Validates options before a command starts its work. */
 final class OptionChecks {
   private OptionChecks() {}
 
-  /**
-   * Throws a usage error if {@code isInRange} is false.
-   */
+  /** Throws a usage error if {@code isInRange} is false. */
   static void require(CommandSpec spec, boolean isInRange, String what, String range) {
     if (!isInRange) {
       throw new ParameterException(spec.commandLine(), what + ": must be " + range);
     }
   }
 
-  /**
-   * Throws a usage error if the value is outside the inclusive range.
-   */
+  /** Throws a usage error if the value is outside the inclusive range. */
   static void requireIn(CommandSpec spec, String option, long value, long least, long most) {
     require(spec, value >= least && value <= most, option + " " + value, least + " to " + most);
   }
 
-  /**
-   * Throws if an output file cannot be written. Does nothing if the file is null.
-   */
+  /** Throws if an output file cannot be written. Does nothing if the file is null. */
   static void requireWritable(String option, Path file) {
     if (file == null) {
       return;

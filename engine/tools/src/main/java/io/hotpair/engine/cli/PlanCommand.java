@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Estimates the availability of a system.
- */
+/** Estimates the availability of a system. */
 @Command(
     name = "plan",
     description =

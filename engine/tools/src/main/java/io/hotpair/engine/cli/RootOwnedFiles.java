@@ -15,21 +15,19 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
- * Changes the owner of the files that a command wrote in {@code hotpair.dir} while running as root. The files get the directory's owner. Otherwise the service, which runs as that user, could not write to them at its next start.
+ * Changes the owner of the files that a command wrote in {@code hotpair.dir} while running as root.
+ * The files get the directory's owner. Otherwise the service, which runs as that user, could not
+ * write to them at its next start.
  */
 final class RootOwnedFiles {
   private static final int ROOT = 0;
 
-  /**
-   * Allows for file timestamps being coarser than the system clock.
-   */
+  /** Allows for file timestamps being coarser than the system clock. */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 
   private RootOwnedFiles() {}
 
-  /**
-   * Runs a command, then changes the owner of its files, even if the command failed.
-   */
+  /** Runs a command, then changes the owner of its files, even if the command failed. */
   static <T> T transferAfter(Path directory, PrintWriter err, Callable<T> command)
       throws Exception {
     Instant since = Instant.now().minus(TIME_TOLERANCE);
@@ -77,7 +75,8 @@ final class RootOwnedFiles {
   }
 
   /**
-   * Returns whether the command wrote this file as root. Excludes older files, such as lost+found, and links to files elsewhere.
+   * Returns whether the command wrote this file as root. Excludes older files, such as lost+found,
+   * and links to files elsewhere.
    */
   private static boolean isWrittenByRoot(Path file, Instant since) throws IOException {
     PosixFileAttributes found =

@@ -14,9 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Activates a newer rules version without waiting for lost nodes.
- */
+/** Activates a newer rules version without waiting for lost nodes. */
 @Command(
     name = "rules",
     description = {

@@ -10,7 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Runs one or more servers in a process. If a server fails, the failure is reported and the other servers keep running.
+ * Runs one or more servers in a process. If a server fails, the failure is reported and the other
+ * servers keep running.
  */
 final class Servers {
   private final PrintWriter err;
@@ -19,9 +20,7 @@ final class Servers {
     this.err = err;
   }
 
-  /**
-   * Runs a process's only server, and throws if the server fails.
-   */
+  /** Runs a process's only server, and throws if the server fails. */
   static void serveAlone(Server server) throws Exception {
     Throwable failure = server.serve();
     if (failure != null) {
@@ -31,7 +30,8 @@ final class Servers {
   }
 
   /**
-   * Runs the servers until all have ended. Then throws an exception that lists the failed servers, if any.
+   * Runs the servers until all have ended. Then throws an exception that lists the failed servers,
+   * if any.
    */
   void serve(List<? extends Server> servers) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(servers.size());

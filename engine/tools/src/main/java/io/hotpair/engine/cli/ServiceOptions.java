@@ -9,9 +9,7 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/**
- * Options that select the service. They override the settings.
- */
+/** Options that select the service. They override the settings. */
 final class ServiceOptions {
   @Option(
       names = "--service",
@@ -28,15 +26,14 @@ final class ServiceOptions {
               + " declares its service in META-INF/services, --service is optional.")
   private String classPath;
 
-  /**
-   * Returns whether {@code --service} or {@code --jar} was given.
-   */
+  /** Returns whether {@code --service} or {@code --jar} was given. */
   boolean isGiven() {
     return service != null || classPath != null;
   }
 
   /**
-   * Applies these options to the settings. Also resolves the service, so that an invalid service fails here.
+   * Applies these options to the settings. Also resolves the service, so that an invalid service
+   * fails here.
    */
   Settings over(Settings settings) {
     Settings all = service == null ? settings : settings.with(Setting.SERVICE, service);

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs one node until it is stopped. Restarts the node within the process after failures that need only a restart.
+ * Runs one node until it is stopped. Restarts the node within the process after failures that need
+ * only a restart.
  */
 final class ServingNode implements Server {
   private final Settings settings;
@@ -32,7 +33,8 @@ final class ServingNode implements Server {
   /**
    * Creates the node.
    *
-   * @param host the runtime shared with the nodes of other components, or null if this is the only node in the process
+   * @param host the runtime shared with the nodes of other components, or null if this is the only
+   *     node in the process
    */
   ServingNode(Settings settings, ReplicaHost host, Lifetime lifetime, PrintWriter out) {
     this.settings = settings;
@@ -43,9 +45,7 @@ final class ServingNode implements Server {
     name = "node-" + settings.get(Setting.NODE_ID);
   }
 
-  /**
-   * Configures the incoming and outgoing links of the node's component.
-   */
+  /** Configures the incoming and outgoing links of the node's component. */
   ServingNode linked(SystemSettings system, String component) {
     for (SystemSettings.Link link : system.linksTo(component)) {
       Settings source = system.component(link.from());

@@ -4,9 +4,7 @@ import io.hotpair.engine.config.Setting;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Lists the settings, grouped by task.
- */
+/** Lists the settings, grouped by task. */
 @Command(name = "settings", description = "Lists the commonly changed settings.")
 final class SettingsCommand extends Subcommand {
   @Option(names = "--all", description = "Also list the advanced and retired settings.")

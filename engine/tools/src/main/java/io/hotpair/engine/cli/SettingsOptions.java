@@ -14,9 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Options that specify the source of a command's settings.
- */
+/** Options that specify the source of a command's settings. */
 final class SettingsOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -54,7 +52,8 @@ final class SettingsOptions {
   private Settings inForce;
 
   /**
-   * Returns the effective settings. Settings that have no effect are omitted, and the first call prints a warning for each of them.
+   * Returns the effective settings. Settings that have no effect are omitted, and the first call
+   * prints a warning for each of them.
    */
   Settings settings() {
     if (inForce == null) {
@@ -67,15 +66,14 @@ final class SettingsOptions {
     return inForce;
   }
 
-  /**
-   * Returns whether {@code --system} was given.
-   */
+  /** Returns whether {@code --system} was given. */
   boolean isOfSystem() {
     return systemFile != null;
   }
 
   /**
-   * Returns the component named by {@code --component}, or all the given components if that option is absent.
+   * Returns the component named by {@code --component}, or all the given components if that option
+   * is absent.
    */
   List<String> chosen(List<String> components) {
     if (component != null && !components.contains(component)) {
@@ -84,22 +82,22 @@ final class SettingsOptions {
     return component == null ? components : List.of(component);
   }
 
-  /**
-   * Returns whether {@code --system} was given without {@code --component}.
-   */
+  /** Returns whether {@code --system} was given without {@code --component}. */
   boolean isOfWholeSystem() {
     return systemFile != null && component == null;
   }
 
   /**
-   * Returns the value of {@code --system}, if any, for commands that also accept the name of a built-in system.
+   * Returns the value of {@code --system}, if any, for commands that also accept the name of a
+   * built-in system.
    */
   Optional<String> systemName() {
     return Optional.ofNullable(systemFile).map(Path::toString);
   }
 
   /**
-   * Returns the defaults with the {@code --set} overrides applied. They apply to all components of a built-in system.
+   * Returns the defaults with the {@code --set} overrides applied. They apply to all components of
+   * a built-in system.
    */
   Settings settingsOfAll() {
     return overridden(Settings.defaults());
@@ -113,9 +111,7 @@ final class SettingsOptions {
     return all;
   }
 
-  /**
-   * Loads the system file named by {@code --system}, and applies the overrides.
-   */
+  /** Loads the system file named by {@code --system}, and applies the overrides. */
   SystemSettings system() {
     if (systemFile == null) {
       throw new CommandException("--system is missing. Give the system file");
@@ -128,7 +124,9 @@ final class SettingsOptions {
   }
 
   /**
-   * Returns the settings of every process that may run on this host, filtered by the options. Each key is a display prefix that names the component and the host. The key is empty if the options select a single process.
+   * Returns the settings of every process that may run on this host, filtered by the options. Each
+   * key is a display prefix that names the component and the host. The key is empty if the options
+   * select a single process.
    */
   Map<String, Settings> onThisHost() {
     if (!isOfSystem() || (component != null && host != null)) {
@@ -149,9 +147,7 @@ final class SettingsOptions {
     return all;
   }
 
-  /**
-   * Returns the settings of a node on this host. The node need not be running.
-   */
+  /** Returns the settings of a node on this host. The node need not be running. */
   Settings nodeSettings() {
     if (isOfSystem()) {
       requireHost();
@@ -164,9 +160,7 @@ final class SettingsOptions {
     return Optional.ofNullable(host);
   }
 
-  /**
-   * Returns the value of {@code --host}, and throws if the option is missing.
-   */
+  /** Returns the value of {@code --host}, and throws if the option is missing. */
   String requireHost() {
     if (host == null) {
       throw new CommandException("--host is missing. Give one of " + system().hosts());
@@ -192,7 +186,8 @@ final class SettingsOptions {
   }
 
   /**
-   * Returns {@code hotpair.dir}. For a system, this is the parent of the directories of its processes.
+   * Returns {@code hotpair.dir}. For a system, this is the parent of the directories of its
+   * processes.
    */
   Path directory() {
     return Path.of((isOfSystem() ? system().common() : settings()).get(Setting.DIR));
@@ -222,9 +217,7 @@ final class SettingsOptions {
     return Integer.parseInt(node);
   }
 
-  /**
-   * Returns these options quoted for a shell, for use in another command.
-   */
+  /** Returns these options quoted for a shell, for use in another command. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

@@ -31,12 +31,14 @@ final class ShadowCommand extends Subcommand {
   private static final int RECORDS = 10_000;
 
   /**
-   * The pause after catching up with the node. More frequent polling would take CPU time from the node.
+   * The pause after catching up with the node. More frequent polling would take CPU time from the
+   * node.
    */
   private static final long IDLE_MS = 100;
 
   /**
-   * The CPU limit while running next to a node. The work is done in short slices, so that other threads on the core wait only briefly.
+   * The CPU limit while running next to a node. The work is done in short slices, so that other
+   * threads on the core wait only briefly.
    */
   private static final int CORE_PERCENT = 50;
 

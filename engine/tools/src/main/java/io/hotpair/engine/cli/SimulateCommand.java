@@ -43,9 +43,7 @@ final class SimulateCommand extends Subcommand {
   private static final int MOST_OPERATIONS = 10_000;
   private static final long PROGRESS_INTERVAL = 5_000;
 
-  /**
-   * A long-life run takes about as long as this many other runs.
-   */
+  /** A long-life run takes about as long as this many other runs. */
   private static final int SEEDS_PER_LONG_LIFE = 20;
 
   /** The options that determine a run, apart from its seed, kind and cluster size. */
@@ -149,7 +147,8 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Returns one batch for each kind of run and cluster size. All batches are validated before any of them runs.
+   * Returns one batch for each kind of run and cluster size. All batches are validated before any
+   * of them runs.
    */
   private List<SimulationOptions> batches() {
     Set<Fault> allowed = faults.isEmpty() ? Fault.all() : EnumSet.copyOf(faults);
@@ -174,9 +173,7 @@ final class SimulateCommand extends Subcommand {
     return batches;
   }
 
-  /**
-   * Runs one batch, and returns the number of failed runs.
-   */
+  /** Runs one batch, and returns the number of failed runs. */
   private int simulate(SimulationOptions options) {
     AtomicLong done = new AtomicLong();
     SimulationReport report =
@@ -199,9 +196,7 @@ final class SimulateCommand extends Subcommand {
     return failures.size();
   }
 
-  /**
-   * Loads the user's service, if any, with no more operations than a run can use.
-   */
+  /** Loads the user's service, if any, with no more operations than a run can use. */
   private Guest guest() {
     if (!serviceOptions.isGiven()) {
       return Guest.NONE;
@@ -224,7 +219,8 @@ final class SimulateCommand extends Subcommand {
   }
 
   /**
-   * Prints a failed run. The run is minimized first, unless it is a long-life run or its failure is not reproducible.
+   * Prints a failed run. The run is minimized first, unless it is a long-life run or its failure is
+   * not reproducible.
    */
   private void show(WorldResult failed, SimulationOptions options) {
     out().println();
@@ -242,9 +238,7 @@ final class SimulateCommand extends Subcommand {
         result.seed(), options.kind(), options.nodes(), options.watchdogs(), optionsOfTheRun());
   }
 
-  /**
-   * Returns the options in {@link #OF_THE_RUN} that were given, quoted for a shell.
-   */
+  /** Returns the options in {@link #OF_THE_RUN} that were given, quoted for a shell. */
   private String optionsOfTheRun() {
     StringBuilder text = new StringBuilder();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {

@@ -17,9 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Skips an operation that makes the service throw.
- */
+/** Skips an operation that makes the service throw. */
 @Command(
     name = "skip",
     description = {

@@ -13,9 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Requests a snapshot from a running node, and waits until the snapshot is written.
- */
+/** Requests a snapshot from a running node, and waits until the snapshot is written. */
 @Command(name = "snapshot", description = "Takes a snapshot on this host's node, and waits for it.")
 final class SnapshotCommand extends Subcommand {
   private static final long LOOK_MS = 50;

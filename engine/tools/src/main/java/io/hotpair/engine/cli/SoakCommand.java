@@ -14,9 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Runs a soak test, which keeps a cluster under load for a long time.
- */
+/** Runs a soak test, which keeps a cluster under load for a long time. */
 @Command(
     name = "soak",
     description = {
@@ -145,7 +143,8 @@ final class SoakCommand extends Subcommand {
   }
 
   /**
-   * Schedules snapshots often enough for disk use to level off within the test. Explicit settings are kept.
+   * Schedules snapshots often enough for disk use to level off within the test. Explicit settings
+   * are kept.
    */
   private Settings withSchedule(Settings settings, long seconds) {
     long operations = Math.max(1, rate * seconds / SNAPSHOTS_PER_SOAK);
@@ -157,9 +156,7 @@ final class SoakCommand extends Subcommand {
         Math.max(LEAST_SEGMENT_RECORDS, operations / SEGMENTS_PER_SNAPSHOT));
   }
 
-  /**
-   * Disables scheduled snapshots, so that snapshots are taken only on request.
-   */
+  /** Disables scheduled snapshots, so that snapshots are taken only on request. */
   private static Settings withoutSchedule(Settings settings) {
     return settings
         .with(Setting.SNAPSHOT_OPERATIONS, 0)

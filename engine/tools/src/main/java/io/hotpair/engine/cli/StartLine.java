@@ -6,9 +6,7 @@ import io.hotpair.engine.internal.host.Host;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
-/**
- * Prints the line that announces the start of a node or a watchdog.
- */
+/** Prints the line that announces the start of a node or a watchdog. */
 final class StartLine {
   private StartLine() {}
 

@@ -17,9 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Shows the status of the processes that use a given directory.
- */
+/** Shows the status of the processes that use a given directory. */
 @Command(
     name = "status",
     description = {

@@ -8,7 +8,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class for the subcommands of {@code hotpair}. Provides {@code --help} and output helpers. {@link #call} returns the exit code.
+ * Base class for the subcommands of {@code hotpair}. Provides {@code --help} and output helpers.
+ * {@link #call} returns the exit code.
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class Subcommand implements Callable<Integer> {
@@ -22,16 +23,12 @@ abstract class Subcommand implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
-  /**
-   * Prints in the root locale, and flushes.
-   */
+  /** Prints in the root locale, and flushes. */
   final void printf(String format, Object... values) {
     out().printf(Locale.ROOT, format, values).flush();
   }
 
-  /**
-   * Prints a line and flushes, so that long-running commands show their output immediately.
-   */
+  /** Prints a line and flushes, so that long-running commands show their output immediately. */
   final void say(Object line) {
     out().println(line);
     out().flush();

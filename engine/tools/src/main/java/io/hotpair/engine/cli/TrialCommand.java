@@ -7,9 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Executes one run of {@code hotpair check} in a child process.
- */
+/** Executes one run of {@code hotpair check} in a child process. */
 @Command(name = "trial", hidden = true)
 final class TrialCommand implements Callable<Integer> {
   @Option(names = "--service", required = true)

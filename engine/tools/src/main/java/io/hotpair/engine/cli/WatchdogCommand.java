@@ -96,9 +96,7 @@ final class WatchdogCommand extends Subcommand {
         isCreating ? settings.with(Setting.REGISTER_CREATE, true) : settings, lostClusterId);
   }
 
-  /**
-   * Runs the watchdog of one cluster or component until it is stopped.
-   */
+  /** Runs the watchdog of one cluster or component until it is stopped. */
   private final class Serving implements Server {
     private final String title;
     private final WatchdogSettings settings;
@@ -142,9 +140,7 @@ final class WatchdogCommand extends Subcommand {
     }
   }
 
-  /**
-   * Parses a cluster id in the hexadecimal form that notices and events use.
-   */
+  /** Parses a cluster id in the hexadecimal form that notices and events use. */
   static final class ClusterIdConverter implements ITypeConverter<Long> {
     @Override
     public Long convert(String value) {

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Base class for commands that send a request to the local watchdog and print the response.
- */
+/** Base class for commands that send a request to the local watchdog and print the response. */
 abstract class WatchdogRequestCommand extends Subcommand {
   @Mixin SettingsOptions options;
 
@@ -20,9 +18,7 @@ abstract class WatchdogRequestCommand extends Subcommand {
       defaultValue = "10")
   private int waitSeconds;
 
-  /**
-   * Sends the request and returns the response. Throws if the request was not executed.
-   */
+  /** Sends the request and returns the response. Throws if the request was not executed. */
   abstract String ask(int seconds);
 
   @Override
@@ -32,7 +28,8 @@ abstract class WatchdogRequestCommand extends Subcommand {
   }
 
   /**
-   * Returns the watchdog's directory for the given component. The component is null for a single cluster.
+   * Returns the watchdog's directory for the given component. The component is null for a single
+   * cluster.
    */
   final Path directoryOf(String component) {
     Path directory = Path.of(options.watchdogSettings(component).get(Setting.DIR));

@@ -9,9 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Raises the cluster's wire protocol version without waiting for lost processes.
- */
+/** Raises the cluster's wire protocol version without waiting for lost processes. */
 @Command(
     name = "wire",
     description = {

@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
- * Builds the console's responses. Each request reads fresh data, except that data from disk is cached.
+ * Builds the console's responses. Each request reads fresh data, except that data from disk is
+ * cached.
  */
 final class Console {
   private final Map<String, Settings> processes;
@@ -58,9 +59,7 @@ final class Console {
         .orElse(FailoverSteps.Known.NOTHING);
   }
 
-  /**
-   * Returns the JSON status that the web page displays.
-   */
+  /** Returns the JSON status that the web page displays. */
   byte[] status() {
     List<ShownProcess> found = find();
     Map<String, Object> all = new LinkedHashMap<>();
@@ -100,9 +99,7 @@ final class Console {
     }
   }
 
-  /**
-   * Returns the metrics in the Prometheus text format.
-   */
+  /** Returns the metrics in the Prometheus text format. */
   byte[] metrics() {
     HostMetrics metrics = new HostMetrics();
     pairs.forEach(metrics::add);

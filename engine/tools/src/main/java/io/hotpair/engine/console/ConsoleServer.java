@@ -19,8 +19,12 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /**
- * A read-only HTTP server that shows this host's processes to browsers and to Prometheus. It uses a small thread pool, which is idle between requests.
- * <p>To prevent DNS rebinding, the {@code Host} header must be an IP address, {@code localhost} or a host name from the settings. Cross-origin reads are allowed only for pages served by another console of the same clusters.
+ * A read-only HTTP server that shows this host's processes to browsers and to Prometheus. It uses a
+ * small thread pool, which is idle between requests.
+ *
+ * <p>To prevent DNS rebinding, the {@code Host} header must be an IP address, {@code localhost} or
+ * a host name from the settings. Cross-origin reads are allowed only for pages served by another
+ * console of the same clusters.
  */
 public final class ConsoleServer implements AutoCloseable {
   private static final int THREADS = 4;
@@ -35,9 +39,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
   private final List<String> hosts;
 
-  /**
-   * The expected URLs of the consoles on the clusters' hosts.
-   */
+  /** The expected URLs of the consoles on the clusters' hosts. */
   private final List<String> consoles;
 
   private ConsoleServer(HttpServer server, List<ShownPair> pairs) {
@@ -55,7 +57,8 @@ public final class ConsoleServer implements AutoCloseable {
    * Starts the server.
    *
    * @param address the address to listen on; port 0 selects a free port
-   * @param processes the settings of every process that may run on this host, keyed by the prefix of its display name
+   * @param processes the settings of every process that may run on this host, keyed by the prefix
+   *     of its display name
    * @param pairs the clusters to which those processes belong
    */
   public static ConsoleServer start(
@@ -90,7 +93,8 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * Returns a Content Security Policy that lets the page run its own script and query the clusters' consoles.
+   * Returns a Content Security Policy that lets the page run its own script and query the clusters'
+   * consoles.
    */
   private String policyOf(byte[] bytes) {
     String page = new String(bytes, StandardCharsets.UTF_8);
@@ -181,9 +185,7 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the address on which the server listens.
-   */
+  /** Returns the address on which the server listens. */
   public InetSocketAddress address() {
     return server.getAddress();
   }

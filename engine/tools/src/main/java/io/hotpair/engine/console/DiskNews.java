@@ -5,7 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Caches a value that is read from disk. A request for a stale value starts a refresh on a background thread, so a stalled disk never blocks the caller. Thread-safe.
+ * Caches a value that is read from disk. A request for a stale value starts a refresh on a
+ * background thread, so a stalled disk never blocks the caller. Thread-safe.
  */
 final class DiskNews<T> {
   private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);
@@ -20,7 +21,8 @@ final class DiskNews<T> {
   }
 
   /**
-   * Returns the cached value, and starts a refresh if one is due. The result is empty before the first read completes, and after a failed read.
+   * Returns the cached value, and starts a refresh if one is due. The result is empty before the
+   * first read completes, and after a failed read.
    */
   synchronized Optional<T> get() {
     if (!isAsking && System.nanoTime() - nextNs >= 0) {

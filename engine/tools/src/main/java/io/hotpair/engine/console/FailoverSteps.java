@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Extracts failover steps from the event log of one process. Each step is tagged with the epoch that the failover starts. A complete timeline needs the steps from all hosts. Not thread-safe.
+ * Extracts failover steps from the event log of one process. Each step is tagged with the epoch
+ * that the failover starts. A complete timeline needs the steps from all hosts. Not thread-safe.
  */
 final class FailoverSteps {
   private static final int MOST = 200;
@@ -34,16 +35,16 @@ final class FailoverSteps {
    * The failovers found in one event log.
    *
    * @param steps the most recent steps, oldest first
-   * @param count the number of failed primaries that were replaced; only a watchdog's log provides this
-   * @param sumNs the total time from each failed primary's last heartbeat until its successor took over
+   * @param count the number of failed primaries that were replaced; only a watchdog's log provides
+   *     this
+   * @param sumNs the total time from each failed primary's last heartbeat until its successor took
+   *     over
    */
   record Known(List<Map<String, Object>> steps, long count, long sumNs) {
     static final Known NOTHING = new Known(List.of(), 0, 0);
   }
 
-  /**
-   * Reads the events logged since the previous call, and returns the accumulated result.
-   */
+  /** Reads the events logged since the previous call, and returns the accumulated result. */
   Known read() {
     List<LoggedEvent> news = new ArrayList<>();
     try {

@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/**
- * Converts the status of this host's processes to Prometheus metrics. Not thread-safe.
- */
+/** Converts the status of this host's processes to Prometheus metrics. Not thread-safe. */
 final class HostMetrics {
   private static final double NS_PER_S = 1e9;
   private static final List<String> ROLES =
@@ -26,7 +24,8 @@ final class HostMetrics {
   private final Metrics metrics = new Metrics();
 
   /**
-   * Adds the metrics of a cluster. They are exported even while no process runs, so that alerts can detect that the cluster is down.
+   * Adds the metrics of a cluster. They are exported even while no process runs, so that alerts can
+   * detect that the cluster is down.
    */
   void add(ShownPair pair) {
     Labels of = Labels.of("cluster", pair.cluster());

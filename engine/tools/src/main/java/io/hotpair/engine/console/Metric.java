@@ -247,16 +247,12 @@ public enum Metric {
     return type;
   }
 
-  /**
-   * Returns the name without the suffix that the Prometheus client adds to a counter.
-   */
+  /** Returns the name without the suffix that the Prometheus client adds to a counter. */
   String baseName() {
     return baseName;
   }
 
-  /**
-   * Returns the name as it appears in {@code /metrics}.
-   */
+  /** Returns the name as it appears in {@code /metrics}. */
   public String exportedName() {
     return type == Type.COUNTER ? baseName + "_total" : baseName;
   }

@@ -16,7 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Collects the samples for one scrape, and writes them in the Prometheus text format. Not thread-safe.
+ * Collects the samples for one scrape, and writes them in the Prometheus text format. Not
+ * thread-safe.
  */
 final class Metrics {
   private final Map<String, GaugeSnapshot.Builder> gauges = new TreeMap<>();
@@ -67,9 +68,7 @@ final class Metrics {
                 .build());
   }
 
-  /**
-   * Adds a summary that has a count and a sum, but no quantiles.
-   */
+  /** Adds a summary that has a count and a sum, but no quantiles. */
   void summary(Metric metric, Labels labels, long count, double sum) {
     summaries
         .computeIfAbsent(
@@ -83,7 +82,8 @@ final class Metrics {
   }
 
   /**
-   * Asserts that the labels match the metric's declaration, from which the reference documentation is generated.
+   * Asserts that the labels match the metric's declaration, from which the reference documentation
+   * is generated.
    */
   private static Labels checked(Metric metric, Labels labels) {
     assert labels.size() == metric.labelNames().size()

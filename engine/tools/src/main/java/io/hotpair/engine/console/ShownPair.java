@@ -24,9 +24,7 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
     return settings.get(Setting.CLUSTER);
   }
 
-  /**
-   * Returns the hosts of the cluster's nodes, observers and watchdogs.
-   */
+  /** Returns the hosts of the cluster's nodes, observers and watchdogs. */
   List<String> hosts() {
     List<String> hosts = new ArrayList<>(TopologySettings.nodesOf(settings).values());
     hosts.addAll(TopologySettings.observersOf(settings).values());
@@ -40,7 +38,10 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
 
   /**
    * Describes the cluster, including a start command for each process.
-   * <p>The console's options specify the directory and id of one process, so only that process gets a command with those options. Every other process gets the command for its systemd unit. The page prefers the command from the console on the process's own host.
+   *
+   * <p>The console's options specify the directory and id of one process, so only that process gets
+   * a command with those options. Every other process gets the command for its systemd unit. The
+   * page prefers the command from the console on the process's own host.
    *
    * @param seen the names of the processes that have run in the console's directories
    */
@@ -70,7 +71,8 @@ public record ShownPair(String component, Settings settings, List<String> hostNa
   }
 
   /**
-   * Returns whether the console's options are valid on every host. A system file describes all hosts, but an override may apply to this host only.
+   * Returns whether the console's options are valid on every host. A system file describes all
+   * hosts, but an override may apply to this host only.
    */
   private boolean fitsAllHosts() {
     return !component.isEmpty() && !start.contains(" --set ");

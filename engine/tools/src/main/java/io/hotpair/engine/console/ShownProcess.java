@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The status of a process on this host. A process that runs several components has one instance for each component.
+ * The status of a process on this host. A process that runs several components has one instance for
+ * each component.
  *
  * @param name the display name
  * @param state the current state
@@ -21,7 +22,8 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
   /**
    * Finds the processes that are running or were killed.
    *
-   * @param processes the settings of every process that may run on this host, keyed by the prefix of its display name
+   * @param processes the settings of every process that may run on this host, keyed by the prefix
+   *     of its display name
    */
   public static List<ShownProcess> of(Map<String, Settings> processes) {
     List<ShownProcess> found = new ArrayList<>();
@@ -35,15 +37,14 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
     return found;
   }
 
-  /**
-   * Returns a process's {@code hotpair.dir} as an absolute path.
-   */
+  /** Returns a process's {@code hotpair.dir} as an absolute path. */
   public static Path directoryOf(Settings settings) {
     return Path.of(settings.get(Setting.DIR)).toAbsolutePath().normalize();
   }
 
   /**
-   * Returns lines that describe a node's storage. The list is empty for a watchdog, and while the disk is stalled.
+   * Returns lines that describe a node's storage. The list is empty for a watchdog, and while the
+   * disk is stalled.
    */
   public List<String> storageText() {
     return storage().map(storage -> storage.text(state.own().counters())).orElse(List.of());
@@ -57,16 +58,12 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
     return state.isNode() && state.process().isAlive() && state.diskWaitNs() == 0;
   }
 
-  /**
-   * Reads the storage status. This call blocks if the disk is stalled.
-   */
+  /** Reads the storage status. This call blocks if the disk is stalled. */
   StorageStatus readStorage() {
     return StorageStatus.of(settings, System.currentTimeMillis());
   }
 
-  /**
-   * Returns the full status in the format of {@code status --json}.
-   */
+  /** Returns the full status in the format of {@code status --json}. */
   public Map<String, Object> toJson() {
     return toJson(storage());
   }

@@ -46,7 +46,8 @@ record StorageStatus(
   private static final String SEGMENTS = "segments";
 
   /**
-   * The last backup and its age. The age is measured from the time up to which the backup is complete.
+   * The last backup and its age. The age is measured from the time up to which the backup is
+   * complete.
    */
   record BackupAge(LastBackup last, long seconds) {
     static BackupAge of(LastBackup last, long nowMs) {
@@ -95,9 +96,7 @@ record StorageStatus(
         LastBackup.read(directory).map(last -> BackupAge.of(last, nowMs)));
   }
 
-  /**
-   * Formats the status for display, using the counters of the running node.
-   */
+  /** Formats the status for display, using the counters of the running node. */
   List<String> text(Map<String, Long> counters) {
     long free = new NodeStatus("", counters).known("disk free bytes").orElse(DiskUsage.UNKNOWN);
     boolean isLow = counters.getOrDefault("disk low", 0L) != 0;

@@ -7,16 +7,15 @@ import io.hotpair.engine.risk.RiskService;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Precedes an order flow with operations that give every account the maximum limits. Without them, the risk service would reject the order sizes of real flows, and nothing would trade.
+ * Precedes an order flow with operations that give every account the maximum limits. Without them,
+ * the risk service would reject the order sizes of real flows, and nothing would trade.
  */
 final class AllowedOrders extends SourceFilter {
   private final int accounts;
   private final RiskCommands commands = new RiskCommands();
   private int allowed;
 
-  /**
-   * Creates the filter for the accounts 1 to {@code accounts}.
-   */
+  /** Creates the filter for the accounts 1 to {@code accounts}. */
   AllowedOrders(OperationSource source, int accounts) {
     super(source);
     this.accounts = accounts;

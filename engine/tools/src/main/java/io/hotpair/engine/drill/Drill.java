@@ -21,9 +21,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.agrona.collections.Long2LongHashMap;
 
-/**
- * Runs one drill, from starting the processes to printing the verdict. Not thread-safe.
- */
+/** Runs one drill, from starting the processes to printing the verdict. Not thread-safe. */
 public final class Drill {
   private static final long STEP_MS = 5;
   private static final long START_TIMEOUT_S = 120;
@@ -62,7 +60,8 @@ public final class Drill {
   }
 
   /**
-   * Runs a drill, and always stops every process that the drill started. If {@code isTerminal} is true, the status line is redrawn in place.
+   * Runs a drill, and always stops every process that the drill started. If {@code isTerminal} is
+   * true, the status line is redrawn in place.
    */
   public static Verdict run(DrillPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
@@ -104,7 +103,8 @@ public final class Drill {
   }
 
   /**
-   * Runs the load until every operation is answered. Returns how long threads waited for a core during the load.
+   * Runs the load until every operation is answered. Returns how long threads waited for a core
+   * during the load.
    */
   private RunQueueLatency load() throws IOException, InterruptedException {
     LoadRunner load = clients.get(0).load();
@@ -133,9 +133,7 @@ public final class Drill {
     return Polling.until(condition, timeoutS, STEP_MS, this::step);
   }
 
-  /**
-   * Performs the kills and faults that are due, and updates the display.
-   */
+  /** Performs the kills and faults that are due, and updates the display. */
   private void step() throws IOException {
     LoadRunner load = clients.get(0).load();
     AnswerLog answers = clients.get(0).answers();
@@ -154,9 +152,7 @@ public final class Drill {
     screen.note("TROUBLE", what);
   }
 
-  /**
-   * Waits for the subscribers to receive the remaining outputs.
-   */
+  /** Waits for the subscribers to receive the remaining outputs. */
   private void awaitOutputs() throws IOException, InterruptedException {
     if (!followers.taken().isEmpty()) {
       Long2LongHashMap said =

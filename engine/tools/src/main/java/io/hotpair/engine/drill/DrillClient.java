@@ -10,9 +10,7 @@ import io.hotpair.engine.harness.load.LoadPlan;
 import io.hotpair.engine.harness.load.LoadRunner;
 import io.hotpair.engine.process.ServiceKind;
 
-/**
- * A drill client, with its operations, its recorded answers and its thread.
- */
+/** A drill client, with its operations, its recorded answers and its thread. */
 final class DrillClient {
   private final DrillPlan plan;
   private final int index;
@@ -22,7 +20,9 @@ final class DrillClient {
   private final Thread thread;
 
   /**
-   * Prepares a client. The first client sends the operations that the plan specifies. Every other client generates operations from its own seed. The plan's rate and count are divided among the clients.
+   * Prepares a client. The first client sends the operations that the plan specifies. Every other
+   * client generates operations from its own seed. The plan's rate and count are divided among the
+   * clients.
    */
   DrillClient(DrillPlan plan, int index, Site site) {
     this.plan = plan;
@@ -43,9 +43,7 @@ final class DrillClient {
             "drill-client-" + index);
   }
 
-  /**
-   * Opens the client's operations from the beginning.
-   */
+  /** Opens the client's operations from the beginning. */
   OperationSource openSource() {
     OperationSource flow =
         FlowSources.open(
@@ -60,9 +58,7 @@ final class DrillClient {
     return plan.service() == ServiceKind.RISK ? new AllowedOrders(orders, plan.accounts()) : orders;
   }
 
-  /**
-   * Returns the operations that the client sent and the answers that it received.
-   */
+  /** Returns the operations that the client sent and the answers that it received. */
   ClientHistory history() {
     return new ClientHistory(load.sessionId(), answers, this::openSource, false);
   }
@@ -71,9 +67,7 @@ final class DrillClient {
     thread.start();
   }
 
-  /**
-   * Stops the client without waiting for outstanding answers.
-   */
+  /** Stops the client without waiting for outstanding answers. */
   void stop() throws InterruptedException {
     load.stop();
     thread.join();

@@ -11,20 +11,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Renders an HTML page that plots a client's latencies during a drill, with a close-up of each kill.
+ * Renders an HTML page that plots a client's latencies during a drill, with a close-up of each
+ * kill.
  */
 record DrillPicture(AnswerLog answers, LoadRunner load) {
   private static final double NS_PER_MS = 1e6;
   private static final double US_PER_MS = 1_000;
 
-  /**
-   * The time shown before a kill, and after the resulting gap in answers.
-   */
+  /** The time shown before a kill, and after the resulting gap in answers. */
   private static final double MARGIN_MS = 40;
 
-  /**
-   * Returns the page, which ends with the lines of the verdict's summary.
-   */
+  /** Returns the page, which ends with the lines of the verdict's summary. */
   String html(List<FailoverGap> failovers, List<String> summary) {
     ReportPage page =
         new ReportPage(
@@ -77,7 +74,8 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
   }
 
   /**
-   * Returns a latency point for each answered operation whose intended send time is in the given range. One unit on the x axis is {@code unitMs} milliseconds.
+   * Returns a latency point for each answered operation whose intended send time is in the given
+   * range. One unit on the x axis is {@code unitMs} milliseconds.
    */
   private List<double[]> points(long zeroNs, double fromMs, double toMs, double unitMs) {
     List<double[]> points = new ArrayList<>();
@@ -92,7 +90,8 @@ record DrillPicture(AnswerLog answers, LoadRunner load) {
   }
 
   /**
-   * Downsamples the points. Keeps the maximum of each group, so that the worst latencies stay visible.
+   * Downsamples the points. Keeps the maximum of each group, so that the worst latencies stay
+   * visible.
    */
   private static List<double[]> thinned(List<double[]> points) {
     int each = 1 + points.size() / 4_000;

@@ -16,14 +16,18 @@ import java.util.Optional;
 
 /**
  * The parameters of a drill.
- * <p>The rate and the count are divided among the clients. Each kill or fault waits until the cluster is fully redundant again.
+ *
+ * <p>The rate and the count are divided among the clients. Each kill or fault waits until the
+ * cluster is fully redundant again.
  *
  * @param system the system to test, or empty to test a single cluster
  * @param orders the input file for the first client, or empty to generate operations
  * @param at when each kill is due, as a fraction of its repetition
  * @param repeat the number of repetitions; the run is divided equally among them
- * @param directory the working directory. If empty, a new directory is created, and is deleted after a successful drill unless {@code isKept} is true.
- * @param fault the fault to inject instead of a kill. A network fault makes the drill create its own network.
+ * @param directory the working directory. If empty, a new directory is created, and is deleted
+ *     after a successful drill unless {@code isKept} is true.
+ * @param fault the fault to inject instead of a kill. A network fault makes the drill create its
+ *     own network.
  */
 public record DrillPlan(
     Optional<SystemLayout> system,
@@ -48,14 +52,16 @@ public record DrillPlan(
     long faultForMs) {
 
   /**
-   * How long the load may continue beyond the planned count while a kill is still pending. This time is granted for each kill of a host, because a host has many components to restart.
+   * How long the load may continue beyond the planned count while a kill is still pending. This
+   * time is granted for each kill of a host, because a host has many components to restart.
    */
   private static final long GRACE_SECONDS = 60;
 
   private static final long GRACE_COUNT = 5_000_000;
 
   /**
-   * Returns the maximum number of operations. The load exceeds the planned count only while a kill or a fault is still pending.
+   * Returns the maximum number of operations. The load exceeds the planned count only while a kill
+   * or a fault is still pending.
    */
   long mostCount() {
     int disturbances = kills() + faults();
@@ -65,15 +71,14 @@ public record DrillPlan(
   }
 
   /**
-   * Returns the input file for all clients except the first. The result is empty if the service has a generator.
+   * Returns the input file for all clients except the first. The result is empty if the service has
+   * a generator.
    */
   Optional<Path> othersOrders() {
     return service.flow() == FlowKind.RECORDED ? orders : Optional.empty();
   }
 
-  /**
-   * Returns the number of accounts to which orders belong. Accounts are numbered from 1.
-   */
+  /** Returns the number of accounts to which orders belong. Accounts are numbered from 1. */
   int accounts() {
     return service == ServiceKind.RISK ? TradingSystem.ACCOUNTS : Listeners.OWNERS;
   }
@@ -98,7 +103,8 @@ public record DrillPlan(
   }
 
   /**
-   * Returns the number of operations that must be offered before the given kill is due. Kills are numbered from 0.
+   * Returns the number of operations that must be offered before the given kill is due. Kills are
+   * numbered from 0.
    */
   long dueAt(int kill) {
     return (long) ((kill / killsInTurn() + at) / repeat * count);
@@ -108,9 +114,7 @@ public record DrillPlan(
     return system.map(layout -> "drill of the system " + layout.name()).orElse("drill");
   }
 
-  /**
-   * Creates the drill's site in an empty directory.
-   */
+  /** Creates the drill's site in an empty directory. */
   Site site(Testbed testbed) throws IOException {
     return system.isPresent()
         ? Site.ofSystem(system.get(), directory, settings, testbed)
@@ -118,7 +122,8 @@ public record DrillPlan(
   }
 
   /**
-   * Creates the drill's network. With namespaces, each host gets its own namespace. For a network fault, the drill process acts as the switch between them.
+   * Creates the drill's network. With namespaces, each host gets its own namespace. For a network
+   * fault, the drill process acts as the switch between them.
    */
   Testbed testbed() {
     List<String> hosts =

@@ -13,12 +13,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tracks one component during a drill, using the event logs and counters of its processes. Records each kill and the resulting failover, and prints them. Not thread-safe.
+ * Tracks one component during a drill, using the event logs and counters of its processes. Records
+ * each kill and the resulting failover, and prints them. Not thread-safe.
  */
 public final class DrilledComponent {
-  /**
-   * The time allowed for recording the answers after a failover.
-   */
+  /** The time allowed for recording the answers after a failover. */
   private static final long NOTICE_NS = 100_000_000;
 
   private final PairSite site;
@@ -47,15 +46,14 @@ public final class DrilledComponent {
     return progress;
   }
 
-  /**
-   * Returns the primary's {@code hotpair.dir}.
-   */
+  /** Returns the primary's {@code hotpair.dir}. */
   Path primaryDirectory() {
     return site.directoryOf(observer.primary());
   }
 
   /**
-   * Returns the name of the process that currently has the given {@link Fault} role. The client role is returned unchanged.
+   * Returns the name of the process that currently has the given {@link Fault} role. The client
+   * role is returned unchanged.
    */
   String processOf(String role) {
     return switch (role) {
@@ -70,9 +68,7 @@ public final class DrilledComponent {
     observer.poll().forEach(timeline::onEvent);
   }
 
-  /**
-   * Records the death of a watchdog or a node, and returns its component and role as text.
-   */
+  /** Records the death of a watchdog or a node, and returns its component and role as text. */
   String onDeath(String name, long atNs, boolean isByHand) {
     int nodeId = PairObserver.nodeOf(name);
     String role = nodeId < 0 ? Site.WATCHDOG : observer.role(nodeId);
@@ -84,22 +80,19 @@ public final class DrilledComponent {
     return (site.component() + " " + role).strip();
   }
 
-  /**
-   * Returns whether all nodes are members and every killed process has rejoined.
-   */
+  /** Returns whether all nodes are members and every killed process has rejoined. */
   boolean isWhole() {
     return observer.isWhole() && kills.stream().allMatch(kill -> failover(kill).isOver());
   }
 
-  /**
-   * Returns whether the work of every killed process has been taken over.
-   */
+  /** Returns whether the work of every killed process has been taken over. */
   boolean isCarriedOn() {
     return kills.stream().allMatch(kill -> failover(kill).isCarriedOn());
   }
 
   /**
-   * Returns how long the client has been receiving answers since the last failover, or a negative value if answers have not resumed.
+   * Returns how long the client has been receiving answers since the last failover, or a negative
+   * value if answers have not resumed.
    */
   long answeredSinceNs(AnswerLog answers) {
     Kill last = kills.get(kills.size() - 1);
@@ -111,7 +104,8 @@ public final class DrilledComponent {
   }
 
   /**
-   * Prints the client's gap in answers for each failover, once the failover is complete and answers have resumed.
+   * Prints the client's gap in answers for each failover, once the failover is complete and answers
+   * have resumed.
    */
   void tellGaps(LoadRunner load, AnswerLog answers) {
     long nowNs = System.nanoTime();
@@ -135,9 +129,7 @@ public final class DrilledComponent {
     return new FailoverGap(failover, answers.longestGap(failover.killedAtNs(), toNs));
   }
 
-  /**
-   * Returns the failover that followed each kill, together with the client's gap in answers.
-   */
+  /** Returns the failover that followed each kill, together with the client's gap in answers. */
   List<FailoverGap> failovers(AnswerLog answers) {
     return kills.stream().map(kill -> gap(failover(kill), answers)).toList();
   }

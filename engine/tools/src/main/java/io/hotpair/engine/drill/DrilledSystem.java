@@ -15,7 +15,9 @@ import java.util.List;
 import org.agrona.IoUtil;
 
 /**
- * Manages the processes of a drill and tracks the components that they run. A single cluster is treated as a system with one component. All processes are killed when this object is closed or the JVM exits. Not thread-safe.
+ * Manages the processes of a drill and tracks the components that they run. A single cluster is
+ * treated as a system with one component. All processes are killed when this object is closed or
+ * the JVM exits. Not thread-safe.
  */
 public final class DrilledSystem implements AutoCloseable {
   private final Screen screen;
@@ -55,9 +57,7 @@ public final class DrilledSystem implements AutoCloseable {
         .orElseThrow();
   }
 
-  /**
-   * Returns the component to which clients connect.
-   */
+  /** Returns the component to which clients connect. */
   public DrilledComponent entry() {
     return components.get(0);
   }
@@ -66,9 +66,7 @@ public final class DrilledSystem implements AutoCloseable {
     return levelling;
   }
 
-  /**
-   * Returns the id of a link's stream in the source component. Public stream n has the id -n.
-   */
+  /** Returns the id of a link's stream in the source component. Public stream n has the id -n. */
   long streamOf(SystemSettings.Link link) {
     ServiceKind source = ServiceKind.of(component(link.from()).site().settings());
     return -1L - StreamNames.of(source.newService()).indexOf(link.stream());
@@ -83,7 +81,8 @@ public final class DrilledSystem implements AutoCloseable {
   }
 
   /**
-   * Simulates the loss of a watchdog's disk. Only the event log is kept, because the verdict needs it.
+   * Simulates the loss of a watchdog's disk. Only the event log is kept, because the verdict needs
+   * it.
    */
   void loseRegisters(String watchdog) throws IOException {
     for (DrilledComponent component : components) {
@@ -99,16 +98,15 @@ public final class DrilledSystem implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether all processes are running and every component is fully redundant.
-   */
+  /** Returns whether all processes are running and every component is fully redundant. */
   boolean isWhole() {
     return fleet.all().stream().allMatch(ChildProcess::isAlive)
         && components.stream().allMatch(DrilledComponent::isWhole);
   }
 
   /**
-   * Stops all processes and reads their final events. The watchdogs are stopped first, so that the shutdown does not trigger a failover. The other processes are then stopped together.
+   * Stops all processes and reads their final events. The watchdogs are stopped first, so that the
+   * shutdown does not trigger a failover. The other processes are then stopped together.
    */
   public void end() throws InterruptedException {
     fleet.end(site.watchdogs().toArray(String[]::new));
@@ -116,9 +114,7 @@ public final class DrilledSystem implements AutoCloseable {
     poll();
   }
 
-  /**
-   * Marks the drill's directory for deletion on close.
-   */
+  /** Marks the drill's directory for deletion on close. */
   public void discard() {
     isKept = false;
   }

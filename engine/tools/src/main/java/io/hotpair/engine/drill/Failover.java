@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The timeline of the recovery from one kill, derived from the event logs. Times are from the monotonic clock, and are {@link #NEVER} for steps that did not happen.
+ * The timeline of the recovery from one kill, derived from the event logs. Times are from the
+ * monotonic clock, and are {@link #NEVER} for steps that did not happen.
  *
- * @param killedAtNs the time of the kill. For a node that was killed externally, this is the time of its last heartbeat.
- * @param grantedAtNs when the watchdog stored a view without the killed node, or when another watchdog became active
+ * @param killedAtNs the time of the kill. For a node that was killed externally, this is the time
+ *     of its last heartbeat.
+ * @param grantedAtNs when the watchdog stored a view without the killed node, or when another
+ *     watchdog became active
  * @param sequencingAtNs when the new primary started sequencing
- * @param hotAtNs when the restarted node became a member again, or when the restarted watchdog had received heartbeats from all nodes
+ * @param hotAtNs when the restarted node became a member again, or when the restarted watchdog had
+ *     received heartbeats from all nodes
  */
 public record Failover(
     Kill kill,
@@ -73,7 +77,8 @@ public record Failover(
   }
 
   /**
-   * Returns the last suspicion of the killed incarnation, which is the event that detected the kill. Returns null if there is no such event.
+   * Returns the last suspicion of the killed incarnation, which is the event that detected the
+   * kill. Returns null if there is no such event.
    */
   private static LoggedEvent suspicion(Kill kill, List<LoggedEvent> events) {
     LoggedEvent last = null;
@@ -113,7 +118,8 @@ public record Failover(
   }
 
   /**
-   * Returns whether service has resumed, either on the remaining processes or with a restarted watchdog.
+   * Returns whether service has resumed, either on the remaining processes or with a restarted
+   * watchdog.
    */
   boolean isCarriedOn() {
     if (kill.isWatchdog()) {
@@ -126,21 +132,21 @@ public record Failover(
   }
 
   /**
-   * Returns whether the killed process was a watchdog or an observer. Neither is a member, so no view change is needed.
+   * Returns whether the killed process was a watchdog or an observer. Neither is a member, so no
+   * view change is needed.
    */
   boolean isOfNobody() {
     return kill.isWatchdog() || kill.isObserver();
   }
 
-  /**
-   * Returns whether the killed process has restarted and rejoined.
-   */
+  /** Returns whether the killed process has restarted and rejoined. */
   boolean isOver() {
     return hotAtNs != NEVER;
   }
 
   /**
-   * Returns the time at which the next view took effect. The kill cannot interrupt answers after this time.
+   * Returns the time at which the next view took effect. The kill cannot interrupt answers after
+   * this time.
    */
   long settledAtNs() {
     return Math.max(killedAtNs, Math.max(grantedAtNs, sequencingAtNs));

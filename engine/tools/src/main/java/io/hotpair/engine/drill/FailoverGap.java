@@ -2,9 +2,7 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerGap;
 
-/**
- * A failover, and the client's longest gap between answers during that failover.
- */
+/** A failover, and the client's longest gap between answers during that failover. */
 public record FailoverGap(Failover failover, AnswerGap gap) {
   private static final double NS_PER_US = 1_000.0;
   private static final double NS_PER_MS = 1_000_000.0;
@@ -25,7 +23,8 @@ public record FailoverGap(Failover failover, AnswerGap gap) {
   }
 
   /**
-   * Returns the time from the kill to the first answer after the gap. If the kill caused no gap, that is simply the next answer.
+   * Returns the time from the kill to the first answer after the gap. If the kill caused no gap,
+   * that is simply the next answer.
    */
   Double firstAnswerMicros() {
     return gap.isKnown() ? microsAfterKill(gap.toNs()) : null;
@@ -36,7 +35,8 @@ public record FailoverGap(Failover failover, AnswerGap gap) {
   }
 
   /**
-   * Returns the time from the killed process's restart until it rejoined, or null if it never rejoined.
+   * Returns the time from the killed process's restart until it rejoined, or null if it never
+   * rejoined.
    */
   Double rejoinMillis() {
     return failover.isOver()

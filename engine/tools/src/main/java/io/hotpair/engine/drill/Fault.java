@@ -19,41 +19,23 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   static final String CLIENT = Testbed.CLIENT;
   private static final List<String> ALL = List.of(PRIMARY, HOT, WATCHDOG, CLIENT);
 
-  /**
-   * The kind of fault.
-   */
+  /** The kind of fault. */
   public enum Action {
-    /**
-     * Sends SIGKILL, then restarts the process.
-     */
+    /** Sends SIGKILL, then restarts the process. */
     KILL,
-    /**
-     * Sends SIGSTOP, then SIGCONT when the fault ends.
-     */
+    /** Sends SIGSTOP, then SIGCONT when the fault ends. */
     STOP,
-    /**
-     * Sends SIGKILL repeatedly, each time soon after the restart.
-     */
+    /** Sends SIGKILL repeatedly, each time soon after the restart. */
     STORM,
-    /**
-     * Drops all frames.
-     */
+    /** Drops all frames. */
     CUT,
-    /**
-     * Drops some frames.
-     */
+    /** Drops some frames. */
     LOSS,
-    /**
-     * Delays frames.
-     */
+    /** Delays frames. */
     DELAY,
-    /**
-     * Duplicates frames.
-     */
+    /** Duplicates frames. */
     DUPLICATE,
-    /**
-     * Reorders frames.
-     */
+    /** Reorders frames. */
     REORDER;
 
     /**
@@ -71,16 +53,12 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
     }
   }
 
-  /**
-   * Returns whether this is a network fault. Network faults need network namespaces.
-   */
+  /** Returns whether this is a network fault. Network faults need network namespaces. */
   public boolean isOfLinks() {
     return action.linkState() != null;
   }
 
-  /**
-   * Returns whether this fault kills or stops a client process.
-   */
+  /** Returns whether this fault kills or stops a client process. */
   boolean isOfClient() {
     return !isOfLinks() && targets.contains(CLIENT);
   }
@@ -90,7 +68,9 @@ public record Fault(Action action, List<String> targets, boolean isOneWay) {
   }
 
   /**
-   * Parses a fault. Examples are {@code kill:primary+watchdog}, {@code cut:primary-hot}, {@code cut:hot>watchdog} (one direction), {@code cut:primary} (isolates the primary) and {@code loss:all}.
+   * Parses a fault. Examples are {@code kill:primary+watchdog}, {@code cut:primary-hot}, {@code
+   * cut:hot>watchdog} (one direction), {@code cut:primary} (isolates the primary) and {@code
+   * loss:all}.
    */
   public static Fault parse(String text) {
     String[] parts = text.toLowerCase(Locale.ROOT).split(":", -1);

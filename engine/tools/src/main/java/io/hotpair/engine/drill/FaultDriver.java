@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Injects a fault repeatedly, and waits for full redundancy after each injection. {@link KillDriver} restarts the processes that a fault kills. Call {@link #step} regularly. Not thread-safe.
+ * Injects a fault repeatedly, and waits for full redundancy after each injection. {@link
+ * KillDriver} restarts the processes that a fault kills. Call {@link #step} regularly. Not
+ * thread-safe.
  */
 final class FaultDriver {
   private static final long NS_PER_MS = 1_000_000;
@@ -48,9 +50,7 @@ final class FaultDriver {
     HEALING
   }
 
-  /**
-   * Creates the driver. If the plan has no fault, {@link #isDone} is true immediately.
-   */
+  /** Creates the driver. If the plan has no fault, {@link #isDone} is true immediately. */
   FaultDriver(
       DrillPlan plan,
       DrilledSystem system,
@@ -68,16 +68,12 @@ final class FaultDriver {
     random = new SplittableRandom(plan.seed());
   }
 
-  /**
-   * Returns whether all faults were injected and the cluster recovered from each of them.
-   */
+  /** Returns whether all faults were injected and the cluster recovered from each of them. */
   boolean isDone() {
     return gaps.size() == plan.faults();
   }
 
-  /**
-   * Returns the client's longest gap between answers for each fault.
-   */
+  /** Returns the client's longest gap between answers for each fault. */
   List<AnswerGap> gaps() {
     return gaps;
   }

@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Performs the planned kills, and restarts every dead process, including those killed from outside the drill. Call {@link #step} regularly. Not thread-safe.
+ * Performs the planned kills, and restarts every dead process, including those killed from outside
+ * the drill. Call {@link #step} regularly. Not thread-safe.
  */
 final class KillDriver {
   private static final double NS_PER_MS = 1e6;
   private static final int SIGKILL_EXIT = 137;
 
-  /**
-   * How long a successor serves before it is killed too.
-   */
+  /** How long a successor serves before it is killed too. */
   private static final long REIGN_NS = 1_000_000_000;
 
   private final DrillPlan plan;
@@ -38,7 +37,8 @@ final class KillDriver {
   private int plannedKills;
 
   /**
-   * Creates the driver. Kills are timed by the progress of the given client, which is the drill's first client.
+   * Creates the driver. Kills are timed by the progress of the given client, which is the drill's
+   * first client.
    */
   KillDriver(DrillPlan plan, DrilledSystem system, Screen screen, DrillClient client) {
     this.plan = plan;
@@ -76,7 +76,8 @@ final class KillDriver {
   }
 
   /**
-   * Throws if a process exited with an error. Exiting normally or because of an external SIGKILL is allowed.
+   * Throws if a process exited with an error. Exiting normally or because of an external SIGKILL is
+   * allowed.
    */
   private static void requireKilled(ChildProcess process) {
     int exitCode = process.exitCode();
@@ -105,7 +106,8 @@ final class KillDriver {
   }
 
   /**
-   * Returns whether the last kill's failover is complete, answers have flowed for {@link #REIGN_NS}, and the next successor is ready.
+   * Returns whether the last kill's failover is complete, answers have flowed for {@link
+   * #REIGN_NS}, and the next successor is ready.
    */
   private boolean isSucceeded() {
     return system.components().stream().allMatch(DrilledComponent::isCarriedOn)
@@ -118,15 +120,14 @@ final class KillDriver {
         .allMatch(node -> node < 0 || entry.observer().isMember(node));
   }
 
-  /**
-   * Returns whether all processes are running and every component is fully redundant.
-   */
+  /** Returns whether all processes are running and every component is fully redundant. */
   boolean isSettled() {
     return restartsAtNs.isEmpty() && system.isWhole();
   }
 
   /**
-   * Returns the process to kill. In a system, this is the host of the entry component's primary, because its failure affects clients most.
+   * Returns the process to kill. In a system, this is the host of the entry component's primary,
+   * because its failure affects clients most.
    */
   private String target() {
     List<Integer> followers = entry.site().followerIds();

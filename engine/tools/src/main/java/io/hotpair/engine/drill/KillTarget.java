@@ -2,49 +2,32 @@ package io.hotpair.engine.drill;
 
 /** What a drill kills. */
 public enum KillTarget {
-  /**
-   * The current primary.
-   */
+  /** The current primary. */
   PRIMARY,
-  /**
-   * A hot standby.
-   */
+  /** A hot standby. */
   HOT,
-  /**
-   * The primary, then each new primary, until no node is left.
-   */
+  /** The primary, then each new primary, until no node is left. */
   SUCCESSION,
-  /**
-   * All processes on one host of a system, at the same time.
-   */
+  /** All processes on one host of a system, at the same time. */
   HOST,
-  /**
-   * An observer, which the drill adds to the cluster.
-   */
+  /** An observer, which the drill adds to the cluster. */
   OBSERVER,
-  /**
-   * The active watchdog.
-   */
+  /** The active watchdog. */
   WATCHDOG,
-  /**
-   * The active watchdog and its register, then the primary once another watchdog is active.
-   */
+  /** The active watchdog and its register, then the primary once another watchdog is active. */
   WATCHDOG_PRIMARY,
-  /**
-   * No process is killed.
-   */
+  /** No process is killed. */
   NONE;
 
-  /**
-   * Returns the name used on the command line.
-   */
+  /** Returns the name used on the command line. */
   @Override
   public String toString() {
     return name().replace('_', ',');
   }
 
   /**
-   * Returns whether this target is valid for a system, or for a single cluster if {@code isSystem} is false.
+   * Returns whether this target is valid for a system, or for a single cluster if {@code isSystem}
+   * is false.
    */
   public boolean isIn(boolean isSystem) {
     return switch (this) {

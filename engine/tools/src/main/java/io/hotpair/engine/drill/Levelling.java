@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects when the effects of all client operations have propagated through a system. Not thread-safe.
- * <p>A component with recurring timers never becomes idle. In that case, this class notes the current positions and waits until they are reached. It repeats that step once for each link, because an effect may have to cross every link.
+ * Detects when the effects of all client operations have propagated through a system. Not
+ * thread-safe.
+ *
+ * <p>A component with recurring timers never becomes idle. In that case, this class notes the
+ * current positions and waits until they are reached. It repeats that step once for each link,
+ * because an effect may have to cross every link.
  */
 public final class Levelling {
-  /**
-   * A service that becomes idle at all is expected to do so within this time.
-   */
+  /** A service that becomes idle at all is expected to do so within this time. */
   private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /**
@@ -38,7 +40,8 @@ public final class Levelling {
   }
 
   /**
-   * Returns whether the system has caught up. Poll this method while every component is fully redundant.
+   * Returns whether the system has caught up. Poll this method while every component is fully
+   * redundant.
    */
   public boolean isLevel() {
     if (System.nanoTime() - nextLookNs < 0) {
@@ -81,15 +84,14 @@ public final class Levelling {
   }
 
   /**
-   * Returns the last record that all nodes of a component had applied when the system caught up. Returns 0 if no position was recorded.
+   * Returns the last record that all nodes of a component had applied when the system caught up.
+   * Returns 0 if no position was recorded.
    */
   long levelOf(DrilledComponent component) {
     return held.getOrDefault(component, 0L);
   }
 
-  /**
-   * Returns the number of outputs that had crossed a link when the system caught up.
-   */
+  /** Returns the number of outputs that had crossed a link when the system caught up. */
   long saidOver(SystemSettings.Link link) {
     return said.getOrDefault(link, 0L);
   }

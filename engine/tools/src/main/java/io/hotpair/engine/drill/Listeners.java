@@ -15,11 +15,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Selects the streams and owners to which a drill subscribes. A service may have hundreds of them, and subscribing to all would take CPU time from the nodes. The remaining outputs are verified in the nodes' output logs.
+ * Selects the streams and owners to which a drill subscribes. A service may have hundreds of them,
+ * and subscribing to all would take CPU time from the nodes. The remaining outputs are verified in
+ * the nodes' output logs.
  */
 public final class Listeners {
   /**
-   * The number of owners to subscribe to. Orders without an owner are assigned to the owners 1 to this number.
+   * The number of owners to subscribe to. Orders without an owner are assigned to the owners 1 to
+   * this number.
    */
   public static final int OWNERS = 2;
 
@@ -29,7 +32,8 @@ public final class Listeners {
   private Listeners() {}
 
   /**
-   * Returns a recorder for each of the service's first streams and first owners. The owners are discovered by running the service over the given operations.
+   * Returns a recorder for each of the service's first streams and first owners. The owners are
+   * discovered by running the service over the given operations.
    */
   static List<TakenOutputs> of(ServiceKind service, OperationSource operations) {
     List<TakenOutputs> all = new ArrayList<>();

@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs clients in separate processes, one at a time, so that a drill can kill them. Each client immediately records its operations and answers in a trace file. Not thread-safe.
+ * Runs clients in separate processes, one at a time, so that a drill can kill them. Each client
+ * immediately records its operations and answers in a trace file. Not thread-safe.
  */
 final class MortalClients {
   private static final long END_TIMEOUT_MS = 10_000;
@@ -29,9 +30,7 @@ final class MortalClients {
     this.system = system;
   }
 
-  /**
-   * Starts the next client, with its own session and operations.
-   */
+  /** Starts the next client, with its own session and operations. */
   void start() {
     int index = processes.size();
     List<String> options = new ArrayList<>();
@@ -56,9 +55,7 @@ final class MortalClients {
     return processes.get(processes.size() - 1);
   }
 
-  /**
-   * Returns whether the current client has offered an operation.
-   */
+  /** Returns whether the current client has offered an operation. */
   boolean isFlowing() throws IOException {
     int last = processes.size() - 1;
     if (lastFlowing != last && LoadTrace.read(trace(last), LoadObserver.NONE) != 0) {

@@ -21,12 +21,14 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 /**
- * The final state of a component's nodes, compared with a reference run over their journal. The maps are keyed by node letter.
+ * The final state of a component's nodes, compared with a reference run over their journal. The
+ * maps are keyed by node letter.
  *
  * @param prefix the prefix of each printed line about the component
  * @param lastSequence the sequence number up to which all journals match
  * @param digests each node's digest in hexadecimal, as in the event log
- * @param level the last record that all nodes had applied before the first node stopped. Timers may have added later records.
+ * @param level the last record that all nodes had applied before the first node stopped. Timers may
+ *     have added later records.
  */
 record NodeEvidence(
     String prefix,
@@ -40,7 +42,8 @@ record NodeEvidence(
     ReferenceRun.Result reference) {
 
   /**
-   * Collects the evidence. Calls {@code reference} with the last applied record of each node to perform the reference run.
+   * Collects the evidence. Calls {@code reference} with the last applied record of each node to
+   * perform the reference run.
    */
   static NodeEvidence of(
       DrilledComponent component,
@@ -76,9 +79,7 @@ record NodeEvidence(
         reference.apply(applied.values()));
   }
 
-  /**
-   * Compares the first node's journal with each other journal.
-   */
+  /** Compares the first node's journal with each other journal. */
   static List<Comparison> compare(PairSite site) {
     ServiceKind service = ServiceKind.of(site.settings());
     List<Path> journals = site.followerIds().stream().map(site::directoryOf).toList();
@@ -89,7 +90,8 @@ record NodeEvidence(
   }
 
   /**
-   * Describes the first difference between the journals, if any. A journal may be a prefix of another journal, provided that it includes the record {@code level}.
+   * Describes the first difference between the journals, if any. A journal may be a prefix of
+   * another journal, provided that it includes the record {@code level}.
    */
   static Optional<String> difference(List<Comparison> comparisons, long level) {
     return comparisons.stream()

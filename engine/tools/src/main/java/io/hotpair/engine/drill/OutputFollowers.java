@@ -19,11 +19,14 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives a service's outputs during a drill, on one thread. Subscribes to streams, and opens a session for each owner. These sessions send no operations, so every output that they receive is caused by another session.
+ * Receives a service's outputs during a drill, on one thread. Subscribes to streams, and opens a
+ * session for each owner. These sessions send no operations, so every output that they receive is
+ * caused by another session.
  */
 final class OutputFollowers implements AnswerListener {
   /**
-   * The idle pause. Subscribers do not need low latency, and sleeping leaves the cores to the nodes.
+   * The idle pause. Subscribers do not need low latency, and sleeping leaves the cores to the
+   * nodes.
    */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -99,15 +102,14 @@ final class OutputFollowers implements AnswerListener {
     }
   }
 
-  /**
-   * Returns whether all subscribers are connected, or a subscriber has failed. Thread-safe.
-   */
+  /** Returns whether all subscribers are connected, or a subscriber has failed. Thread-safe. */
   boolean isReady() {
     return isReady;
   }
 
   /**
-   * Returns whether every subscriber has received all outputs that it is expected to receive. Thread-safe.
+   * Returns whether every subscriber has received all outputs that it is expected to receive.
+   * Thread-safe.
    */
   boolean haveAllDue() {
     return taken.stream().allMatch(TakenOutputs::hasAllDue);

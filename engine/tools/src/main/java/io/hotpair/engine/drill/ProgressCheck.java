@@ -14,14 +14,10 @@ import java.util.concurrent.TimeUnit;
  * @param boundNs the time that recovery from the fault may take.
  */
 record ProgressCheck(Fault fault, long boundNs) {
-  /**
-   * A margin that allows for a register write, a client's retransmission and a busy machine.
-   */
+  /** A margin that allows for a register write, a client's retransmission and a busy machine. */
   private static final long MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /**
-   * The watchdog waits twice as long for a node whose peer still receives its messages.
-   */
+  /** The watchdog waits twice as long for a node whose peer still receives its messages. */
   private static final int DETECTION_TIMEOUTS = 2;
 
   /**
@@ -55,7 +51,8 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Returns whether both nodes may keep sending heartbeats during the fault. The watchdog then detects the fault only by their lack of progress.
+   * Returns whether both nodes may keep sending heartbeats during the fault. The watchdog then
+   * detects the fault only by their lack of progress.
    */
   private static boolean mayHideFromWatchdog(Fault fault) {
     return fault.action() != Fault.Action.CUT
@@ -67,7 +64,8 @@ record ProgressCheck(Fault fault, long boundNs) {
   }
 
   /**
-   * Describes the problem if service did not resume in time. A fault that is shorter than the bound always passes.
+   * Describes the problem if service did not resume in time. A fault that is shorter than the bound
+   * always passes.
    *
    * @param atEnd the client's gap between answers around the end of the fault
    */

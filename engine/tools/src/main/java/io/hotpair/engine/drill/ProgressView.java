@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Announces the start of the load, and shows a status line with the progress, the rate and the nodes' roles. Not thread-safe.
+ * Announces the start of the load, and shows a status line with the progress, the rate and the
+ * nodes' roles. Not thread-safe.
  */
 final class ProgressView {
   private static final int WIDTH = 24;
@@ -26,9 +27,7 @@ final class ProgressView {
     this.entry = entry;
   }
 
-  /**
-   * Updates the display. The status line is refreshed at most once every {@link #INTERVAL_NS}.
-   */
+  /** Updates the display. The status line is refreshed at most once every {@link #INTERVAL_NS}. */
   void show(LoadRunner load) {
     if (load.startNs() != 0 && !hasBegun) {
       hasBegun = true;

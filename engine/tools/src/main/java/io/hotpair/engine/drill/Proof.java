@@ -37,7 +37,10 @@ import java.util.Optional;
 
 /**
  * Collects the evidence for a verdict from the files that the processes left. Not thread-safe.
- * <p>Each component is checked against a reference run over its journal. Each link is checked against the journals at its two ends. A clearing component is checked against the trades of the order book that feeds it.
+ *
+ * <p>Each component is checked against a reference run over its journal. Each link is checked
+ * against the journals at its two ends. A clearing component is checked against the trades of the
+ * order book that feeds it.
  */
 final class Proof {
   private final DrillPlan plan;
@@ -52,9 +55,7 @@ final class Proof {
   private final List<String> runTroubles;
   private final List<String> troubles = new ArrayList<>();
 
-  /**
-   * Creates the proof. The first history must belong to the drill's first client.
-   */
+  /** Creates the proof. The first history must belong to the drill's first client. */
   Proof(
       DrillPlan plan,
       DrilledSystem system,
@@ -153,7 +154,8 @@ final class Proof {
   }
 
   /**
-   * Performs one reference run for each client, and returns the first result. A component without clients gets a single run.
+   * Performs one reference run for each client, and returns the first result. A component without
+   * clients gets a single run.
    */
   private ReferenceRun.Result runReference(
       DrilledComponent component,
@@ -183,9 +185,7 @@ final class Proof {
     return runs.get(0);
   }
 
-  /**
-   * Returns the checkers that need the outputs of a component.
-   */
+  /** Returns the checkers that need the outputs of a component. */
   private List<OutputSink> saidBy(String component, OutputProof outputs) {
     List<OutputSink> sinks = new ArrayList<>();
     links.stream().filter(link -> link.link().from().equals(component)).forEach(sinks::add);

@@ -37,7 +37,10 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Tests backup and restore with real processes. Not thread-safe.
- * <p>The drill backs up a cluster under load and across a failover, deletes all its directories, and restores it to an earlier sequence. It then checks the state, the service and two subscribers.
+ *
+ * <p>The drill backs up a cluster under load and across a failover, deletes all its directories,
+ * and restores it to an earlier sequence. It then checks the state, the service and two
+ * subscribers.
  */
 public final class RestoreDrill {
   private static final long TIMEOUT_S = 120;
@@ -66,7 +69,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Runs the drill, and returns whether all checks passed. Always stops the processes that it started.
+   * Runs the drill, and returns whether all checks passed. Always stops the processes that it
+   * started.
    */
   public static boolean run(DrillPlan plan, PrintWriter out)
       throws IOException, InterruptedException {
@@ -121,7 +125,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Stops all processes. The watchdogs are stopped first, so that the shutdown does not trigger a failover.
+   * Stops all processes. The watchdogs are stopped first, so that the shutdown does not trigger a
+   * failover.
    */
   private void stop() throws InterruptedException {
     system.fleet().end(system.site().watchdogs().toArray(String[]::new));
@@ -129,7 +134,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Takes several backups under load and across a failover. Returns a restore point that was committed after the failover and precedes the end of the backup.
+   * Takes several backups under load and across a failover. Returns a restore point that was
+   * committed after the failover and precedes the end of the backup.
    */
   private long backUpUnderLoad() throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
@@ -195,7 +201,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Deletes all directories, then restores each one separately, as an operator would on separate hosts.
+   * Deletes all directories, then restores each one separately, as an operator would on separate
+   * hosts.
    */
   private void deleteAndRestore(long sequence) throws IOException {
     for (String name : system.site().processes()) {
@@ -274,7 +281,8 @@ public final class RestoreDrill {
   }
 
   /**
-   * Checks that each node's final state equals the reference state plus the records added since the restore.
+   * Checks that each node's final state equals the reference state plus the records added since the
+   * restore.
    */
   private void checkFinalStates(RestoreReference reference) {
     observer.poll();

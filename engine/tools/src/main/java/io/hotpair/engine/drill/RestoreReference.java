@@ -12,12 +12,12 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * Computes the expected state of a restored cluster. The state is built from the original cluster's journal, independently of the backup. The records that the restored cluster has added are then applied on top.
+ * Computes the expected state of a restored cluster. The state is built from the original cluster's
+ * journal, independently of the backup. The records that the restored cluster has added are then
+ * applied on top.
  */
 final class RestoreReference implements AnswerOutput {
-  /**
-   * The id of the first public stream.
-   */
+  /** The id of the first public stream. */
   private static final long STREAM = -1;
 
   private final ReplicatedState state;
@@ -25,9 +25,7 @@ final class RestoreReference implements AnswerOutput {
   private Position lastOutput = new Position(0, 0);
   private long sequence;
 
-  /**
-   * The position that a subscriber stores.
-   */
+  /** The position that a subscriber stores. */
   record Position(long number, long epoch) {}
 
   RestoreReference(DrillPlan plan) {
@@ -36,7 +34,8 @@ final class RestoreReference implements AnswerOutput {
   }
 
   /**
-   * Applies the next records from a node's journal, up to the given sequence or the end of the journal.
+   * Applies the next records from a node's journal, up to the given sequence or the end of the
+   * journal.
    */
   RestoreReference advance(Path directory, long toSequence) {
     try (JournalScan scan = JournalScan.open(directory, sequence + 1)) {
@@ -70,9 +69,7 @@ final class RestoreReference implements AnswerOutput {
     return Long.toHexString(state.digest());
   }
 
-  /**
-   * Returns the position of a subscriber that has received every output of the first stream.
-   */
+  /** Returns the position of a subscriber that has received every output of the first stream. */
   Position lastOutput() {
     return lastOutput;
   }

@@ -7,9 +7,7 @@ import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.harness.Polling;
 
-/**
- * A subscriber that resumes from a stored position, and records its first output or error.
- */
+/** A subscriber that resumes from a stored position, and records its first output or error. */
 final class ResumingSubscriber implements OutputListener {
   private static final long TIMEOUT_S = 60;
 
@@ -18,7 +16,8 @@ final class ResumingSubscriber implements OutputListener {
   private ResumingSubscriber() {}
 
   /**
-   * Subscribes and describes the outcome. Returns the text of {@link #continuesWith} if an output arrives, or else the reason why no output arrived.
+   * Subscribes and describes the outcome. Returns the text of {@link #continuesWith} if an output
+   * arrives, or else the reason why no output arrived.
    */
   static String outcome(Settings settings, String stream, RestoreReference.Position position)
       throws InterruptedException {

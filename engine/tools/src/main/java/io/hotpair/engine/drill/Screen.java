@@ -4,7 +4,8 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /**
- * Prints a drill's output. Event lines show the time since the load started. A status line is redrawn in place on a terminal, and is printed once a second otherwise. Thread-safe.
+ * Prints a drill's output. Event lines show the time since the load started. A status line is
+ * redrawn in place on a terminal, and is printed once a second otherwise. Thread-safe.
  */
 public final class Screen {
   private static final long PLAIN_INTERVAL_NS = 1_000_000_000;
@@ -22,31 +23,23 @@ public final class Screen {
     this.isTerminal = isTerminal;
   }
 
-  /**
-   * Sets the origin for the printed event times.
-   */
+  /** Sets the origin for the printed event times. */
   synchronized void zero(long atNs) {
     zeroNs = atNs;
   }
 
-  /**
-   * Prints an event that occurred at the given time.
-   */
+  /** Prints an event that occurred at the given time. */
   synchronized void event(long atNs, String what, String text) {
     double atS = (atNs - zeroNs) / NS_PER_S;
     line(String.format(Locale.ROOT, "  %9.4f s  %-12s %s", atS, what, text));
   }
 
-  /**
-   * Prints an event with the current time.
-   */
+  /** Prints an event with the current time. */
   void note(String what, String text) {
     event(System.nanoTime(), what, text);
   }
 
-  /**
-   * Prints a line above the status line.
-   */
+  /** Prints a line above the status line. */
   public synchronized void line(String text) {
     if (isTerminal) {
       out.print(CLEAR_LINE + text + "\n" + status);
@@ -56,9 +49,7 @@ public final class Screen {
     out.flush();
   }
 
-  /**
-   * Updates the status line. Empty arguments clear the line.
-   */
+  /** Updates the status line. Empty arguments clear the line. */
   synchronized void status(String bar, String text) {
     if (isTerminal) {
       status = bar.isEmpty() && text.isEmpty() ? "" : bar + " " + text;

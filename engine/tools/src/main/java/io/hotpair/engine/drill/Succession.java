@@ -6,8 +6,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one at a time. Not thread-safe.
- * <p>The last primary is restarted first, because only that node is certain to have all committed operations. The other nodes would have to wait for it.
+ * Tracks a drill that kills each new primary until no node is left, and then restarts the nodes one
+ * at a time. Not thread-safe.
+ *
+ * <p>The last primary is restarted first, because only that node is certain to have all committed
+ * operations. The other nodes would have to wait for it.
  */
 final class Succession {
   private final int nodeCount;
@@ -25,22 +28,19 @@ final class Succession {
     isReturning |= dead.size() == nodeCount;
   }
 
-  /**
-   * Returns whether some nodes have been killed and more kills are to follow.
-   */
+  /** Returns whether some nodes have been killed and more kills are to follow. */
   boolean isUnderWay() {
     return !dead.isEmpty() && !isReturning;
   }
 
-  /**
-   * Returns whether a killed node must not be restarted yet.
-   */
+  /** Returns whether a killed node must not be restarted yet. */
   boolean isHeldBack(String node) {
     return dead.contains(node);
   }
 
   /**
-   * Returns the node to restart now, if any. Each restart waits until the previously restarted node is a member again.
+   * Returns the node to restart now, if any. Each restart waits until the previously restarted node
+   * is a member again.
    */
   Optional<String> nextBack(Predicate<String> isMember) {
     if (!isReturning || (returned != null && !isMember.test(returned))) {

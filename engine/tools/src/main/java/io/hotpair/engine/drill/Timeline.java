@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Prints one component's events as a readable timeline.
- */
+/** Prints one component's events as a readable timeline. */
 record Timeline(Screen screen, PairSite site) {
   private static final double NS_PER_MS = 1e6;
 
   /**
-   * The events to print for a system with several components. They are limited to those that determine which nodes serve.
+   * The events to print for a system with several components. They are limited to those that
+   * determine which nodes serve.
    */
   private static final Set<String> OF_SYSTEM =
       Set.of("granted", "sequencing", "divergence", "registerFailed", "refused");
 
   /**
-   * Prints when answers resumed after a kill. Prints nothing for a killed watchdog, because answers never wait for a watchdog.
+   * Prints when answers resumed after a kill. Prints nothing for a killed watchdog, because answers
+   * never wait for a watchdog.
    */
   void onGap(FailoverGap each) {
     if (each.gap().isKnown() && !each.failover().kill().isWatchdog()) {

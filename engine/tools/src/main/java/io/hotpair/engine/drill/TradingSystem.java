@@ -11,17 +11,14 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * The drill's built-in system. Clients send orders to the risk component, which forwards them to matching. Matching sends its executions to risk and to clearing.
+ * The drill's built-in system. Clients send orders to the risk component, which forwards them to
+ * matching. Matching sends its executions to risk and to clearing.
  */
 public final class TradingSystem {
-  /**
-   * The name that {@code --system} accepts.
-   */
+  /** The name that {@code --system} accepts. */
   public static final String NAME = "trading";
 
-  /**
-   * The number of accounts. Accounts are numbered from 1.
-   */
+  /** The number of accounts. Accounts are numbered from 1. */
   static final int ACCOUNTS = 100;
 
   private static final List<String> COMPONENTS = List.of("risk", "matching", "clearing");
@@ -29,7 +26,9 @@ public final class TradingSystem {
   private TradingSystem() {}
 
   /**
-   * Returns the system's layout. There is one host for each node in the settings, named a, b and so on. Each component has a replica on every host, and the preferred primaries rotate across the hosts.
+   * Returns the system's layout. There is one host for each node in the settings, named a, b and so
+   * on. Each component has a replica on every host, and the preferred primaries rotate across the
+   * hosts.
    */
   public static SystemLayout layout(Settings settings) {
     List<String> hosts = new ArrayList<>();

@@ -21,8 +21,10 @@ import java.util.Optional;
  *
  * @param load the load of the drill's first client, which connects to the first component
  * @param clients the evidence for each client, starting with the drill's first client
- * @param outputs the evidence for the first component's outputs, or empty if its service publishes none
- * @param misplaced describes an operation whose journal order contradicts the order that clients observed
+ * @param outputs the evidence for the first component's outputs, or empty if its service publishes
+ *     none
+ * @param misplaced describes an operation whose journal order contradicts the order that clients
+ *     observed
  * @param faults the longest gap between answers for each injected fault
  * @param falseSuspicions the number of suspicions that the watchdog withdrew
  * @param troubles all other problems
@@ -45,9 +47,7 @@ public record Verdict(
   private static final double MICROS_PER_S = 1e6;
   private static final double STARVED_S = 1;
 
-  /**
-   * Returns a description of every failed check.
-   */
+  /** Returns a description of every failed check. */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(troubles);
     problems.addAll(counts().problems());
@@ -62,7 +62,8 @@ public record Verdict(
   }
 
   /**
-   * Adds a hint about CPU starvation to a failed drill, because starved nodes and clients explain many failures.
+   * Adds a hint about CPU starvation to a failed drill, because starved nodes and clients explain
+   * many failures.
    */
   private void judgeMachine(List<String> problems) {
     double longestS = runQueue.maxMicros() / MICROS_PER_S;
@@ -116,15 +117,14 @@ public record Verdict(
   }
 
   /**
-   * Returns the first client's offered and answered counts, combined with the error counts of all clients.
+   * Returns the first client's offered and answered counts, combined with the error counts of all
+   * clients.
    */
   public ClientEvidence counts() {
     return clients.stream().reduce(ClientEvidence::with).orElseThrow();
   }
 
-  /**
-   * Returns the lines of the printed summary.
-   */
+  /** Returns the lines of the printed summary. */
   List<String> summary() {
     List<String> lines = new ArrayList<>(List.of(counts().text()));
     outputs.ifPresent(it -> lines.add(it.text()));
@@ -155,9 +155,7 @@ public record Verdict(
     return lines;
   }
 
-  /**
-   * Returns the verdict as JSON. {@code site} is the component to which clients connect.
-   */
+  /** Returns the verdict as JSON. {@code site} is the component to which clients connect. */
   Json json(DrillPlan plan, PairSite site) {
     Json json = counts().json();
     outputs.ifPresent(it -> json.put("outputs", it.json()));

@@ -7,9 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A process started by the current process.
- */
+/** A process started by the current process. */
 public final class ChildProcess implements AutoCloseable {
   private static final long END_TIMEOUT_S = 15;
 
@@ -23,9 +21,7 @@ public final class ChildProcess implements AutoCloseable {
     this.output = output;
   }
 
-  /**
-   * Starts a process, and appends its standard output and standard error to the given file.
-   */
+  /** Starts a process, and appends its standard output and standard error to the given file. */
   public static ChildProcess start(String name, List<String> command, Path output)
       throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -34,9 +30,7 @@ public final class ChildProcess implements AutoCloseable {
     return new ChildProcess(name, builder.start(), output);
   }
 
-  /**
-   * Returns the process's name, such as node-0 or watchdog.
-   */
+  /** Returns the process's name, such as node-0 or watchdog. */
   public String name() {
     return name;
   }
@@ -50,22 +44,19 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Returns the exit code as a shell reports it, such as 137 for SIGKILL. The process must have exited.
+   * Returns the exit code as a shell reports it, such as 137 for SIGKILL. The process must have
+   * exited.
    */
   public int exitCode() {
     return process.exitValue();
   }
 
-  /**
-   * Sends SIGKILL. Thread-safe.
-   */
+  /** Sends SIGKILL. Thread-safe. */
   public void kill() {
     process.destroyForcibly();
   }
 
-  /**
-   * Sends SIGTERM.
-   */
+  /** Sends SIGTERM. */
   void terminate() {
     process.destroy();
   }
@@ -75,7 +66,8 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Throws if the process has exited. The message includes the last line of its output, which should give the cause.
+   * Throws if the process has exited. The message includes the last line of its output, which
+   * should give the cause.
    */
   public void requireAlive() {
     if (!isAlive()) {
@@ -84,9 +76,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the last line of the process's output, for reporting why it exited.
-   */
+  /** Returns the last line of the process's output, for reporting why it exited. */
   public String lastLine() {
     try {
       List<String> lines = Files.readAllLines(output);
@@ -96,9 +86,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /**
-   * Sends SIGTERM, then SIGKILL if the process does not exit within 15 seconds.
-   */
+  /** Sends SIGTERM, then SIGKILL if the process does not exit within 15 seconds. */
   @Override
   public void close() {
     terminate();

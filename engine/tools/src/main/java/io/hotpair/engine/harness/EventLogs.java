@@ -9,23 +9,17 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Tails the event logs of several processes. Not thread-safe.
- */
+/** Tails the event logs of several processes. Not thread-safe. */
 public final class EventLogs {
   private final List<EventTail> tails;
   private final List<LoggedEvent> events = new ArrayList<>();
 
-  /**
-   * Creates a reader for the logs of the named processes. The files need not exist yet.
-   */
+  /** Creates a reader for the logs of the named processes. The files need not exist yet. */
   public EventLogs(List<String> names, Function<String, Path> fileOf) {
     tails = names.stream().map(name -> new EventTail(fileOf.apply(name), name)).toList();
   }
 
-  /**
-   * Returns the events logged since the previous call, in time order.
-   */
+  /** Returns the events logged since the previous call, in time order. */
   public List<LoggedEvent> poll() {
     List<LoggedEvent> fresh = new ArrayList<>();
     try {
@@ -40,9 +34,7 @@ public final class EventLogs {
     return fresh;
   }
 
-  /**
-   * Returns all events in the order in which they were read.
-   */
+  /** Returns all events in the order in which they were read. */
   public List<LoggedEvent> all() {
     return events;
   }
@@ -58,9 +50,7 @@ public final class EventLogs {
         .orElse(null);
   }
 
-  /**
-   * Returns the latest matching event, or null if no event matches.
-   */
+  /** Returns the latest matching event, or null if no event matches. */
   public LoggedEvent last(Predicate<LoggedEvent> condition) {
     return events.stream()
         .filter(condition)

@@ -10,40 +10,33 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Tails an event log that another process writes. Not thread-safe.
- */
+/** Tails an event log that another process writes. Not thread-safe. */
 public final class EventTail {
   private static final int BUFFER_LENGTH = 1 << 16;
 
   private final Path file;
 
-  /**
-   * The source name to report, or null to use the name in each event.
-   */
+  /** The source name to report, or null to use the name in each event. */
   private final String source;
 
   private final byte[] buffer = new byte[BUFFER_LENGTH];
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private long position;
 
-  /**
-   * Creates a reader that starts at the beginning of the log. The file need not exist yet.
-   */
+  /** Creates a reader that starts at the beginning of the log. The file need not exist yet. */
   public EventTail(Path file) {
     this(file, null);
   }
 
-  /**
-   * Creates a reader that reports all events under the given source name.
-   */
+  /** Creates a reader that reports all events under the given source name. */
   EventTail(Path file, String source) {
     this.source = source;
     this.file = file;
   }
 
   /**
-   * Adds the events logged since the previous call. An incomplete last line is kept for the next call.
+   * Adds the events logged since the previous call. An incomplete last line is kept for the next
+   * call.
    */
   public void poll(List<LoggedEvent> into) throws IOException {
     if (!Files.exists(file)) {

@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Builds the command line for another Hotpair process. By default, that process uses the same JDK, JVM options and class path as the current process.
+ * Builds the command line for another Hotpair process. By default, that process uses the same JDK,
+ * JVM options and class path as the current process.
  */
 public final class JavaCommand {
-  /**
-   * The main class of the {@code hotpair} command.
-   */
+  /** The main class of the {@code hotpair} command. */
   public static final String MAIN_CLASS = "io.hotpair.engine.cli.Hotpair";
 
   private static final List<String> NOT_INHERITED =
@@ -22,11 +21,16 @@ public final class JavaCommand {
           "-Xm", "-XX:+Use", "-XX:MaxDirectMemorySize", "-Dhotpair.", "-javaagent", "-agentlib");
 
   /**
-   * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and watchdogs with the same options.
+   * The JVM options for processes that send heartbeats. The {@code hotpair} script starts nodes and
+   * watchdogs with the same options.
+   *
    * <ul>
-   * <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken. Otherwise the first failover would take them and deoptimize the code that it needs.
-   * <li>{@code TypeProfileLevel} stops Java 17 from allocating an iterator for each loop over a list, which the previous option would otherwise cause.
-   * <li>{@code CompileThresholdScaling} keeps rarely used methods from being compiled. Otherwise a switchover would trigger compilation on the cores that it needs.
+   *   <li>{@code PerMethodTrapLimit} makes the JIT compiler keep branches that were never taken.
+   *       Otherwise the first failover would take them and deoptimize the code that it needs.
+   *   <li>{@code TypeProfileLevel} stops Java 17 from allocating an iterator for each loop over a
+   *       list, which the previous option would otherwise cause.
+   *   <li>{@code CompileThresholdScaling} keeps rarely used methods from being compiled. Otherwise
+   *       a switchover would trigger compilation on the cores that it needs.
    * </ul>
    */
   public static final List<String> OF_NODES =
@@ -43,7 +47,8 @@ public final class JavaCommand {
   private JavaCommand() {}
 
   /**
-   * Returns this JVM's options plus those that open JDK packages, which may be specified only in the jar's manifest.
+   * Returns this JVM's options plus those that open JDK packages, which may be specified only in
+   * the jar's manifest.
    */
   private static Set<String> options() {
     Set<String> options = new LinkedHashSet<>(JvmOptions.list());
@@ -52,15 +57,14 @@ public final class JavaCommand {
   }
 
   /**
-   * Returns a Hotpair command line for the given JDK. The given JVM options override those of the current process.
+   * Returns a Hotpair command line for the given JDK. The given JVM options override those of the
+   * current process.
    */
   public static List<String> of(Path javaHome, List<String> jvmOptions, String... arguments) {
     return of(javaHome, jvmOptions, MAIN_CLASS, List.of(arguments));
   }
 
-  /**
-   * Returns a command line that runs the given main class on the current JDK.
-   */
+  /** Returns a command line that runs the given main class on the current JDK. */
   public static List<String> of(List<String> jvmOptions, String mainClass, List<String> arguments) {
     return of(Path.of(System.getProperty("java.home")), jvmOptions, mainClass, arguments);
   }

@@ -7,13 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Reads the positions of a component's nodes from their counters.
- */
+/** Reads the positions of a component's nodes from their counters. */
 public record NodeProgress(PairSite site) {
-  /**
-   * A node's append position and applied position.
-   */
+  /** A node's append position and applied position. */
   private record Reading(long held, long applied) {}
 
   /**
@@ -38,15 +34,14 @@ public record NodeProgress(PairSite site) {
     return Optional.empty();
   }
 
-  /**
-   * Reads the given nodes, and skips those whose counters are unavailable.
-   */
+  /** Reads the given nodes, and skips those whose counters are unavailable. */
   private List<Reading> readings(List<Integer> nodeIds) {
     return nodeIds.stream().map(this::read).flatMap(Optional::stream).toList();
   }
 
   /**
-   * Returns the number of records between the highest append position and the lowest applied position of the running nodes.
+   * Returns the number of records between the highest append position and the lowest applied
+   * position of the running nodes.
    */
   public long lag() {
     List<Reading> all = readings(site.nodeIds());
@@ -54,15 +49,14 @@ public record NodeProgress(PairSite site) {
     return Math.max(0, most - all.stream().mapToLong(Reading::applied).min().orElse(0));
   }
 
-  /**
-   * Returns the highest append position of any node, or 0 if no node can be read.
-   */
+  /** Returns the highest append position of any node, or 0 if no node can be read. */
   public long held() {
     return readings(site.nodeIds()).stream().mapToLong(Reading::held).max().orElse(0);
   }
 
   /**
-   * Returns the last record that every node and observer has applied, or 0 if any of them cannot be read.
+   * Returns the last record that every node and observer has applied, or 0 if any of them cannot be
+   * read.
    */
   public long applied() {
     return site.followerIds().stream()

@@ -7,9 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Tracks a cluster's roles, views and events by reading its event logs. Not thread-safe.
- */
+/** Tracks a cluster's roles, views and events by reading its event logs. Not thread-safe. */
 public final class PairObserver {
   private static final String DOWN = "down";
 
@@ -21,17 +19,13 @@ public final class PairObserver {
   private final List<Long> versions = new ArrayList<>();
   private LoggedEvent lastGrant;
 
-  /**
-   * Creates an observer that reads the event logs in the site's directories.
-   */
+  /** Creates an observer that reads the event logs in the site's directories. */
   public PairObserver(PairSite site) {
     nodeIds = site.nodeIds();
     logs = new EventLogs(site.names(), site::eventsOf);
   }
 
-  /**
-   * Processes and returns the events logged since the previous call, in time order.
-   */
+  /** Processes and returns the events logged since the previous call, in time order. */
   public List<LoggedEvent> poll() {
     List<LoggedEvent> fresh = logs.poll();
     fresh.forEach(this::onEvent);
@@ -69,7 +63,8 @@ public final class PairObserver {
   }
 
   /**
-   * Marks a node as down. Events that the node logged up to the given time no longer affect its role.
+   * Marks a node as down. Events that the node logged up to the given time no longer affect its
+   * role.
    */
   public void onGone(int nodeId, long atNs) {
     goneAtNs.put(nodeId, atNs);
@@ -77,7 +72,8 @@ public final class PairObserver {
   }
 
   /**
-   * Returns whether the latest view contains the current incarnation of every node, and every node knows that it is a member.
+   * Returns whether the latest view contains the current incarnation of every node, and every node
+   * knows that it is a member.
    */
   public boolean isWhole() {
     return isViewOf(nodeIds);
@@ -102,30 +98,22 @@ public final class PairObserver {
     return true;
   }
 
-  /**
-   * Returns the number of members in the latest view, or 0 before the first view.
-   */
+  /** Returns the number of members in the latest view, or 0 before the first view. */
   public int members() {
     return lastGrant == null ? 0 : lastGrant.memberCount();
   }
 
-  /**
-   * Returns whether a node has logged that it is a member of the view.
-   */
+  /** Returns whether a node has logged that it is a member of the view. */
   public boolean isMember(int nodeId) {
     return role(nodeId).equals("hot") || role(nodeId).equals("primary");
   }
 
-  /**
-   * Returns the primary of the latest view, or -1 if there is no primary.
-   */
+  /** Returns the primary of the latest view, or -1 if there is no primary. */
   public int primary() {
     return lastGrant == null ? -1 : (int) lastGrant.number("primary");
   }
 
-  /**
-   * Returns the name of the watchdog that granted the latest view.
-   */
+  /** Returns the name of the watchdog that granted the latest view. */
   public String decider() {
     return lastGrant == null ? Site.WATCHDOG : lastGrant.source();
   }
@@ -146,9 +134,7 @@ public final class PairObserver {
     return versions;
   }
 
-  /**
-   * Returns all events in the order in which they were read.
-   */
+  /** Returns all events in the order in which they were read. */
   public List<LoggedEvent> events() {
     return logs.all();
   }

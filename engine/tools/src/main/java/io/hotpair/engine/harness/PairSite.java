@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The directories and display names of one component's nodes and watchdogs. A standalone cluster is treated as a system with a single, unnamed component.
+ * The directories and display names of one component's nodes and watchdogs. A standalone cluster is
+ * treated as a system with a single, unnamed component.
  */
 public final class PairSite {
   private final String component;
@@ -22,9 +23,7 @@ public final class PairSite {
   private final List<Integer> followerIds;
   private final Map<String, Part> parts = new LinkedHashMap<>();
 
-  /**
-   * One of the component's nodes or watchdogs, and the process in which it runs.
-   */
+  /** One of the component's nodes or watchdogs, and the process in which it runs. */
   private record Part(String process, String title, Path directory) {}
 
   private PairSite(String component, Settings settings) {
@@ -37,7 +36,8 @@ public final class PairSite {
   }
 
   /**
-   * Creates the site of a standalone cluster. Each node has its own process and directory, and is displayed as A, B and so on.
+   * Creates the site of a standalone cluster. Each node has its own process and directory, and is
+   * displayed as A, B and so on.
    */
   public static PairSite alone(Settings settings, Path directory) {
     PairSite site = new PairSite("", settings);
@@ -53,7 +53,8 @@ public final class PairSite {
   }
 
   /**
-   * Creates the site of a system's component. Each host is one process, and each node is displayed under its host's name.
+   * Creates the site of a system's component. Each host is one process, and each node is displayed
+   * under its host's name.
    */
   static PairSite of(SystemSettings system, String component) {
     PairSite site = new PairSite(component, system.component(component));
@@ -73,9 +74,7 @@ public final class PairSite {
     return Path.of(settings.get(Setting.DIR));
   }
 
-  /**
-   * Returns the component's name, or an empty string for a standalone cluster.
-   */
+  /** Returns the component's name, or an empty string for a standalone cluster. */
   public String component() {
     return component;
   }
@@ -84,37 +83,27 @@ public final class PairSite {
     return component.isEmpty() ? "" : component + ": ";
   }
 
-  /**
-   * Returns the settings for the component's clients.
-   */
+  /** Returns the settings for the component's clients. */
   public Settings settings() {
     return settings;
   }
 
-  /**
-   * Returns the ids of the nodes, excluding observers.
-   */
+  /** Returns the ids of the nodes, excluding observers. */
   public List<Integer> nodeIds() {
     return nodeIds;
   }
 
-  /**
-   * Returns the ids of the nodes, followed by the ids of the observers.
-   */
+  /** Returns the ids of the nodes, followed by the ids of the observers. */
   public List<Integer> followerIds() {
     return followerIds;
   }
 
-  /**
-   * Returns the names of the watchdogs, nodes and observers.
-   */
+  /** Returns the names of the watchdogs, nodes and observers. */
   List<String> names() {
     return List.copyOf(parts.keySet());
   }
 
-  /**
-   * Returns the {@code hotpair.dir} of a watchdog or a node.
-   */
+  /** Returns the {@code hotpair.dir} of a watchdog or a node. */
   public Path directoryOf(String name) {
     return parts.get(name).directory();
   }
@@ -124,9 +113,7 @@ public final class PairSite {
     return ProcessLog.file(directoryOf(name), isNode ? name : Site.WATCHDOG);
   }
 
-  /**
-   * Returns the display name of a watchdog or a node.
-   */
+  /** Returns the display name of a watchdog or a node. */
   public String titleOf(String name) {
     return parts.containsKey(name) ? parts.get(name).title() : name;
   }
@@ -135,9 +122,7 @@ public final class PairSite {
     return titleOf(Site.nameOf(nodeId));
   }
 
-  /**
-   * Returns the name of the process in which a node runs.
-   */
+  /** Returns the name of the process in which a node runs. */
   public String processOf(int nodeId) {
     return parts.get(Site.nameOf(nodeId)).process();
   }
@@ -151,9 +136,7 @@ public final class PairSite {
         .findFirst();
   }
 
-  /**
-   * Returns a node's {@code hotpair.dir}.
-   */
+  /** Returns a node's {@code hotpair.dir}. */
   public Path directoryOf(int nodeId) {
     return directoryOf(Site.nameOf(nodeId));
   }

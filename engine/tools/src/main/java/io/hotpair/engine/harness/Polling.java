@@ -3,20 +3,14 @@ package io.hotpair.engine.harness;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Waits for a condition that depends on other processes, by polling it.
- */
+/** Waits for a condition that depends on other processes, by polling it. */
 public final class Polling {
-  /**
-   * A timeout that never expires.
-   */
+  /** A timeout that never expires. */
   public static final long FOR_EVER = Long.MAX_VALUE;
 
   private Polling() {}
 
-  /**
-   * An action that runs between two checks of the condition.
-   */
+  /** An action that runs between two checks of the condition. */
   @FunctionalInterface
   public interface Step<E extends Exception> {
     void run() throws E;

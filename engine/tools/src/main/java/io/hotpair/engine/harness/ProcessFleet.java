@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Starts, kills and restarts processes by name. Each process's output goes to a file with that name. One thread controls the fleet, but any thread may call {@link #destroyAll}. Only processes started by this fleet are ever killed.
+ * Starts, kills and restarts processes by name. Each process's output goes to a file with that
+ * name. One thread controls the fleet, but any thread may call {@link #destroyAll}. Only processes
+ * started by this fleet are ever killed.
  */
 public final class ProcessFleet {
   private static final long END_TIMEOUT_MS = 20_000;
@@ -21,33 +23,25 @@ public final class ProcessFleet {
   private final List<ChildProcess> clients = new ArrayList<>();
   private boolean isOver;
 
-  /**
-   * Supplies the command line for the first start or a restart of a process.
-   */
+  /** Supplies the command line for the first start or a restart of a process. */
   @FunctionalInterface
   public interface Commands {
     List<String> command(String name, boolean isFirst);
   }
 
-  /**
-   * Creates a fleet that writes its processes' output to files in the given directory.
-   */
+  /** Creates a fleet that writes its processes' output to files in the given directory. */
   public ProcessFleet(Path directory, Commands commands) {
     this.directory = directory;
     this.commands = commands;
   }
 
-  /**
-   * Starts a process, which replaces any earlier process with the same name in this fleet.
-   */
+  /** Starts a process, which replaces any earlier process with the same name in this fleet. */
   public synchronized ChildProcess start(String name) {
     processes.put(name, launch(name, commands.command(name, !processes.containsKey(name))));
     return process(name);
   }
 
-  /**
-   * Starts a client process. Clients are not included in {@link #all}.
-   */
+  /** Starts a client process. Clients are not included in {@link #all}. */
   public synchronized ChildProcess startClient(String name, List<String> command) {
     ChildProcess client = launch(name, command);
     clients.add(client);
@@ -66,37 +60,27 @@ public final class ProcessFleet {
     }
   }
 
-  /**
-   * Returns the most recently started process with the given name.
-   */
+  /** Returns the most recently started process with the given name. */
   public synchronized ChildProcess process(String name) {
     return processes.get(name);
   }
 
-  /**
-   * Returns the most recent process for each name, ordered by first start.
-   */
+  /** Returns the most recent process for each name, ordered by first start. */
   public synchronized List<ChildProcess> all() {
     return List.copyOf(processes.values());
   }
 
-  /**
-   * Returns the ids of the running processes. Thread-safe.
-   */
+  /** Returns the ids of the running processes. Thread-safe. */
   public List<Long> pids() {
     return all().stream().filter(ChildProcess::isAlive).map(ChildProcess::pid).toList();
   }
 
-  /**
-   * Throws if any process has exited. The message includes the last line of its output.
-   */
+  /** Throws if any process has exited. The message includes the last line of its output. */
   public void requireAlive() {
     all().forEach(ChildProcess::requireAlive);
   }
 
-  /**
-   * Sends SIGTERM to all the named processes, then waits for them to exit.
-   */
+  /** Sends SIGTERM to all the named processes, then waits for them to exit. */
   public void end(String... names) throws InterruptedException {
     for (String name : names) {
       process(name).terminate();
@@ -120,7 +104,8 @@ public final class ProcessFleet {
   }
 
   /**
-   * Kills all running processes with SIGKILL. Any process that is started later is killed immediately.
+   * Kills all running processes with SIGKILL. Any process that is started later is killed
+   * immediately.
    */
   public synchronized void destroyAll() {
     isOver = true;

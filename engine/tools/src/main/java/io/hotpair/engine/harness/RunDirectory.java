@@ -13,16 +13,15 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Manages a drill's working directory. The user may specify it; otherwise it is created under {@code ./hotpair-drill}.
+ * Manages a drill's working directory. The user may specify it; otherwise it is created under
+ * {@code ./hotpair-drill}.
  */
 public final class RunDirectory {
   private static final Path PARENT = Path.of("hotpair-drill");
 
   private RunDirectory() {}
 
-  /**
-   * Creates the directory. If the user specified an existing directory, it must be empty.
-   */
+  /** Creates the directory. If the user specified an existing directory, it must be empty. */
   static Path create(Optional<Path> chosen) throws IOException {
     Path directory = chosen.orElseGet(() -> fresh("")).toAbsolutePath().normalize();
     if (Files.isRegularFile(directory)) {
@@ -37,9 +36,7 @@ public final class RunDirectory {
     return directory;
   }
 
-  /**
-   * Returns an unused directory name that consists of the prefix and the current time.
-   */
+  /** Returns an unused directory name that consists of the prefix and the current time. */
   public static Path fresh(String prefix) {
     String time =
         DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT)

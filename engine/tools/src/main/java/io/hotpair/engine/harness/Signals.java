@@ -7,19 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Sends child processes the signals for which Java has no API.
- */
+/** Sends child processes the signals for which Java has no API. */
 public final class Signals {
-  /**
-   * The Linux process states for running, sleeping and waiting for disk.
-   */
+  /** The Linux process states for running, sleeping and waiting for disk. */
   private static final String RUNNING = "RSD";
 
   private Signals() {}
 
   /**
-   * Sends SIGSTOP and waits until the processes have stopped, so that the caller can time the stop accurately.
+   * Sends SIGSTOP and waits until the processes have stopped, so that the caller can time the stop
+   * accurately.
    */
   public static void stop(List<ChildProcess> processes) {
     send("-STOP", processes);
@@ -31,7 +28,8 @@ public final class Signals {
   }
 
   /**
-   * Returns whether a process has not stopped yet. A process that is waiting for a core stops only after it is scheduled.
+   * Returns whether a process has not stopped yet. A process that is waiting for a core stops only
+   * after it is scheduled.
    */
   private static boolean isRunning(ChildProcess process) {
     try {
@@ -46,15 +44,15 @@ public final class Signals {
     send("-CONT", processes);
   }
 
-  /**
-   * Makes a Java process print a thread dump.
-   */
+  /** Makes a Java process print a thread dump. */
   static void dumpThreads(ChildProcess process) {
     send("-QUIT", List.of(process));
   }
 
   /**
-   * Sends a signal with a single {@code kill} command, so that all processes receive it at almost the same time. Waits for the command, but ignores its exit code. The command fails if a process has just died, and the process's owner reports that.
+   * Sends a signal with a single {@code kill} command, so that all processes receive it at almost
+   * the same time. Waits for the command, but ignores its exit code. The command fails if a process
+   * has just died, and the process's owner reports that.
    */
   private static void send(String signal, List<ChildProcess> processes) {
     List<String> command = new ArrayList<>(List.of("kill", signal));

@@ -19,12 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A local deployment of a cluster or a system, for a test or a benchmark. It has a directory for settings, journals and logs, and a command line for each process.
+ * A local deployment of a cluster or a system, for a test or a benchmark. It has a directory for
+ * settings, journals and logs, and a command line for each process.
  */
 public final class Site {
-  /**
-   * The name of the first watchdog's process.
-   */
+  /** The name of the first watchdog's process. */
   public static final String WATCHDOG = "watchdog";
 
   private final Path directory;
@@ -40,7 +39,8 @@ public final class Site {
   }
 
   /**
-   * Creates the site for a standalone cluster. Free ports are chosen unless the settings specify a port base.
+   * Creates the site for a standalone cluster. Free ports are chosen unless the settings specify a
+   * port base.
    */
   public static Site ofPair(Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
@@ -64,9 +64,7 @@ public final class Site {
     return site.servingClients(testbed.adapt(Testbed.CLIENT, own));
   }
 
-  /**
-   * Creates the site for a system. Each of the system's hosts is one process on this machine.
-   */
+  /** Creates the site for a system. Each of the system's hosts is one process on this machine. */
   public static Site ofSystem(
       SystemLayout layout, Optional<Path> chosen, Settings settings, Testbed testbed)
       throws IOException {
@@ -131,16 +129,12 @@ public final class Site {
     return file.toString();
   }
 
-  /**
-   * Returns a node's name. In a standalone cluster, this is also the name of its process.
-   */
+  /** Returns a node's name. In a standalone cluster, this is also the name of its process. */
   public static String nameOf(int nodeId) {
     return "node-" + nodeId;
   }
 
-  /**
-   * Returns the names of the watchdog processes, in takeover order.
-   */
+  /** Returns the names of the watchdog processes, in takeover order. */
   public static List<String> watchdogsOf(Settings settings) {
     return IntStream.range(0, WatchdogHosts.of(settings).size())
         .mapToObj(id -> id == 0 ? WATCHDOG : WATCHDOG + "-" + id)
@@ -148,16 +142,15 @@ public final class Site {
   }
 
   /**
-   * Returns the base directory of a system's watchdog. The watchdog creates a subdirectory there for each component.
+   * Returns the base directory of a system's watchdog. The watchdog creates a subdirectory there
+   * for each component.
    */
   static Path directoryOf(String watchdog, Settings common) {
     Path all = Path.of(common.get(Setting.DIR));
     return watchdog.equals(WATCHDOG) ? all : all.resolve(watchdog);
   }
 
-  /**
-   * Returns the names of the watchdog processes.
-   */
+  /** Returns the names of the watchdog processes. */
   public List<String> watchdogs() {
     return watchdogsOf(clientSettings);
   }
@@ -166,16 +159,12 @@ public final class Site {
     return directory;
   }
 
-  /**
-   * Returns the names of all processes: first the watchdogs, then the processes that run nodes.
-   */
+  /** Returns the names of all processes: first the watchdogs, then the processes that run nodes. */
   public List<String> processes() {
     return List.copyOf(arguments.keySet());
   }
 
-  /**
-   * Returns the components. Clients connect to the first component.
-   */
+  /** Returns the components. Clients connect to the first component. */
   public List<PairSite> components() {
     return components;
   }
@@ -192,7 +181,8 @@ public final class Site {
   }
 
   /**
-   * Returns the settings for a client in this process. The client's thread must call {@link Testbed#enterClient} first.
+   * Returns the settings for a client in this process. The client's thread must call {@link
+   * Testbed#enterClient} first.
    */
   public Settings clientSettings() {
     return clientSettings;
@@ -203,14 +193,16 @@ public final class Site {
   }
 
   /**
-   * Creates a fleet for the site's processes, without starting them. Their output goes to the site's directory.
+   * Creates a fleet for the site's processes, without starting them. Their output goes to the
+   * site's directory.
    */
   public ProcessFleet newFleet() {
     return new ProcessFleet(directory, this::command);
   }
 
   /**
-   * Returns a process's command line. Only the first start of the first watchdog creates the register.
+   * Returns a process's command line. Only the first start of the first watchdog creates the
+   * register.
    */
   public List<String> command(String name, boolean isFirst) {
     List<String> all = new ArrayList<>(arguments.get(name));
@@ -221,9 +213,7 @@ public final class Site {
     return testbed.command(name, all);
   }
 
-  /**
-   * Returns the command line for a client process.
-   */
+  /** Returns the command line for a client process. */
   public List<String> clientCommand(String subcommand, String... options) {
     String file = directory.resolve(Testbed.CLIENT + ".properties").toString();
     List<String> all = new ArrayList<>(List.of(subcommand, "--config", file));

@@ -29,9 +29,7 @@ public record SystemLayout(
     Properties plan) {
   public static final String COMPONENTS = "system.components";
 
-  /**
-   * Creates a local layout with free ports from a user's system file.
-   */
+  /** Creates a local layout with free ports from a user's system file. */
   public static SystemLayout of(Path file, SystemSettings system) throws IOException {
     Properties plan = new Properties();
     try (InputStream text = SavedText.utf8(Files.newInputStream(file))) {

@@ -10,22 +10,18 @@ import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
 /**
- * The network on which a site's processes run. This is either the loopback interface or a {@link NetworkLab}. In a lab, each process and the client have their own host, which is named after the process. Override the default methods to start processes in another way.
+ * The network on which a site's processes run. This is either the loopback interface or a {@link
+ * NetworkLab}. In a lab, each process and the client have their own host, which is named after the
+ * process. Override the default methods to start processes in another way.
  */
 public interface Testbed extends AutoCloseable {
-  /**
-   * The name of the client's host.
-   */
+  /** The name of the client's host. */
   String CLIENT = "client";
 
-  /**
-   * Runs all processes on this host's loopback interface.
-   */
+  /** Runs all processes on this host's loopback interface. */
   Testbed LOOPBACK = new Testbed() {};
 
-  /**
-   * Returns a testbed that uses the lab's hosts. Closing the testbed closes the lab.
-   */
+  /** Returns a testbed that uses the lab's hosts. Closing the testbed closes the lab. */
   static Testbed in(NetworkLab lab) {
     return new Testbed() {
       @Override
@@ -35,9 +31,7 @@ public interface Testbed extends AutoCloseable {
     };
   }
 
-  /**
-   * Returns the names of the lab hosts that a standalone cluster needs.
-   */
+  /** Returns the names of the lab hosts that a standalone cluster needs. */
   static List<String> hostsOf(Settings pair) {
     return hostsOf(
         pair, TopologySettings.nodesOf(pair).keySet().stream().map(Site::nameOf).toList());
@@ -53,16 +47,12 @@ public interface Testbed extends AutoCloseable {
     return hosts;
   }
 
-  /**
-   * Returns the lab, or null for the loopback testbed.
-   */
+  /** Returns the lab, or null for the loopback testbed. */
   default NetworkLab lab() {
     return null;
   }
 
-  /**
-   * Adjusts the addresses in a process's settings to this testbed.
-   */
+  /** Adjusts the addresses in a process's settings to this testbed. */
   default Settings adapt(String process, Settings settings) {
     if (lab() == null) {
       return settings;
@@ -77,23 +67,17 @@ public interface Testbed extends AutoCloseable {
         .with(Setting.INTERFACE, address(process));
   }
 
-  /**
-   * Returns the IPv4 address at which a process is reachable.
-   */
+  /** Returns the IPv4 address at which a process is reachable. */
   default String address(String process) {
     return lab() == null ? "127.0.0.1" : lab().address(process);
   }
 
-  /**
-   * Returns the watchdogs' addresses in the format of {@code hotpair.watchdogs}.
-   */
+  /** Returns the watchdogs' addresses in the format of {@code hotpair.watchdogs}. */
   default String watchdogs(Settings settings) {
     return Site.watchdogsOf(settings).stream().map(this::address).collect(Collectors.joining(", "));
   }
 
-  /**
-   * Returns the arguments to prepend to a process's command line.
-   */
+  /** Returns the arguments to prepend to a process's command line. */
   default List<String> prefix(String process) {
     return lab() == null ? List.of() : lab().prefix(process);
   }
@@ -108,7 +92,8 @@ public interface Testbed extends AutoCloseable {
   }
 
   /**
-   * Permanently moves the calling thread to the client's host. Threads that it starts later inherit that host.
+   * Permanently moves the calling thread to the client's host. Threads that it starts later inherit
+   * that host.
    */
   default void enterClient() {
     if (lab() != null) {

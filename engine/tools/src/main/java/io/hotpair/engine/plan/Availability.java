@@ -4,15 +4,11 @@ import io.hotpair.engine.report.Json;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * The expected yearly downtime of a system, broken down by cause.
- */
+/** The expected yearly downtime of a system, broken down by cause. */
 record Availability(Map<Outage, Share> outages) {
   static final double YEAR_S = 365 * 86_400.0;
 
-  /**
-   * The yearly frequency and total duration of one cause of downtime.
-   */
+  /** The yearly frequency and total duration of one cause of downtime. */
   record Share(double timesAYear, double secondsAYear) {
     private static final Share NONE = new Share(0, 0);
 
@@ -63,22 +59,19 @@ record Availability(Map<Outage, Share> outages) {
   }
 
   /**
-   * Returns the fraction of time without service. This is used instead of availability, which is so close to 1 that it would lose precision.
+   * Returns the fraction of time without service. This is used instead of availability, which is so
+   * close to 1 that it would lose precision.
    */
   double unavailability() {
     return secondsAYear() / YEAR_S;
   }
 
-  /**
-   * Returns the number of nines, such as 5 for 99.999%.
-   */
+  /** Returns the number of nines, such as 5 for 99.999%. */
   int nines() {
     return Words.nines(unavailability());
   }
 
-  /**
-   * Returns the cause of the most downtime.
-   */
+  /** Returns the cause of the most downtime. */
   Outage greatest() {
     return outages.entrySet().stream()
         .max(Map.Entry.comparingByValue((a, b) -> Double.compare(a.secondsAYear, b.secondsAYear)))

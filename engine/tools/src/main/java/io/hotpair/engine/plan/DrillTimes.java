@@ -11,16 +11,15 @@ import java.util.Map;
  * @param rejoinS the time from a node's restart until it is a hot standby
  */
 public record DrillTimes(double failoverS, double rejoinS) {
-  /**
-   * Typical times on an ordinary shared machine.
-   */
+  /** Typical times on an ordinary shared machine. */
   public static final DrillTimes USUAL = new DrillTimes(0.02, 5);
 
   private static final double MICROS_PER_S = 1e6;
   private static final double MILLIS_PER_S = 1e3;
 
   /**
-   * Parses the JSON result of a drill. Throws {@link IllegalArgumentException} if the drill killed no node.
+   * Parses the JSON result of a drill. Throws {@link IllegalArgumentException} if the drill killed
+   * no node.
    */
   public static DrillTimes of(String json) {
     if (!(JsonReader.object(json).get("failovers") instanceof List<?> kills)) {

@@ -1,40 +1,38 @@
 package io.hotpair.engine.plan;
 
 /**
- * Reliability formulas that ignore repairs. They give the probability that a system survives one period. The system has n components with r replicas each, and each replica fails during the period with probability p.
+ * Reliability formulas that ignore repairs. They give the probability that a system survives one
+ * period. The system has n components with r replicas each, and each replica fails during the
+ * period with probability p.
  */
 record Formulas(int components, double probability, int replicas) {
 
-  /**
-   * Returns the probability that no replica fails.
-   */
+  /** Returns the probability that no replica fails. */
   double simpleReliability() {
     return Math.pow(1 - probability, (double) components * replicas);
   }
 
-  /**
-   * Returns the simple model's mean time between failures, in periods.
-   */
+  /** Returns the simple model's mean time between failures, in periods. */
   double simpleMtbf() {
     return 1 / probability;
   }
 
-  /**
-   * Returns the simple model's mean time to repair, in periods.
-   */
+  /** Returns the simple model's mean time to repair, in periods. */
   double simpleMttr() {
     return 1 / simpleReliability();
   }
 
   /**
-   * Returns the probability that every component keeps at least one replica, assuming independent failures.
+   * Returns the probability that every component keeps at least one replica, assuming independent
+   * failures.
    */
   double standardReliability() {
     return Math.pow(1 - Math.pow(probability, replicas), components);
   }
 
   /**
-   * Like {@link #standardReliability}, but assumes that each host runs one replica of every component.
+   * Like {@link #standardReliability}, but assumes that each host runs one replica of every
+   * component.
    */
   double sharedHostsReliability() {
     return new Formulas(1, probability, replicas).standardReliability();

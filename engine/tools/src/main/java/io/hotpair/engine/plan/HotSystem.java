@@ -1,7 +1,8 @@
 package io.hotpair.engine.plan;
 
 /**
- * The modeled system. Each host runs one replica of every component, and each watchdog has a separate host.
+ * The modeled system. Each host runs one replica of every component, and each watchdog has a
+ * separate host.
  *
  * @param commonShare the fraction (0 to 1) of host failures that take down all hosts at once
  * @param failoverS the duration of a failover, during which clients receive no answers

@@ -8,13 +8,18 @@ import java.util.function.Function;
 
 /**
  * Computes the steady-state distribution of a continuous-time Markov chain.
- * <p>The algorithm eliminates states one at a time without any subtraction (Grassmann, Taksar and Heyman, "Regenerative analysis and steady state distributions for Markov chains", Operations Research 33(5), 1985). It therefore keeps full precision even for a state that lasts one microsecond a year. Ordinary elimination would lose such a result to rounding errors.
+ *
+ * <p>The algorithm eliminates states one at a time without any subtraction (Grassmann, Taksar and
+ * Heyman, "Regenerative analysis and steady state distributions for Markov chains", Operations
+ * Research 33(5), 1985). It therefore keeps full precision even for a state that lasts one
+ * microsecond a year. Ordinary elimination would lose such a result to rounding errors.
  */
 final class MarkovChain {
   private MarkovChain() {}
 
   /**
-   * Returns the fraction of time spent in each state. Every state that is reachable from {@code start} must have a path back to {@code start}.
+   * Returns the fraction of time spent in each state. Every state that is reachable from {@code
+   * start} must have a path back to {@code start}.
    *
    * @param next returns a state's successors with their transition rates
    */

@@ -3,35 +3,28 @@ package io.hotpair.engine.plan;
 import io.hotpair.engine.report.Json;
 
 /**
- * Estimates a system's reliability with three models. The system is available only if all its components are.
+ * Estimates a system's reliability with three models. The system is available only if all its
+ * components are.
  */
 public record Plan(int components, HotSystem system) {
   private static final double DAY_S = 86_400;
 
-  /**
-   * Returns the simple and standard formulas for a period of one day.
-   */
+  /** Returns the simple and standard formulas for a period of one day. */
   Formulas formulas() {
     return new Formulas(components, DAY_S / system.host().mtbfS(), system.replicas());
   }
 
-  /**
-   * Returns all results as text, with explanations.
-   */
+  /** Returns all results as text, with explanations. */
   public String text() {
     return new PlanText(this).text();
   }
 
-  /**
-   * Returns an SVG chart of availability by replica count and repair time.
-   */
+  /** Returns an SVG chart of availability by replica count and repair time. */
   public String svg() {
     return new PlanChart(system).svg();
   }
 
-  /**
-   * Returns all results as a single-line JSON object.
-   */
+  /** Returns all results as a single-line JSON object. */
   public String json() {
     Formulas formulas = formulas();
     return new Json()

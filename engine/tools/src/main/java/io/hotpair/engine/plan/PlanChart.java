@@ -6,9 +6,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Plots availability against repair time, with one curve for each replica count.
- */
+/** Plots availability against repair time, with one curve for each replica count. */
 final class PlanChart {
   private static final int WIDTH = 900;
   private static final int HEIGHT = 500;
@@ -32,7 +30,8 @@ final class PlanChart {
   private final List<Curve> curves;
 
   /**
-   * One curve. Its values are nines of availability, ordered from the shortest repair time to the longest.
+   * One curve. Its values are nines of availability, ordered from the shortest repair time to the
+   * longest.
    */
   private record Curve(int replicas, List<Double> nines) {
     double start() {
@@ -123,9 +122,7 @@ final class PlanChart {
     add("<polyline fill='none' stroke='%s' stroke-width='2' points='%s'/>", colour(curve), points);
   }
 
-  /**
-   * Labels the end of each curve, and stacks labels that would overlap.
-   */
+  /** Labels the end of each curve, and stacks labels that would overlap. */
   private void addLabels() {
     double free = BOTTOM;
     for (Curve curve : curves.stream().sorted(Comparator.comparing(Curve::end)).toList()) {

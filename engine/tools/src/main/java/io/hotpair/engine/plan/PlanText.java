@@ -3,9 +3,7 @@ package io.hotpair.engine.plan;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Explains the models' results for readers who are not reliability engineers.
- */
+/** Explains the models' results for readers who are not reliability engineers. */
 final class PlanText {
   private final StringBuilder text = new StringBuilder();
   private final HotSystem system;

@@ -4,12 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A state of the Markov chain, which counts the hosts and watchdogs that are up. The transitions follow the protocol's rules:
+ * A state of the Markov chain, which counts the hosts and watchdogs that are up. The transitions
+ * follow the protocol's rules:
+ *
  * <ul>
- * <li>Nothing commits while a member of the view is dead.
- * <li>Only the active watchdog removes and adds members.
- * <li>A standby watchdog takes over only if all members are running.
- * <li>If all members have failed, every member of the last view must return.
+ *   <li>Nothing commits while a member of the view is dead.
+ *   <li>Only the active watchdog removes and adds members.
+ *   <li>A standby watchdog takes over only if all members are running.
+ *   <li>If all members have failed, every member of the last view must return.
  * </ul>
  *
  * @param isWatched whether the active watchdog is up
@@ -39,16 +41,12 @@ record SystemState(
     return serving > 0 && dead + restarted == 0;
   }
 
-  /**
-   * Returns the rate of host failures per second that lead to an immediate failover.
-   */
+  /** Returns the rate of host failures per second that lead to an immediate failover. */
   double failoversPerS(HotSystem system) {
     return isWatched && serving > 1 ? serving * ownFailuresPerS(system) : 0;
   }
 
-  /**
-   * Returns the cause of the outage. Call this only for a state that is not serving.
-   */
+  /** Returns the cause of the outage. Call this only for a state that is not serving. */
   Outage outage() {
     if (isDark) {
       return Outage.ALL_HOSTS;
@@ -56,9 +54,7 @@ record SystemState(
     return serving > 0 || dead == 0 ? Outage.NO_WATCHDOG : Outage.NO_REPLICA;
   }
 
-  /**
-   * Returns the successor states, each with its transition rate per second.
-   */
+  /** Returns the successor states, each with its transition rate per second. */
   Map<SystemState, Double> next(HotSystem system) {
     Map<SystemState, Double> next = new LinkedHashMap<>();
     Machine watchdog = system.watchdog();
@@ -84,9 +80,7 @@ record SystemState(
     return next;
   }
 
-  /**
-   * Returns the rate of failures that affect only a single host.
-   */
+  /** Returns the rate of failures that affect only a single host. */
   private static double ownFailuresPerS(HotSystem system) {
     return system.host().failuresPerS() * (1 - system.commonShare());
   }
@@ -121,7 +115,8 @@ record SystemState(
   }
 
   /**
-   * Returns the state after the watchdogs' immediate reactions. A standby watchdog takes over if it can. The active watchdog then removes dead members and adds the hosts that are up.
+   * Returns the state after the watchdogs' immediate reactions. A standby watchdog takes over if it
+   * can. The active watchdog then removes dead members and adds the hosts that are up.
    */
   private SystemState settled() {
     if (!isWatched && !isDark && standingBy > 0 && dead == 0) {

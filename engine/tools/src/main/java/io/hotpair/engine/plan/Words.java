@@ -5,9 +5,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/**
- * Formats durations, frequencies and probabilities so that they are easy to compare.
- */
+/** Formats durations, frequencies and probabilities so that they are easy to compare. */
 final class Words {
   private static final long MINUTE_S = 60;
   private static final long HOUR_S = 3_600;
@@ -19,9 +17,7 @@ final class Words {
 
   private Words() {}
 
-  /**
-   * Formats a duration, such as "17 ms", "2.4 s", "1 min 35 s" or "3 days 4 h".
-   */
+  /** Formats a duration, such as "17 ms", "2.4 s", "1 min 35 s" or "3 days 4 h". */
   static String duration(double seconds) {
     if (seconds < 1e-6) {
       return "below 1 µs";
@@ -45,7 +41,8 @@ final class Words {
   }
 
   /**
-   * Rounds a duration of ten or more days, hours or minutes to that unit, because the next smaller unit is then insignificant.
+   * Rounds a duration of ten or more days, hours or minutes to that unit, because the next smaller
+   * unit is then insignificant.
    */
   private static long rounded(double seconds) {
     for (long unit : new long[] {DAY_S, HOUR_S, MINUTE_S}) {
@@ -60,9 +57,7 @@ final class Words {
     return value == 0 ? "" : " " + value + " " + unit;
   }
 
-  /**
-   * Formats a frequency, such as "7.2 times a year" or "once in 340 years".
-   */
+  /** Formats a frequency, such as "7.2 times a year" or "once in 340 years". */
   static String frequency(double timesAYear) {
     if (timesAYear < 1e-6) {
       return "almost never";
@@ -75,7 +70,8 @@ final class Words {
   }
 
   /**
-   * Formats an availability with all its nines and one more digit, such as "99.9997 %". Never rounds up.
+   * Formats an availability with all its nines and one more digit, such as "99.9997 %". Never
+   * rounds up.
    */
   static String availability(double unavailability) {
     int digits = Math.max(0, nines(unavailability) - 1);
@@ -85,15 +81,14 @@ final class Words {
     return BigDecimal.valueOf(PERCENT).subtract(away).stripTrailingZeros().toPlainString() + " %";
   }
 
-  /**
-   * Returns the number of nines, such as 5 for 99.999%.
-   */
+  /** Returns the number of nines, such as 5 for 99.999%. */
   static int nines(double unavailability) {
     return (int) Math.floor(-Math.log10(unavailability) + ROUNDING);
   }
 
   /**
-   * Formats a number with at least four significant digits, and more if it is close to 1. Examples are 0.9606, 0.99999998 and 100.
+   * Formats a number with at least four significant digits, and more if it is close to 1. Examples
+   * are 0.9606, 0.99999998 and 100.
    */
   static String decimal(double value) {
     double away = Math.abs(1 - value);
@@ -102,15 +97,14 @@ final class Words {
     return new BigDecimal(value).round(digits).stripTrailingZeros().toPlainString();
   }
 
-  /**
-   * Formats a count with its noun, such as "1 replica" or "2 replicas".
-   */
+  /** Formats a count with its noun, such as "1 replica" or "2 replicas". */
   static String counted(int number, String what) {
     return number + " " + what + (number == 1 ? "" : "s");
   }
 
   /**
-   * Formats a number with one decimal place if it is below 10 and not close to an integer, and as an integer otherwise.
+   * Formats a number with one decimal place if it is below 10 and not close to an integer, and as
+   * an integer otherwise.
    */
   private static String number(double value) {
     boolean isShort = value < TEN && Math.abs(value - Math.rint(value)) >= 0.05;

@@ -7,14 +7,13 @@ import java.io.OutputStream;
 import org.agrona.DirectBuffer;
 
 /**
- * Writes length-prefixed frames to a file. This format is used for {@code --operations} files and for snapshots.
+ * Writes length-prefixed frames to a file. This format is used for {@code --operations} files and
+ * for snapshots.
  */
 public final class FrameWriter implements AutoCloseable {
   private final DataOutputStream out;
 
-  /**
-   * Creates a writer. Closing the writer closes the stream.
-   */
+  /** Creates a writer. Closing the writer closes the stream. */
   public FrameWriter(OutputStream file) {
     out = new DataOutputStream(new BufferedOutputStream(file));
   }

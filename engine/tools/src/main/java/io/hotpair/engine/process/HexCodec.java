@@ -4,9 +4,7 @@ import io.hotpair.engine.internal.text.ServiceCodec;
 import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
-/**
- * Renders payloads as {@code {"hex":"..."}}, for services that have no codec.
- */
+/** Renders payloads as {@code {"hex":"..."}}, for services that have no codec. */
 public final class HexCodec implements ServiceCodec {
 
   @Override

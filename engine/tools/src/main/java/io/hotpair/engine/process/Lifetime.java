@@ -9,7 +9,8 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks when a server process must stop. The process stops on SIGTERM or SIGINT, on a failure, or optionally when its parent exits.
+ * Tracks when a server process must stop. The process stops on SIGTERM or SIGINT, on a failure, or
+ * optionally when its parent exits.
  */
 public final class Lifetime {
   private final BlockingDeque<Optional<Throwable>> ends = new LinkedBlockingDeque<>();
@@ -18,7 +19,8 @@ public final class Lifetime {
   /**
    * Installs the signal handlers.
    *
-   * @param isTied whether to stop at the end of standard input, so that the process does not outlive its parent
+   * @param isTied whether to stop at the end of standard input, so that the process does not
+   *     outlive its parent
    */
   public Lifetime(boolean isTied) {
     EndSignals.handle(this::end);
@@ -35,7 +37,8 @@ public final class Lifetime {
   }
 
   /**
-   * Returns a lifetime for one of several servers in this process. It can fail independently, and also ends when the process is asked to stop.
+   * Returns a lifetime for one of several servers in this process. It can fail independently, and
+   * also ends when the process is asked to stop.
    */
   public Lifetime part() {
     return new Lifetime(this);
@@ -57,15 +60,14 @@ public final class Lifetime {
     parts.forEach(Lifetime::end);
   }
 
-  /**
-   * Ends this lifetime with a failure. Thread-safe.
-   */
+  /** Ends this lifetime with a failure. Thread-safe. */
   public void fail(Throwable cause) {
     ends.add(Optional.of(cause));
   }
 
   /**
-   * Waits up to {@code ms} milliseconds, and returns whether this lifetime has ended. A later {@link #await} still returns the outcome.
+   * Waits up to {@code ms} milliseconds, and returns whether this lifetime has ended. A later
+   * {@link #await} still returns the outcome.
    */
   public boolean endsWithin(long ms) throws InterruptedException {
     Optional<Throwable> end = ends.pollFirst(ms, TimeUnit.MILLISECONDS);
@@ -76,8 +78,13 @@ public final class Lifetime {
   }
 
   /**
-   * Waits for the end, and returns the failure, or null after a requested shutdown. A caller that recovers from a failure can call this again to wait for the next outcome.
-   * <p>Call this after startup is complete, because it first runs a garbage collection to clear the startup garbage. Otherwise the first collection would happen under load, when the small amount of steady-state garbage finally fills eden. In measurements, that collection stopped each node's heartbeats for 49 to 63 ms, 50 s after startup.
+   * Waits for the end, and returns the failure, or null after a requested shutdown. A caller that
+   * recovers from a failure can call this again to wait for the next outcome.
+   *
+   * <p>Call this after startup is complete, because it first runs a garbage collection to clear the
+   * startup garbage. Otherwise the first collection would happen under load, when the small amount
+   * of steady-state garbage finally fills eden. In measurements, that collection stopped each
+   * node's heartbeats for 49 to 63 ms, 50 s after startup.
    */
   public Throwable await() throws InterruptedException {
     System.gc();

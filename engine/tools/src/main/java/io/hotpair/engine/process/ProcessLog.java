@@ -8,7 +8,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Opens and closes the event log of a server process, and logs the process's start and end. Notices are also printed to standard error, which service managers capture.
+ * Opens and closes the event log of a server process, and logs the process's start and end. Notices
+ * are also printed to standard error, which service managers capture.
  */
 public final class ProcessLog implements AutoCloseable {
   private static final String SUFFIX = "-events.jsonl";
@@ -19,9 +20,7 @@ public final class ProcessLog implements AutoCloseable {
     this.log = log;
   }
 
-  /**
-   * Opens the log in the process's directory, and logs the start of the process.
-   */
+  /** Opens the log in the process's directory, and logs the start of the process. */
   public static ProcessLog open(Settings settings, String name) {
     try {
       EventLog log = EventLog.open(file(Path.of(settings.get(Setting.DIR)), name), name);
@@ -39,22 +38,19 @@ public final class ProcessLog implements AutoCloseable {
   }
 
   /**
-   * Returns the path of a process's event log, given its {@code hotpair.dir} and its name, such as node-0 or watchdog.
+   * Returns the path of a process's event log, given its {@code hotpair.dir} and its name, such as
+   * node-0 or watchdog.
    */
   public static Path file(Path directory, String name) {
     return directory.resolve(name + SUFFIX);
   }
 
-  /**
-   * Returns the event log, which stays open until this object is closed.
-   */
+  /** Returns the event log, which stays open until this object is closed. */
   public EventLog events() {
     return log;
   }
 
-  /**
-   * Logs the end of the process. {@code failure} is null after a requested shutdown.
-   */
+  /** Logs the end of the process. {@code failure} is null after a requested shutdown. */
   public void end(String failure) {
     log.event("processEnded", "failure", failure);
   }

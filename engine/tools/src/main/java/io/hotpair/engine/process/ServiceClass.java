@@ -14,9 +14,7 @@ import java.util.ServiceLoader.Provider;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * A user's service class, loaded by name.
- */
+/** A user's service class, loaded by name. */
 final class ServiceClass {
   private static final String SETTING = "hotpair.service (--service) = ";
 
@@ -32,7 +30,8 @@ final class ServiceClass {
   }
 
   /**
-   * Returns the name of the service class that the jars declare. Throws unless they declare exactly one.
+   * Returns the name of the service class that the jars declare. Throws unless they declare exactly
+   * one.
    */
   static String provided(String classPath) {
     ServiceJars jars = new ServiceJars(classPath);
@@ -52,9 +51,7 @@ final class ServiceClass {
     throw found.isEmpty() ? jars.explain(message) : new SettingsException(message);
   }
 
-  /**
-   * Returns the providers of a type that are declared in META-INF/services.
-   */
+  /** Returns the providers of a type that are declared in META-INF/services. */
   private static <T> List<Provider<T>> named(Class<T> type, ServiceJars jars, ClassLoader loader) {
     return follow(jars, () -> ServiceLoader.load(type, loader).stream().toList());
   }
@@ -126,9 +123,7 @@ final class ServiceClass {
     return "the class cannot be loaded (" + error + "); " + remedy;
   }
 
-  /**
-   * Returns the jar or directory from which the class was loaded.
-   */
+  /** Returns the jar or directory from which the class was loaded. */
   String origin() {
     return constructor
         .getDeclaringClass()
@@ -138,16 +133,12 @@ final class ServiceClass {
         .getPath();
   }
 
-  /**
-   * Returns whether the user's jars declare a generator.
-   */
+  /** Returns whether the user's jars declare a generator. */
   boolean hasOwnGenerator() {
     return loader instanceof ServiceJarLoader own && own.declares(OperationGenerator.class);
   }
 
-  /**
-   * Throws if the class was loaded from Hotpair's class path instead of the user's jars.
-   */
+  /** Throws if the class was loaded from Hotpair's class path instead of the user's jars. */
   void requireInJars(String classPath) {
     Class<?> type = constructor.getDeclaringClass();
     if (type.getClassLoader() != loader) {
@@ -162,7 +153,8 @@ final class ServiceClass {
   }
 
   /**
-   * Throws if jars were given for a built-in service. That means the user forgot to specify the service class.
+   * Throws if jars were given for a built-in service. That means the user forgot to specify the
+   * service class.
    */
   static void refuseClassPath(String name, String classPath) {
     if (!classPath.isEmpty()) {
@@ -202,9 +194,7 @@ final class ServiceClass {
     }
   }
 
-  /**
-   * Creates the service's operation generator, if one is declared.
-   */
+  /** Creates the service's operation generator, if one is declared. */
   Optional<OperationGenerator> newGenerator() {
     List<Provider<OperationGenerator>> found = named(OperationGenerator.class, jars, loader);
     if (found.size() > 1) {

@@ -18,7 +18,9 @@ final class ServiceJarLoader extends URLClassLoader {
   private static final String PROVIDERS = "META-INF/services/";
 
   /**
-   * Packages for which Hotpair's copy takes precedence, if it has one. Types from the service API and Agrona are passed between Hotpair and the service. The other packages hold native or process-wide state, so they must be loaded only once.
+   * Packages for which Hotpair's copy takes precedence, if it has one. Types from the service API
+   * and Agrona are passed between Hotpair and the service. The other packages hold native or
+   * process-wide state, so they must be loaded only once.
    */
   private static final List<String> SHARED =
       List.of(
@@ -72,9 +74,7 @@ final class ServiceJarLoader extends URLClassLoader {
     return Collections.enumeration(found);
   }
 
-  /**
-   * Returns whether the user's jars declare a provider of the given type.
-   */
+  /** Returns whether the user's jars declare a provider of the given type. */
   boolean declares(Class<?> type) {
     return findResource(PROVIDERS + type.getName()) != null;
   }

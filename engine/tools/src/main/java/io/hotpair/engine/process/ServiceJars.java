@@ -20,9 +20,7 @@ final class ServiceJars {
 
   private final List<Path> files = new ArrayList<>();
 
-  /**
-   * Parses a class path. An entry such as {@code lib/*} stands for all jars in that directory.
-   */
+  /** Parses a class path. An entry such as {@code lib/*} stands for all jars in that directory. */
   ServiceJars(String classPath) {
     for (String entry : classPath.split(File.pathSeparator, -1)) {
       if (!entry.isEmpty()) {
@@ -57,9 +55,7 @@ final class ServiceJars {
     return jars;
   }
 
-  /**
-   * Returns a class loader for the jars. The loader is never closed.
-   */
+  /** Returns a class loader for the jars. The loader is never closed. */
   ClassLoader newLoader() {
     ClassLoader own = ServiceJars.class.getClassLoader();
     return files.isEmpty()
@@ -76,7 +72,9 @@ final class ServiceJars {
   }
 
   /**
-   * Returns an exception that explains a failed lookup. A class loader silently skips unusable jars, so the exception reports such a jar if there is one. Otherwise it reports the given symptom.
+   * Returns an exception that explains a failed lookup. A class loader silently skips unusable
+   * jars, so the exception reports such a jar if there is one. Otherwise it reports the given
+   * symptom.
    */
   SettingsException explain(String symptom) {
     for (Path file : files) {

@@ -26,35 +26,25 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.agrona.ExpandableArrayBuffer;
 
-/**
- * A service that the commands can run. It is either a built-in service or a user's class.
- */
+/** A service that the commands can run. It is either a built-in service or a user's class. */
 public final class ServiceKind {
   /** The reference trading engine. */
   public static final ServiceKind ORDERBOOK =
       new ServiceKind("orderbook", FlowKind.ORDERS, OrderBookService::new, OrderBookCodec::new);
 
-  /**
-   * The service that checks orders before they reach the order book.
-   */
+  /** The service that checks orders before they reach the order book. */
   public static final ServiceKind RISK =
       new ServiceKind("risk", FlowKind.ORDERS, RiskService::new, RiskCodec::new);
 
-  /**
-   * The service that books the order book's trades.
-   */
+  /** The service that books the order book's trades. */
   public static final ServiceKind CLEARING =
       new ServiceKind("clearing", FlowKind.ORDERS, ClearingService::new, ClearingCodec::new);
 
-  /**
-   * A key-value store for byte strings.
-   */
+  /** A key-value store for byte strings. */
   public static final ServiceKind KV =
       new ServiceKind("kv", FlowKind.KEY_VALUES, KeyValueService::new, KeyValueCodec::new);
 
-  /**
-   * A placeholder for an unspecified service. Its records can be read, but not replayed.
-   */
+  /** A placeholder for an unspecified service. Its records can be read, but not replayed. */
   public static final ServiceKind UNKNOWN =
       new ServiceKind("unknown", FlowKind.RECORDED, UnknownService::new, HexCodec::new);
 
@@ -68,9 +58,7 @@ public final class ServiceKind {
   private final Supplier<ReplicatedService> services;
   private final Supplier<ServiceCodec> codecs;
 
-  /**
-   * The user's class, or null for a built-in service.
-   */
+  /** The user's class, or null for a built-in service. */
   private final ServiceClass type;
 
   private ServiceKind(
@@ -94,9 +82,7 @@ public final class ServiceKind {
     this.type = type;
   }
 
-  /**
-   * Returns the service specified by {@code hotpair.service} and {@code hotpair.service.jar}.
-   */
+  /** Returns the service specified by {@code hotpair.service} and {@code hotpair.service.jar}. */
   public static ServiceKind of(Settings settings) {
     String name = settings.isGiven(Setting.SERVICE) ? settings.get(Setting.SERVICE) : null;
     return of(name, settings.get(Setting.SERVICE_JAR));
@@ -105,7 +91,8 @@ public final class ServiceKind {
   /**
    * Returns a built-in service by name, or loads a service class.
    *
-   * @param name a built-in name or a class name. If null, the service declared in the jars is used, or the order book if there are no jars.
+   * @param name a built-in name or a class name. If null, the service declared in the jars is used,
+   *     or the order book if there are no jars.
    * @param classPath the jars to search in addition to this process's class path
    */
   public static ServiceKind of(String name, String classPath) {
@@ -123,7 +110,9 @@ public final class ServiceKind {
   }
 
   /**
-   * Like {@link #of(String, String)}, for a command that examines the build in the given jars. Throws if the jars do not contain the service's class, even if another build is on the class path.
+   * Like {@link #of(String, String)}, for a command that examines the build in the given jars.
+   * Throws if the jars do not contain the service's class, even if another build is on the class
+   * path.
    */
   public static ServiceKind inJars(String name, String classPath) {
     ServiceKind kind = of(name, classPath);
@@ -142,50 +131,45 @@ public final class ServiceKind {
     return kind;
   }
 
-  /**
-   * Describes the build by the service's name and the location of its class.
-   */
+  /** Describes the build by the service's name and the location of its class. */
   public String build() {
     return name + (type == null ? ", built in" : " from " + type.origin());
   }
 
-  /**
-   * Returns the name as it is written in the settings.
-   */
+  /** Returns the name as it is written in the settings. */
   public String name() {
     return name;
   }
 
-  /**
-   * Creates a service instance with empty state.
-   */
+  /** Creates a service instance with empty state. */
   public ReplicatedService newService() {
     return services.get();
   }
 
   /**
-   * Creates a codec that renders the service's operations and answers. The codec is not thread-safe.
+   * Creates a codec that renders the service's operations and answers. The codec is not
+   * thread-safe.
    */
   public ServiceCodec newCodec() {
     return codecs.get();
   }
 
-  /**
-   * Returns the kind of operations that the service accepts.
-   */
+  /** Returns the kind of operations that the service accepts. */
   public FlowKind flow() {
     return flow;
   }
 
   /**
-   * Returns the link from which the service receives its operations, as {@code component.stream}. Returns an empty string if clients send the operations.
+   * Returns the link from which the service receives its operations, as {@code component.stream}.
+   * Returns an empty string if clients send the operations.
    */
   public String link() {
     return this == CLEARING ? "matching.executions" : "";
   }
 
   /**
-   * Returns the operations file to use. If {@code given} is null, a file is created with the service's generator. The result is empty if there is no generator either.
+   * Returns the operations file to use. If {@code given} is null, a file is created with the
+   * service's generator. The result is empty if there is no generator either.
    */
   public Optional<Path> recorded(Path given) {
     return given != null || type == null
@@ -194,7 +178,8 @@ public final class ServiceKind {
   }
 
   /**
-   * Writes the generator's operations to a temporary file, which is deleted when this process exits.
+   * Writes the generator's operations to a temporary file, which is deleted when this process
+   * exits.
    */
   private static Path generate(OperationGenerator generator) {
     SplittableRandom random = new SplittableRandom(1);
@@ -214,7 +199,9 @@ public final class ServiceKind {
   }
 
   /**
-   * Opens {@code count} operations for this service. They are read from the file if it is present, and generated otherwise. For the risk service, every order is given an owner. For clearing, the orders are converted to executions.
+   * Opens {@code count} operations for this service. They are read from the file if it is present,
+   * and generated otherwise. For the risk service, every order is given an owner. For clearing, the
+   * orders are converted to executions.
    */
   public OperationSource open(Optional<Path> file, long seed, long count) {
     if (this == CLEARING) {

@@ -17,19 +17,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Runs a service with a replica's state machine, but without replication. Not thread-safe.
- * <p>Operations come from several sessions, one simulated millisecond apart, and timers fire when they are due. Periodically, the oldest session is closed and a new session is opened.
+ *
+ * <p>Operations come from several sessions, one simulated millisecond apart, and timers fire when
+ * they are due. Periodically, the oldest session is closed and a new session is opened.
  */
 public final class ServiceRun {
-  /**
-   * The number of spare bytes that must follow an operation that arrives over a link.
-   */
+  /** The number of spare bytes that must follow an operation that arrives over a link. */
   public static final int ROOM_BEHIND = LinkSession.EPOCH_LENGTH;
 
   private static final int SESSIONS = 3;
 
-  /**
-   * The number of operations after which the oldest session is closed.
-   */
+  /** The number of operations after which the oldest session is closed. */
   private static final int SESSION_OPERATIONS = 500;
 
   private static final int WINDOW = 16;
@@ -48,9 +46,7 @@ public final class ServiceRun {
   private long sequence;
   private long nowNs = BEGIN_NS;
 
-  /**
-   * Wraps each call to the service, so that the result can be inspected.
-   */
+  /** Wraps each call to the service, so that the result can be inspected. */
   @FunctionalInterface
   public interface Caller {
     /**
@@ -61,13 +57,12 @@ public final class ServiceRun {
     void call(String what, Runnable call);
   }
 
-  /**
-   * The reason that {@link Caller} receives for an operation.
-   */
+  /** The reason that {@link Caller} receives for an operation. */
   public static final String OPERATION = "operation";
 
   /**
-   * Creates a run for a new service instance. If {@code link} is not empty, the operations arrive over that link.
+   * Creates a run for a new service instance. If {@code link} is not empty, the operations arrive
+   * over that link.
    */
   public ServiceRun(ReplicatedService service, String link, AnswerOutput output, Caller caller) {
     this.link = link;
@@ -76,9 +71,7 @@ public final class ServiceRun {
     state.onRules(new RuleVersions(ReplicatedState.RULES, service.rulesVersion()));
   }
 
-  /**
-   * Opens the initial sessions.
-   */
+  /** Opens the initial sessions. */
   public void begin() {
     if (link.isEmpty()) {
       for (int id = 1; id <= SESSIONS; id++) {
@@ -109,7 +102,8 @@ public final class ServiceRun {
   }
 
   /**
-   * Fires the timers that are due, then applies the next operation. The buffer must have {@link #ROOM_BEHIND} spare bytes after the operation.
+   * Fires the timers that are due, then applies the next operation. The buffer must have {@link
+   * #ROOM_BEHIND} spare bytes after the operation.
    */
   public void apply(DirectBuffer buffer, int offset, int length) {
     nowNs += STEP_NS;
@@ -141,7 +135,8 @@ public final class ServiceRun {
   }
 
   /**
-   * Closes all client sessions, then advances time by several minutes in doubling steps to fire the remaining timers.
+   * Closes all client sessions, then advances time by several minutes in doubling steps to fire the
+   * remaining timers.
    */
   public void end() {
     if (link.isEmpty()) {
@@ -156,9 +151,7 @@ public final class ServiceRun {
     }
   }
 
-  /**
-   * Writes this run's position, followed by the same snapshot that a replica would write.
-   */
+  /** Writes this run's position, followed by the same snapshot that a replica would write. */
   public void writeSnapshot(SnapshotOutput output) {
     UnsafeBuffer frame = new UnsafeBuffer(new byte[3 * Long.BYTES]);
     frame.putLong(0, number);
@@ -168,9 +161,7 @@ public final class ServiceRun {
     state.writeSnapshot(output);
   }
 
-  /**
-   * Resumes from a snapshot. Call this instead of {@link #begin}.
-   */
+  /** Resumes from a snapshot. Call this instead of {@link #begin}. */
   public void readSnapshot(SnapshotInput input) {
     input.poll(
         (frame, offset, length) -> {

@@ -9,14 +9,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The marker file that requests a snapshot from a node. The node deletes the file when it has handled the request.
+ * The marker file that requests a snapshot from a node. The node deletes the file when it has
+ * handled the request.
  */
 public record SnapshotRequest(Path file) {
   private static final String SEE_EVENT_LOG = "see the snapshotFailed event in its event log";
 
-  /**
-   * Returns the request file for the node that owns the given store.
-   */
+  /** Returns the request file for the node that owns the given store. */
   public static SnapshotRequest of(SnapshotStore store) {
     return new SnapshotRequest(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
   }
@@ -32,15 +31,14 @@ public record SnapshotRequest(Path file) {
     }
   }
 
-  /**
-   * Returns true if no request is pending.
-   */
+  /** Returns true if no request is pending. */
   public boolean isDone() {
     return !Files.exists(file);
   }
 
   /**
-   * Returns the reason why the snapshot failed, or an empty result if it succeeded. Call this after {@link #isDone} returns true.
+   * Returns the reason why the snapshot failed, or an empty result if it succeeded. Call this after
+   * {@link #isDone} returns true.
    */
   public Optional<String> failure() {
     if (!Files.exists(failureFile())) {

@@ -6,9 +6,7 @@ import io.hotpair.engine.service.SnapshotInput;
 import io.hotpair.engine.service.SnapshotOutput;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * A placeholder for reading the records of an unspecified service. It has no named streams.
- */
+/** A placeholder for reading the records of an unspecified service. It has no named streams. */
 final class UnknownService implements ReplicatedService {
   private static final String WHOSE =
       "give the service of these operations with --service or --jar";

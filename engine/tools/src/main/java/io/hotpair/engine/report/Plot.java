@@ -6,9 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Builds the option object for an ECharts plot.
- */
+/** Builds the option object for an ECharts plot. */
 public final class Plot {
   private static final int WIDEST_BAR = 90;
 
@@ -24,9 +22,7 @@ public final class Plot {
     option.put("series", series);
   }
 
-  /**
-   * Sets a logarithmic axis. {@code axis} is "xAxis" or "yAxis".
-   */
+  /** Sets a logarithmic axis. {@code axis} is "xAxis" or "yAxis". */
   public Plot logAxis(String axis, String name) {
     return axis(axis, named(axis, "log", name));
   }
@@ -36,7 +32,8 @@ public final class Plot {
   }
 
   /**
-   * Builds an axis definition. The y axis has its name at the top, where the name cannot overlap a tick label.
+   * Builds an axis definition. The y axis has its name at the top, where the name cannot overlap a
+   * tick label.
    */
   private static Map<String, Object> named(String axis, String type, String name) {
     return axis.equals("yAxis")
@@ -45,9 +42,7 @@ public final class Plot {
         : Map.of("type", type, "name", name, "nameLocation", "middle", "nameGap", 30);
   }
 
-  /**
-   * Enables zooming on the x axis with the mouse wheel, dragging, or a slider below the plot.
-   */
+  /** Enables zooming on the x axis with the mouse wheel, dragging, or a slider below the plot. */
   public Plot zoom() {
     option.put("dataZoom", List.of(Map.of("type", "inside"), Map.of("type", "slider")));
     return this;
@@ -69,9 +64,7 @@ public final class Plot {
     }
   }
 
-  /**
-   * Adds a labeled marker at each given position on the x axis.
-   */
+  /** Adds a labeled marker at each given position on the x axis. */
   public void marks(Map<String, Double> marks) {
     List<Object> lines = new ArrayList<>();
     marks.forEach((what, x) -> lines.add(Map.of("xAxis", x, "name", what)));
@@ -88,7 +81,8 @@ public final class Plot {
   }
 
   /**
-   * Adds a bar series with one value for each category. A stacked series is drawn on top of the earlier stacked series.
+   * Adds a bar series with one value for each category. A stacked series is drawn on top of the
+   * earlier stacked series.
    */
   public void bar(String name, List<Object> values, boolean isStacked) {
     Map<String, Object> bar = new LinkedHashMap<>();
@@ -106,9 +100,7 @@ public final class Plot {
     return !series.isEmpty();
   }
 
-  /**
-   * Returns the option object to pass to ECharts.
-   */
+  /** Returns the option object to pass to ECharts. */
   Map<String, Object> option() {
     return option;
   }

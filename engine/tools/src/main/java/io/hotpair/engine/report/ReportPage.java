@@ -3,9 +3,7 @@ package io.hotpair.engine.report;
 import io.hotpair.engine.internal.text.JsonText;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Builds an HTML page of text and plots, from top to bottom.
- */
+/** Builds an HTML page of text and plots, from top to bottom. */
 public final class ReportPage {
   private static final String STYLE =
       """
@@ -43,9 +41,7 @@ public final class ReportPage {
     page.append("<p>").append(escaped(text)).append("</p>\n");
   }
 
-  /**
-   * Adds a plot, unless it has no series.
-   */
+  /** Adds a plot, unless it has no series. */
   public void plot(Plot plot) {
     if (!plot.hasSeries()) {
       return;
@@ -54,16 +50,12 @@ public final class ReportPage {
     page.append(JsonText.of(plot.option()).replace("<", "\\u003c")).append("</script>\n");
   }
 
-  /**
-   * Adds preformatted text.
-   */
+  /** Adds preformatted text. */
   public void lines(String lines) {
     page.append("<pre>").append(escaped(lines)).append("</pre>\n");
   }
 
-  /**
-   * Adds preformatted text in a collapsed section with the given summary.
-   */
+  /** Adds preformatted text in a collapsed section with the given summary. */
   public void details(String summary, String lines) {
     page.append("<details><summary>").append(escaped(summary)).append("</summary>\n");
     lines(lines);

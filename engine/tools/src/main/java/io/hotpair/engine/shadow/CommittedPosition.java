@@ -11,7 +11,10 @@ import org.agrona.CloseHelper;
 
 /**
  * Reads the commit position of the node that runs in a directory. Not thread-safe.
- * <p>Locating the node's counter takes milliseconds of CPU time that the node may need. The search is therefore repeated only when the counter stops advancing, which may mean that the node has restarted.
+ *
+ * <p>Locating the node's counter takes milliseconds of CPU time that the node may need. The search
+ * is therefore repeated only when the counter stops advancing, which may mean that the node has
+ * restarted.
  */
 public final class CommittedPosition implements LongSupplier, AutoCloseable {
   private static final long STILL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -22,9 +25,7 @@ public final class CommittedPosition implements LongSupplier, AutoCloseable {
   private long known = -1;
   private long nextSearchNs = System.nanoTime();
 
-  /**
-   * Creates the reader. The node is located on the first call to {@link #getAsLong}.
-   */
+  /** Creates the reader. The node is located on the first call to {@link #getAsLong}. */
   public CommittedPosition(Path directory) {
     this.directory = directory;
   }

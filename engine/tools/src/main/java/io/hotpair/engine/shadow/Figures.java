@@ -12,20 +12,17 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
-/**
- * Collects differences and timings of two builds, for each kind of operation. Not thread-safe.
- */
+/** Collects differences and timings of two builds, for each kind of operation. Not thread-safe. */
 final class Figures {
   private static final double NS_PER_US = 1_000;
 
   /**
-   * The number of initial operations of each kind that are not timed, because their code is not JIT-compiled yet.
+   * The number of initial operations of each kind that are not timed, because their code is not
+   * JIT-compiled yet.
    */
   private static final long COLD = 10_000;
 
-  /**
-   * Extracts the operation's kind, which is the first value in the codec's JSON.
-   */
+  /** Extracts the operation's kind, which is the first value in the codec's JSON. */
   private static final Pattern NAME = Pattern.compile("\\{\"(?!hex)[^\"]+\":\"([^\"]+)\".*");
 
   private final ServiceCodec codec;
@@ -69,9 +66,7 @@ final class Figures {
     this.codec = codec;
   }
 
-  /**
-   * Records an operation that both builds have applied.
-   */
+  /** Records an operation that both builds have applied. */
   void add(RecordFlyweight record, TriedBuild present, TriedBuild next, boolean isDifferent) {
     int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
     String name = nameOf(record.buffer(), record.payloadOffset(), length);
@@ -93,9 +88,7 @@ final class Figures {
     kinds.forEach((name, kind) -> out.println(kind.row(name)));
   }
 
-  /**
-   * Returns an operation's kind: its name if the codec provides one, or else its first byte.
-   */
+  /** Returns an operation's kind: its name if the codec provides one, or else its first byte. */
   private String nameOf(DirectBuffer buffer, int offset, int length) {
     if (length < Integer.BYTES) {
       return byFirstByte(buffer, offset, length);

@@ -19,7 +19,8 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
- * Applies a node's committed records to two builds of a service, and compares the results. The shadow reads as fast as it can, and the cluster never waits for it. Not thread-safe.
+ * Applies a node's committed records to two builds of a service, and compares the results. The
+ * shadow reads as fast as it can, and the cluster never waits for it. Not thread-safe.
  */
 public final class Shadow implements AutoCloseable {
   private static final int LONGEST_TEXT = 300;
@@ -46,7 +47,8 @@ public final class Shadow implements AutoCloseable {
    * @param present the build that the cluster runs
    * @param next the build under test
    * @param sessionWindow the cluster's session window
-   * @param rules the service version for the build under test, or -1 to use the version in the journal
+   * @param rules the service version for the build under test, or -1 to use the version in the
+   *     journal
    * @param committed supplies the last committed record, and is called repeatedly
    * @param pacer limits CPU use by pausing between records
    */
@@ -128,7 +130,8 @@ public final class Shadow implements AutoCloseable {
   }
 
   /**
-   * Applies at most {@code limit} records, and returns the number applied. Returns 0 if the shadow has caught up with the node.
+   * Applies at most {@code limit} records, and returns the number applied. Returns 0 if the shadow
+   * has caught up with the node.
    */
   public int run(int limit) {
     long committed = plan.committed().getAsLong();
@@ -236,30 +239,25 @@ public final class Shadow implements AutoCloseable {
     return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "…";
   }
 
-  /**
-   * Returns the number of records by which the shadow lags the node.
-   */
+  /** Returns the number of records by which the shadow lags the node. */
   public long behind() {
     return Math.max(0, plan.committed().getAsLong() - sequence);
   }
 
-  /**
-   * Returns the last record that both builds have applied.
-   */
+  /** Returns the last record that both builds have applied. */
   public long sequence() {
     return sequence;
   }
 
   /**
-   * Returns the number of records whose results differed. A state difference without any different result counts as one.
+   * Returns the number of records whose results differed. A state difference without any different
+   * result counts as one.
    */
   public long differences() {
     return differences;
   }
 
-  /**
-   * Prints the results so far, by kind of operation.
-   */
+  /** Prints the results so far, by kind of operation. */
   public void report() {
     figures.print(out);
     out.printf(

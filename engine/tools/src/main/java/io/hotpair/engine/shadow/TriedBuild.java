@@ -12,12 +12,11 @@ import io.hotpair.journal.sbe.RecordKind;
 import java.lang.management.ManagementFactory;
 
 /**
- * Runs one build of a service in a replica's state machine, and keeps the result of the last record.
+ * Runs one build of a service in a replica's state machine, and keeps the result of the last
+ * record.
  */
 final class TriedBuild {
-  /**
-   * Selects the service version that is recorded in the journal.
-   */
+  /** Selects the service version that is recorded in the journal. */
   static final int RECORDED = -1;
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -55,9 +54,7 @@ final class TriedBuild {
     }
   }
 
-  /**
-   * Applies a record, and measures its effects, duration and allocations.
-   */
+  /** Applies a record, and measures its effects, duration and allocations. */
   void apply(RecordFlyweight next) {
     record.wrap(next.buffer(), next.offset(), next.length());
     effects.clear();

@@ -15,8 +15,12 @@ import java.util.Locale;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Checks that the snapshots, the journal and the outputs in a directory belong to the same history. Each part can be intact even though the parts are inconsistent, for example in a copy of a running node.
- * <p>Supply the snapshots first, then the journal, then the outputs. A running node writes them in the opposite order, so data that it adds during the check is not mistaken for a loss.
+ * Checks that the snapshots, the journal and the outputs in a directory belong to the same history.
+ * Each part can be intact even though the parts are inconsistent, for example in a copy of a
+ * running node.
+ *
+ * <p>Supply the snapshots first, then the journal, then the outputs. A running node writes them in
+ * the opposite order, so data that it adds during the check is not mistaken for a loss.
  */
 final class BelongTogether {
   private final Path directory;
@@ -25,7 +29,8 @@ final class BelongTogether {
   private final boolean isBackup;
 
   /**
-   * Whether the files may change during the check. A running node may be ahead of what was read, or may be installing a peer's snapshot.
+   * Whether the files may change during the check. A running node may be ahead of what was read, or
+   * may be installing a peer's snapshot.
    */
   private final boolean isChanging;
 
@@ -54,7 +59,8 @@ final class BelongTogether {
   }
 
   /**
-   * Runs the final checks. {@code lastOutput} is the position of the last output, or 0 if there is no output log.
+   * Runs the final checks. {@code lastOutput} is the position of the last output, or 0 if there is
+   * no output log.
    */
   void finish(long lastOutput) {
     checkSnapshots();
@@ -120,7 +126,8 @@ final class BelongTogether {
   }
 
   /**
-   * Checks the last output's timestamp against its record. Two clusters can have the same epochs and sequence numbers, but not the same timestamps.
+   * Checks the last output's timestamp against its record. Two clusters can have the same epochs
+   * and sequence numbers, but not the same timestamps.
    */
   private void requireSameTime() {
     try (JournalScan scan = JournalScan.open(directory, lastMadeBy)) {

@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Renders the order book of one symbol.
- */
+/** Renders the order book of one symbol. */
 final class BookText {
   private static final String ROW = "%8s %20s %14s | %-14s %-20s %-8s";
   private static final double PRICE_UNIT = 10_000;

@@ -9,12 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Measures the disk space that a directory uses. Journal files are sparse, so their lengths are misleading. Java cannot query allocated blocks, so this class runs {@code du}.
+ * Measures the disk space that a directory uses. Journal files are sparse, so their lengths are
+ * misleading. Java cannot query allocated blocks, so this class runs {@code du}.
  */
 public final class DiskUsage {
-  /**
-   * The result when a size cannot be determined.
-   */
+  /** The result when a size cannot be determined. */
   public static final long UNKNOWN = -1;
 
   private static final long TIMEOUT_S = 30;
@@ -23,7 +22,8 @@ public final class DiskUsage {
   private DiskUsage() {}
 
   /**
-   * Returns the bytes allocated to a directory and its subdirectories, by starting a {@code du} process. Returns {@link #UNKNOWN} if the directory does not exist or {@code du} is unavailable.
+   * Returns the bytes allocated to a directory and its subdirectories, by starting a {@code du}
+   * process. Returns {@link #UNKNOWN} if the directory does not exist or {@code du} is unavailable.
    */
   public static long realBytes(Path directory) {
     try {
@@ -47,7 +47,8 @@ public final class DiskUsage {
   }
 
   /**
-   * Returns the total length of the files in a directory, or 0 if a running node has deleted the directory.
+   * Returns the total length of the files in a directory, or 0 if a running node has deleted the
+   * directory.
    */
   static long apparentBytes(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {

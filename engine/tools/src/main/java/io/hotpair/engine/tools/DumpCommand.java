@@ -7,9 +7,7 @@ import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Prints a journal's records.
- */
+/** Prints a journal's records. */
 @Command(name = "dump", description = "Prints a journal's records with decoded payloads.")
 final class DumpCommand extends RecordTool {
 

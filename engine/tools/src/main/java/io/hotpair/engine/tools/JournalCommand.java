@@ -5,9 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The {@code journal} command, whose subcommands read a node's journal.
- */
+/** The {@code journal} command, whose subcommands read a node's journal. */
 @Command(
     name = "journal",
     description =

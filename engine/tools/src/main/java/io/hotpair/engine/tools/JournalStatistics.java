@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts records in total and by kind, epoch and session. Derives rates and gaps from the records' timestamps.
+ * Counts records in total and by kind, epoch and session. Derives rates and gaps from the records'
+ * timestamps.
  */
 final class JournalStatistics {
   private static final long NS_PER_S = 1_000_000_000L;
@@ -20,18 +21,14 @@ final class JournalStatistics {
   private static final int SESSIONS_SHOWN = 20;
   private static final double NS_PER_MS = 1e6;
 
-  /**
-   * The idle time before the record with the given sequence number.
-   */
+  /** The idle time before the record with the given sequence number. */
   private record Gap(long sequence, long lengthNs) {
     Json json() {
       return new Json().put("beforeSequence", sequence).put("ns", lengthNs);
     }
   }
 
-  /**
-   * The totals for one kind, epoch or session.
-   */
+  /** The totals for one kind, epoch or session. */
   private static final class Tally {
     private long records;
     private long firstSequence;
@@ -52,7 +49,8 @@ final class JournalStatistics {
     }
 
     /**
-     * Returns the mean number of records per second, or NaN if no time passed between the first and last record.
+     * Returns the mean number of records per second, or NaN if no time passed between the first and
+     * last record.
      */
     double rate() {
       long spanNs = lastNs - firstNs;
@@ -89,9 +87,7 @@ final class JournalStatistics {
   private long leastPayload = Long.MAX_VALUE;
   private long greatestPayload;
 
-  /**
-   * The number of records whose timestamp is earlier than that of the previous record.
-   */
+  /** The number of records whose timestamp is earlier than that of the previous record. */
   private long stepsBack;
 
   private long second;
@@ -176,7 +172,8 @@ final class JournalStatistics {
   }
 
   /**
-   * Returns the label for a session id. In an output log, that field identifies a stream or an owner instead.
+   * Returns the label for a session id. In an output log, that field identifies a stream or an
+   * owner instead.
    */
   private String sessionOrStream(long id) {
     if (!kinds.containsKey(RecordKind.OUTPUT)) {

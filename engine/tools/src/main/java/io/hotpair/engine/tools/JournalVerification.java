@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The result of verifying a journal, as {@code hotpair journal verify} does. Verification checks every record's checksum, the continuity of sequence numbers, and the start of each epoch.
+ * The result of verifying a journal, as {@code hotpair journal verify} does. Verification checks
+ * every record's checksum, the continuity of sequence numbers, and the start of each epoch.
  *
  * @param lastSequence the last record's sequence number, or 0 if the journal is empty
  * @param tail a description of harmless data after the last record, or an empty string
@@ -32,15 +33,14 @@ public record JournalVerification(
     List<SequenceRange> gaps) {
 
   /**
-   * Verifies the journal in a node's directory without involving the node. Throws a {@link JournalException} at the first corruption.
+   * Verifies the journal in a node's directory without involving the node. Throws a {@link
+   * JournalException} at the first corruption.
    */
   public static JournalVerification of(Path directory) {
     return of(directory, scan -> {});
   }
 
-  /**
-   * Like {@link #of(Path)}, and calls {@code progress} for each record.
-   */
+  /** Like {@link #of(Path)}, and calls {@code progress} for each record. */
   static JournalVerification of(Path directory, Consumer<JournalScan> progress) {
     OrderCheck order = new OrderCheck();
     Set<String> segments = new HashSet<>();
@@ -82,9 +82,7 @@ public record JournalVerification(
     }
   }
 
-  /**
-   * Describes the number and range of the records.
-   */
+  /** Describes the number and range of the records. */
   String range() {
     return range(firstSequence, lastSequence, records);
   }

@@ -3,18 +3,14 @@ package io.hotpair.engine.tools;
 import java.io.PrintWriter;
 import java.util.Locale;
 
-/**
- * Prints lines through a buffer, to avoid flushing each line. Not thread-safe.
- */
+/** Prints lines through a buffer, to avoid flushing each line. Not thread-safe. */
 final class Lines implements AutoCloseable {
   private static final int FLUSH_CHARS = 1 << 16;
 
   private final PrintWriter out;
   private final StringBuilder pending = new StringBuilder();
 
-  /**
-   * Thrown when the output has been closed, for example by {@code | head}.
-   */
+  /** Thrown when the output has been closed, for example by {@code | head}. */
   static final class ClosedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -30,9 +26,7 @@ final class Lines implements AutoCloseable {
     }
   }
 
-  /**
-   * Prints a formatted line, with trailing whitespace removed.
-   */
+  /** Prints a formatted line, with trailing whitespace removed. */
   void format(String format, Object... values) {
     print(String.format(Locale.ROOT, format, values).stripTrailing());
   }

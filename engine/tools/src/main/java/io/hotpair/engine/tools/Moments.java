@@ -6,14 +6,13 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses and formats timestamps. The input is either an ISO 8601 instant in UTC or a number of nanoseconds since the Unix epoch.
+ * Parses and formats timestamps. The input is either an ISO 8601 instant in UTC or a number of
+ * nanoseconds since the Unix epoch.
  */
 public final class Moments implements ITypeConverter<Long> {
   private static final long NS_PER_S = 1_000_000_000L;
 
-  /**
-   * Formats nanoseconds since the Unix epoch as an ISO 8601 instant.
-   */
+  /** Formats nanoseconds since the Unix epoch as an ISO 8601 instant. */
   public static String text(long ns) {
     return Instant.ofEpochSecond(Math.floorDiv(ns, NS_PER_S), Math.floorMod(ns, NS_PER_S))
         .toString();

@@ -10,8 +10,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Checks the order of records. In a journal, each epoch must begin with an EpochStart record that names the previous epoch. No other record may be an EpochStart.
- * <p>An output log has no EpochStart records, and an epoch without outputs does not appear in it. Instead, each stream's outputs must be numbered consecutively, and each output must name the epoch of its predecessor.
+ * Checks the order of records. In a journal, each epoch must begin with an EpochStart record that
+ * names the previous epoch. No other record may be an EpochStart.
+ *
+ * <p>An output log has no EpochStart records, and an epoch without outputs does not appear in it.
+ * Instead, each stream's outputs must be numbered consecutively, and each output must name the
+ * epoch of its predecessor.
  */
 final class OrderCheck {
   private final Map<Long, Last> streams = new HashMap<>();
@@ -21,9 +25,7 @@ final class OrderCheck {
 
   private record Last(long number, long epoch) {}
 
-  /**
-   * Checks the scan's current record.
-   */
+  /** Checks the scan's current record. */
   void onRecord(JournalScan scan) {
     RecordFlyweight record = scan.record();
     if (!isBegun) {
@@ -44,7 +46,8 @@ final class OrderCheck {
   }
 
   /**
-   * Handles a gap in a backup. The next record starts a new segment, and need not follow the previous record.
+   * Handles a gap in a backup. The next record starts a new segment, and need not follow the
+   * previous record.
    */
   void onGap() {
     isBegun = false;

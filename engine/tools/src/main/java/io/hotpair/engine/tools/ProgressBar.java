@@ -11,7 +11,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Shows a progress bar on standard error for tasks that take more than a second. The bar appears only on a terminal. Not thread-safe.
+ * Shows a progress bar on standard error for tasks that take more than a second. The bar appears
+ * only on a terminal. Not thread-safe.
  */
 final class ProgressBar implements AutoCloseable {
   private static final Path ERROR_OUTPUT = Path.of("/proc/self/fd/2");
@@ -39,9 +40,7 @@ final class ProgressBar implements AutoCloseable {
     nextNs = startNs + QUIET_NS;
   }
 
-  /**
-   * Creates a bar for reading the journal in the given directory.
-   */
+  /** Creates a bar for reading the journal in the given directory. */
   static ProgressBar of(PrintWriter err, Path directory) {
     return new ProgressBar(
         err, hasTerminal(), SystemNanoClock.INSTANCE, () -> DiskUsage.realBytes(directory));
@@ -56,23 +55,17 @@ final class ProgressBar implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether it is time to call {@link #show}. Call this for each record.
-   */
+  /** Returns whether it is time to call {@link #show}. Call this for each record. */
   boolean isDue() {
     return isShown && ++calls % CALLS_PER_LOOK == 0 && clock.nanoTime() - nextNs >= 0;
   }
 
-  /**
-   * Shows a scan's progress if an update is due. Call this for each record.
-   */
+  /** Shows a scan's progress if an update is due. Call this for each record. */
   void onRecord(JournalScan scan) {
     onRead(scan.bytesRead(), scan.sequence());
   }
 
-  /**
-   * Like {@link #onRecord}, for readers that do not use a {@link JournalScan}.
-   */
+  /** Like {@link #onRecord}, for readers that do not use a {@link JournalScan}. */
   void onRead(long doneBytes, long sequence) {
     if (isDue()) {
       show(doneBytes, sequence);
@@ -101,9 +94,7 @@ final class ProgressBar implements AutoCloseable {
     err.flush();
   }
 
-  /**
-   * Erases the bar.
-   */
+  /** Erases the bar. */
   @Override
   public void close() {
     if (isDrawn) {

@@ -13,9 +13,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/**
- * The three alternative options that specify the query for {@code journal replay}.
- */
+/** The three alternative options that specify the query for {@code journal replay}. */
 final class QueryOption {
   @Option(
       names = "--query",
@@ -60,7 +58,8 @@ final class QueryOption {
     }
 
     /**
-     * Returns the response as text, or an empty result if it is binary. A response with control characters counts as binary, because a terminal could interpret them as commands.
+     * Returns the response as text, or an empty result if it is binary. A response with control
+     * characters counts as binary, because a terminal could interpret them as commands.
      */
     private Optional<String> text() {
       try {

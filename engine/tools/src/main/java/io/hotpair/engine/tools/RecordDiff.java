@@ -14,18 +14,14 @@ public final class RecordDiff {
   private final Path right;
   private final RecordText text;
 
-  /**
-   * Creates a comparison. The service is used to decode the records that differ.
-   */
+  /** Creates a comparison. The service is used to decode the records that differ. */
   public RecordDiff(Path left, Path right, ServiceKind service) {
     this.left = left;
     this.right = right;
     text = new RecordText(service);
   }
 
-  /**
-   * Compares the journals byte by byte, and calls {@code progress} for each record.
-   */
+  /** Compares the journals byte by byte, and calls {@code progress} for each record. */
   public Comparison compare(Consumer<JournalScan> progress) {
     try (JournalScan first = JournalScan.open(left);
         JournalScan second = JournalScan.open(right)) {

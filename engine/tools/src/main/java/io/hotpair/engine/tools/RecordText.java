@@ -20,9 +20,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
-/**
- * Renders a record as a line of text or as a JSON object, or renders only its payload.
- */
+/** Renders a record as a line of text or as a JSON object, or renders only its payload. */
 final class RecordText {
   private final ServiceKind service;
   private final ServiceCodec codec;
@@ -66,9 +64,7 @@ final class RecordText {
     return json;
   }
 
-  /**
-   * Appends the payload as a JSON object, or {@code {}} if there is no payload.
-   */
+  /** Appends the payload as a JSON object, or {@code {}} if there is no payload. */
   void appendPayload(RecordFlyweight record, StringBuilder out) {
     if (record.kind() == RecordKind.OPERATION) {
       codec.describeOperation(
@@ -87,17 +83,13 @@ final class RecordText {
     out.append(json);
   }
 
-  /**
-   * Returns the payload in hex, starting at the given index.
-   */
+  /** Returns the payload in hex, starting at the given index. */
   static String hex(RecordFlyweight record, int from) {
     return HexCodec.hex(
         record.buffer(), record.payloadOffset() + from, record.payloadLength() - from);
   }
 
-  /**
-   * Returns whether the payload of an internal record has the length that its kind requires.
-   */
+  /** Returns whether the payload of an internal record has the length that its kind requires. */
   private static boolean hasForm(RecordFlyweight record) {
     int length = record.payloadLength();
     return switch (record.kind()) {
@@ -180,9 +172,7 @@ final class RecordText {
     }
   }
 
-  /**
-   * Returns a stream's name, or its number if the selected service has no such stream.
-   */
+  /** Returns a stream's name, or its number if the selected service has no such stream. */
   private String streamName(int stream) {
     if (streams == null) {
       streams = StreamNames.of(service.newService());

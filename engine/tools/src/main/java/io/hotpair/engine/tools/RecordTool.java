@@ -16,9 +16,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Base class for tools that process the records selected by filter options.
- */
+/** Base class for tools that process the records selected by filter options. */
 abstract class RecordTool extends Tool.OfNode {
   private static final Pattern RANGE = Pattern.compile("(\\d{1,18})(?:-(\\d{1,18}))?");
 
@@ -85,16 +83,12 @@ abstract class RecordTool extends Tool.OfNode {
   private long firstNumber;
   private long lastNumber = Long.MAX_VALUE;
 
-  /**
-   * Returns whether only operation records are selected.
-   */
+  /** Returns whether only operation records are selected. */
   boolean isOfOperations() {
     return false;
   }
 
-  /**
-   * Throws a usage error if the options conflict.
-   */
+  /** Throws a usage error if the options conflict. */
   private void check() {
     refuseIf(
         (order != null || symbol != null) && service != ServiceKind.ORDERBOOK,
@@ -129,7 +123,8 @@ abstract class RecordTool extends Tool.OfNode {
   }
 
   /**
-   * Opens a scan at the first record that the options need. Reports requested records that have been pruned.
+   * Opens a scan at the first record that the options need. Reports requested records that have
+   * been pruned.
    */
   final JournalScan open() {
     // Outputs are stored in a separate journal inside the node's directory.
@@ -159,23 +154,20 @@ abstract class RecordTool extends Tool.OfNode {
     return scan;
   }
 
-  /**
-   * Creates a renderer for the journal's records. Call this after {@link #open}.
-   */
+  /** Creates a renderer for the journal's records. Call this after {@link #open}. */
   final RecordText newText() {
     return new RecordText(service);
   }
 
-  /**
-   * Receives the selected records.
-   */
+  /** Receives the selected records. */
   @FunctionalInterface
   interface Taker {
     void take(RecordFlyweight record) throws IOException;
   }
 
   /**
-   * Passes each selected record of a newly opened scan to {@code taker}, and returns the number of such records. Prints a note if no record matches.
+   * Passes each selected record of a newly opened scan to {@code taker}, and returns the number of
+   * such records. Prints a note if no record matches.
    */
   final long forEach(JournalScan scan, Taker taker) throws IOException {
     long count = 0;
@@ -209,7 +201,8 @@ abstract class RecordTool extends Tool.OfNode {
   }
 
   /**
-   * Returns whether the record is an output for the given stream or owner. Returns true if {@code to} is null.
+   * Returns whether the record is an output for the given stream or owner. Returns true if {@code
+   * to} is null.
    */
   private static boolean isSaidTo(Long to, RecordFlyweight record) {
     return to == null || (record.kind() == RecordKind.OUTPUT && record.sessionId() == to);

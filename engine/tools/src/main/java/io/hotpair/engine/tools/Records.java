@@ -7,22 +7,16 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.agrona.collections.Long2LongHashMap;
 
-/**
- * Helpers for reading a node's journal. The node may be running.
- */
+/** Helpers for reading a node's journal. The node may be running. */
 public final class Records {
   private Records() {}
 
-  /**
-   * Returns the directory of the output log inside a node's directory.
-   */
+  /** Returns the directory of the output log inside a node's directory. */
   public static Path outputsIn(Path directory) {
     return directory.resolve("outputs");
   }
 
-  /**
-   * Calls the action for every record. A record is valid only during the call.
-   */
+  /** Calls the action for every record. A record is valid only during the call. */
   public static void forEach(JournalReader journal, Consumer<RecordFlyweight> action) {
     RecordFlyweight record = new RecordFlyweight();
     try (JournalCursor cursor = journal.cursor(journal.firstSequence())) {
@@ -33,7 +27,8 @@ public final class Records {
   }
 
   /**
-   * Returns the highest client sequence number of each session. For an output log, returns the highest output number of each stream. Missing keys map to 0.
+   * Returns the highest client sequence number of each session. For an output log, returns the
+   * highest output number of each stream. Missing keys map to 0.
    */
   public static Long2LongHashMap lastNumbers(Path directory) {
     Long2LongHashMap numbers = new Long2LongHashMap(0);

@@ -25,9 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * Replays a journal through a service, and inspects the resulting state.
- */
+/** Replays a journal through a service, and inspects the resulting state. */
 @Command(
     name = "replay",
     description = {
@@ -102,9 +100,7 @@ final class ReplayCommand extends Tool.OfNode {
       description = "Print one JSON object per line. The last line is the summary.")
   private boolean isJson;
 
-  /**
-   * The options that select where the replay stops. The default is the end of the journal.
-   */
+  /** The options that select where the replay stops. The default is the end of the journal. */
   static final class End {
     @Option(names = "--to-sequence", paramLabel = "N", description = "Stop after this record.")
     private Long sequence;
@@ -118,7 +114,8 @@ final class ReplayCommand extends Tool.OfNode {
   }
 
   /**
-   * Consumes the next argument as a snapshot file, unless it is an option or a directory. A directory is the node's directory, so the newest snapshot is used in that case.
+   * Consumes the next argument as a snapshot file, unless it is an option or a directory. A
+   * directory is the node's directory, so the newest snapshot is used in that case.
    */
   static final class SnapshotConsumer implements IParameterConsumer {
     @Override
@@ -194,9 +191,7 @@ final class ReplayCommand extends Tool.OfNode {
     return end.momentNs == null ? Long.MAX_VALUE : end.momentNs;
   }
 
-  /**
-   * Returns the snapshot to start from, or null to start from record 1.
-   */
+  /** Returns the snapshot to start from, or null to start from record 1. */
   private ReplayStart snapshot() {
     if (snapshot == null) {
       // A query needs only the final state. The session and digest options need every record.

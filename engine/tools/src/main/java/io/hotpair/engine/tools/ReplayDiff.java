@@ -11,14 +11,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Runs two replays in lockstep, and finds the first record after which their answers or states differ. Both replays may use the same journal.
+ * Runs two replays in lockstep, and finds the first record after which their answers or states
+ * differ. Both replays may use the same journal.
  */
 record ReplayDiff(Path left, Path right, ServiceKind service) {
   private static final String ANSWERED = "answered";
 
-  /**
-   * One of the two replays, and the outcome of its last operation.
-   */
+  /** One of the two replays, and the outcome of its last operation. */
   private final class Side implements ReplayListener, AutoCloseable {
     private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
     private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();

@@ -14,9 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/**
- * The {@code --service} and {@code --jar} options, for tools that decode operations.
- */
+/** The {@code --service} and {@code --jar} options, for tools that decode operations. */
 final class ServiceOption {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -50,7 +48,9 @@ final class ServiceOption {
   }
 
   /**
-   * Returns the service for decoding a journal. If no service was specified, the order book is assumed only if the first operation or output belongs to it. Otherwise another service's records would appear as malformed orders, and its streams would have the wrong names.
+   * Returns the service for decoding a journal. If no service was specified, the order book is
+   * assumed only if the first operation or output belongs to it. Otherwise another service's
+   * records would appear as malformed orders, and its streams would have the wrong names.
    */
   ServiceKind choiceIn(Path directory) {
     boolean isNamed = name != null || !classPath.isEmpty();
@@ -58,7 +58,8 @@ final class ServiceOption {
   }
 
   /**
-   * Like {@link #choiceIn}, but throws if the service is unknown, because a replay must run the service.
+   * Like {@link #choiceIn}, but throws if the service is unknown, because a replay must run the
+   * service.
    */
   ServiceKind choiceFor(Path directory) {
     if (choiceIn(directory) == ServiceKind.UNKNOWN) {
@@ -72,7 +73,8 @@ final class ServiceOption {
   }
 
   /**
-   * Returns the sequence number of the first operation or output if it does not belong to the order book, and 0 otherwise.
+   * Returns the sequence number of the first operation or output if it does not belong to the order
+   * book, and 0 otherwise.
    */
   private static long firstOfOthers(Path directory) {
     try (JournalScan scan = JournalScan.open(directory)) {

@@ -2,18 +2,14 @@ package io.hotpair.engine.tools;
 
 import java.util.Locale;
 
-/**
- * Formats byte counts for display.
- */
+/** Formats byte counts for display. */
 public final class Sizes {
   private static final String UNITS = "KMGTP";
   private static final int STEP = 1024;
 
   private Sizes() {}
 
-  /**
-   * Formats a byte count, such as "1.5 MiB". Returns "unknown" for {@link DiskUsage#UNKNOWN}.
-   */
+  /** Formats a byte count, such as "1.5 MiB". Returns "unknown" for {@link DiskUsage#UNKNOWN}. */
   public static String text(long bytes) {
     if (bytes == DiskUsage.UNKNOWN) {
       return "unknown";

@@ -5,14 +5,13 @@ import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.service.ReplicatedService;
 import java.util.List;
 
-/**
- * Discovers the public streams of a service.
- */
+/** Discovers the public streams of a service. */
 public final class StreamNames {
   private StreamNames() {}
 
   /**
-   * Returns the service's stream names, starting with stream 1. Pass a new service instance, and discard it afterwards.
+   * Returns the service's stream names, starting with stream 1. Pass a new service instance, and
+   * discard it afterwards.
    */
   public static List<String> of(ReplicatedService service) {
     OutputStreams streams = streamsOf(service);
@@ -20,7 +19,8 @@ public final class StreamNames {
   }
 
   /**
-   * Returns whether the service can publish outputs, either on streams or to owners. Pass a new service instance, and discard it afterwards.
+   * Returns whether the service can publish outputs, either on streams or to owners. Pass a new
+   * service instance, and discard it afterwards.
    */
   public static boolean isSpeaking(ReplicatedService service) {
     return streamsOf(service) != null;

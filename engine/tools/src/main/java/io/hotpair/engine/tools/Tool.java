@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class for commands that read journals. Output is buffered, and each error is reported as one line.
+ * Base class for commands that read journals. Output is buffered, and each error is reported as one
+ * line.
  */
 @Command(mixinStandardHelpOptions = true)
 abstract class Tool implements Callable<Integer> {
@@ -23,9 +24,7 @@ abstract class Tool implements Callable<Integer> {
 
   @Spec CommandSpec spec;
 
-  /**
-   * Runs the command, and returns its exit code.
-   */
+  /** Runs the command, and returns its exit code. */
   abstract int run(Lines lines) throws IOException;
 
   @Override
@@ -48,25 +47,19 @@ abstract class Tool implements Callable<Integer> {
     return spec.commandLine().getErr();
   }
 
-  /**
-   * Throws a usage error if {@code isWrong} is true.
-   */
+  /** Throws a usage error if {@code isWrong} is true. */
   final void refuseIf(boolean isWrong, String why) {
     if (isWrong) {
       throw new ParameterException(spec.commandLine(), why);
     }
   }
 
-  /**
-   * Creates a progress bar for reading a journal.
-   */
+  /** Creates a progress bar for reading a journal. */
   final ProgressBar progressOf(Path journal) {
     return ProgressBar.of(err(), journal);
   }
 
-  /**
-   * Base class for commands that read a single node's journal.
-   */
+  /** Base class for commands that read a single node's journal. */
   abstract static class OfNode extends Tool {
     @Parameters(
         paramLabel = "DIR",

@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 
-/**
- * Verifies a node's directory or a backup.
- */
+/** Verifies a node's directory or a backup. */
 @Command(
     name = "verify",
     description = {
@@ -31,7 +29,8 @@ import picocli.CommandLine.Command;
     })
 final class VerifyCommand extends Tool.OfNode {
   /**
-   * The first snapshot corruption found. It is reported after the logs are verified, because their state determines how serious it is.
+   * The first snapshot corruption found. It is reported after the logs are verified, because their
+   * state determines how serious it is.
    */
   private RuntimeException snapshotDamage;
 
@@ -59,9 +58,7 @@ final class VerifyCommand extends Tool.OfNode {
     return FINE;
   }
 
-  /**
-   * Verifies all manifests of a backup, and returns the newest manifest.
-   */
+  /** Verifies all manifests of a backup, and returns the newest manifest. */
   private BackupManifest verifyManifests() throws IOException {
     BackupManifest newest = BackupManifests.newest(directory);
     for (BackupFile file : newest.files()) {

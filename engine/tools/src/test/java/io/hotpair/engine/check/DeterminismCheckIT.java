@@ -32,7 +32,10 @@ class DeterminismCheckIT {
 
   @TempDir private Path directory;
 
-  /** What made a difference, and to what; the text for people besides. */
+  /**
+   * Runs the check and writes its report to {@code text}. Returns what differed for each failing
+   * variation.
+   */
   private Map<String, String> check(StringWriter text, Sin... sins)
       throws IOException, InterruptedException {
     Path file = directory.resolve("operations");
@@ -78,7 +81,7 @@ class DeterminismCheckIT {
             Sin.STATIC,
             Sin.SET_ORDER,
             Sin.FORGOTTEN_FIELD,
-            // From here on the run goes that begins with the snapshot.
+            // The run that resumes from the snapshot starts here.
             Sin.FORGOTTEN_FIELD,
             Sin.NONE,
             Sin.NONE,
@@ -103,7 +106,7 @@ class DeterminismCheckIT {
         text::toString);
   }
 
-  /** Two entries have an order, too. */
+  /** Even a map with two entries has a salted iteration order. */
   @Test
   void shouldBlameTheOrderOfAnImmutableMapOnNothingElse() throws Exception {
     assertEquals(

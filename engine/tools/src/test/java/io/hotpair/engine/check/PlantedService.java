@@ -19,10 +19,10 @@ import java.util.stream.IntStream;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Does everything that a service must not do, each on a request of its own. */
-@SuppressWarnings("StringCaseLocaleUsage") // it is what is to be found
+/** A deliberately nondeterministic service. Each kind of operation triggers a different mistake. */
+@SuppressWarnings("StringCaseLocaleUsage") // the check must detect this mistake
 public final class PlantedService implements ReplicatedService {
-  /** Requests: an operation is the ordinal of one, in a byte. */
+  /** The mistakes. An operation is a single byte that contains the ordinal. */
   enum Sin {
     NONE,
     IDENTITY_ORDER,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Java under systemd and with {@code LC_ALL=C} names files in ASCII only. */
+/** Under systemd or with {@code LC_ALL=C}, Java supports only ASCII file names. */
 @Tag("slow")
 class AsciiLocaleTest {
   @TempDir Path directory;
@@ -37,7 +37,9 @@ class AsciiLocaleTest {
     assertEquals(1, error.lines().count(), error);
   }
 
-  /** JUnit does not like links that point out of its directory. */
+  /**
+   * Removes the links, because JUnit warns about links that point outside its temporary directory.
+   */
   @AfterEach
   void removeLinks() throws IOException {
     for (Path link : links) {
@@ -61,7 +63,10 @@ class AsciiLocaleTest {
     return error;
   }
 
-  /** The class path through links, as a checkout may lie in a directory with other letters. */
+  /**
+   * Returns a class path of symbolic links, because the checkout's path may contain non-ASCII
+   * characters.
+   */
   private String asciiClassPath() throws IOException {
     List<String> classPath = new ArrayList<>();
     Path parent = Files.createTempDirectory(directory, "classes");

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every bad input ends with one clear line that names the thing, and an exit code other than 0. */
+/**
+ * Every invalid input must produce a one-line error that names the problem, and a nonzero exit
+ * code.
+ */
 class BadInputTest {
   @TempDir private Path directory;
 
@@ -131,7 +134,7 @@ class BadInputTest {
   @Test
   void shouldRefuseAJournalThatBelongsToAnotherNode() {
     openJournal(0).close();
-    Membership.open(directory).keep(7, 8, 1); // it has taken part in a pair
+    Membership.open(directory).keep(7, 8, 1); // The directory has been part of a cluster.
     assertRefused(1, node(1), "node 0", "node 1");
   }
 

@@ -3,13 +3,7 @@ package io.hotpair.engine.cli;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
-/**
- * A command run within the test's process.
- *
- * @param exitCode of the command.
- * @param out what it printed.
- * @param err what it said went wrong.
- */
+/** The result of a command that was run in the test's process. */
 public record CommandRun(int exitCode, String out, String err) {
   public static CommandRun of(String... arguments) {
     StringWriter out = new StringWriter();

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Short drills with real processes, each in another run mode: whatever is killed, nothing is lost.
- */
+/** Runs short drills with real processes, each in a different mode. No kill may lose anything. */
 class DrillIT {
   @TempDir private Path directory;
 
@@ -73,7 +71,7 @@ class DrillIT {
 
   @Test
   void shouldLoseNothingWhenThreeNodesSucceedEachOtherUntilNoneIsLeft() throws IOException {
-    // With this patience nobody is dropped because five processes share the cores.
+    // Long timeouts keep nodes in the view although five processes share the cores.
     Map<String, Object> verdict =
         drill(
             "--nodes",

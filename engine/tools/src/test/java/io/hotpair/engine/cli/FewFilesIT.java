@@ -23,9 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients come to real nodes until those have few files left that they may open. */
+/** Connects clients to real nodes until the nodes approach their limit of open files. */
 class FewFilesIT {
-  /** More than a node needs for itself and for those who are refused. */
+  /** The limit of open files. It exceeds what a node needs for itself and for refusing clients. */
   private static final int FILES = 520;
 
   private static final int MORE_THAN_FIT = 100;
@@ -46,7 +46,7 @@ class FewFilesIT {
 
     @Override
     public void onSessionLost(String reason) {
-      // awaitOpen says it
+      // awaitOpen reports the reason.
     }
   }
 
@@ -88,7 +88,7 @@ class FewFilesIT {
         HotpairClient.connect(new ClientContext().settings(settings).listener(new Counted()));
     clients.add(client);
     client.awaitOpen(OPEN_TIMEOUT_MS);
-    clients.forEach(HotpairClient::poll); // so that none times out
+    clients.forEach(HotpairClient::poll); // Keep the other sessions alive.
     return client;
   }
 

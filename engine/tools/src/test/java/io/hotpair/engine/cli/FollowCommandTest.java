@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a pair says unasked, as people and scripts see it. */
+/** Tests how {@code hotpair follow} prints a cluster's outputs. */
 class FollowCommandTest implements AnswerListener {
   private static final long OWNER = 7;
 
@@ -44,7 +44,7 @@ class FollowCommandTest implements AnswerListener {
         .with(Setting.DIR, directory);
   }
 
-  /** Two sells of an owner, each of which a buy hits. */
+  /** Places two sell orders for an owner, and a matching buy order for each. */
   private void trade(Settings settings) {
     ClientContext context = new ClientContext().settings(settings).listener(this);
     try (HotpairClient client = HotpairClient.connect(context)) {
@@ -141,7 +141,6 @@ class FollowCommandTest implements AnswerListener {
     assertEquals(2, CommandRun.of("follow", "--owner", "-1").exitCode());
   }
 
-  /** The answers are of no interest here. */
   @Override
   public void onAnswer(
       long clientSequence, long sequence, int nodeId, DirectBuffer buffer, int offset, int length) {

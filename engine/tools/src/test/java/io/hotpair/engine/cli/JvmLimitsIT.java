@@ -23,11 +23,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that its JVM cannot run exits with one line that names the real cause. */
+/**
+ * A node that exceeds a limit of its JVM must exit with a one-line error that names the real cause.
+ */
 class JvmLimitsIT {
   @TempDir private Path directory;
 
-  /** Never gets as far as an operation. */
+  /** A service that fails before its first operation. */
   abstract static class Hungry implements ReplicatedService {
     @Override
     public int onOperation(Operation operation, MutableDirectBuffer answer) {
@@ -45,7 +47,7 @@ class JvmLimitsIT {
     }
   }
 
-  /** Needs more heap than it gets. */
+  /** Runs out of heap in its constructor. */
   public static final class HeapHungry extends Hungry {
     final byte[] state = new byte[1 << 28];
   }

@@ -35,7 +35,10 @@ class MoveCommandTest {
     return Hotpair.execute(new PrintWriter(out), new PrintWriter(err, true), arguments);
   }
 
-  /** Runs the command beside a watchdog that knows one move only: from node 0 to any other. */
+  /**
+   * Runs the command against a fake watchdog that accepts only a switchover from node 0 to any
+   * node.
+   */
   private int runBesideAWatchdog(String... options) throws Exception {
     Files.createFile(directory.resolve("register"));
     MoveRequests requests = new MoveRequests(directory);

@@ -18,21 +18,21 @@ import javax.tools.ToolProvider;
 import uk.co.real_logic.sbe.SbeTool;
 
 /**
- * The same sources with a later version of the wire: each message, and each entry of a group, has
- * one field more.
+ * Builds the current sources with a later wire protocol version. Every message and every group
+ * entry gets one extra field.
  */
 final class NextBuild {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final String CODECS = "io.hotpair.transport.sbe";
   private static final Pattern VERSION = Pattern.compile("(?<=\\n {19}version=\")\\d+(?=\")");
 
-  /** Up to the first part that is no field. */
+  /** Matches the start of a message or a group, up to the end of its fixed fields. */
   private static final Pattern BLOCK =
       Pattern.compile("(<(?:sbe:message|group) [^>]*>\\s*(?:<field [^>]*/>\\s*)+)");
 
   private NextBuild() {}
 
-  /** Compiles it, and returns a class path on which it stands before this build. */
+  /** Compiles the build, and returns a class path on which it precedes the current build. */
   static String classPath(Path directory, int versionsAhead)
       throws IOException, InterruptedException {
     Path codecs = Files.createDirectories(directory.resolve("codecs"));
@@ -40,7 +40,7 @@ final class NextBuild {
     List<Path> sources = new ArrayList<>();
     sources.addAll(sources(codecs, ""));
     sources.addAll(sources(HOME.resolve("transport/src/main/java"), ""));
-    // Java copies constants, such as lengths, to whoever names them.
+    // Recompile the codecs' users too, because javac inlines constants such as lengths.
     sources.addAll(sources(HOME.resolve("engine/core/src/main/java"), "import " + CODECS));
     String present = System.getProperty("java.class.path");
     Path classes = Files.createDirectories(directory.resolve("classes"));

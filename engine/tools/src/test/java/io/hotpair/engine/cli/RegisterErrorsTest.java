@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A register that cannot be trusted is one clear error, and never a silent new start. */
+/**
+ * An unusable register must cause one clear error. The watchdog must never silently create a new
+ * register.
+ */
 class RegisterErrorsTest {
   private static final int PAGE_LENGTH = 4096;
   private static final SortedSet<Integer> NODES = new TreeSet<>(List.of(0, 1));

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** As root, the node's directory belongs to another user. As anybody else, nothing may change. */
+/**
+ * When run as root, the test gives the node's directory to another user. When run as any other
+ * user, it checks that no owner changes.
+ */
 class RootOwnedFilesTest {
   @TempDir private Path temp;
   private Path node;

@@ -23,7 +23,7 @@ class RulesCommandTest {
     return CommandRun.of(all);
   }
 
-  /** Runs the command beside a node that waits for nodes 1 and 2. */
+  /** Runs the command against a fake node that is waiting for nodes 1 and 2. */
   private CommandRun runBesideANode(String... arguments) throws Exception {
     CompletableFuture<CommandRun> command = CompletableFuture.supplyAsync(() -> run(arguments));
     RulesRequests requests = new RulesRequests(directory);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is refused or degraded reaches an operator: on standard error, and in the status. */
+/** Notices and degraded states must appear on standard error and in the status. */
 class StatusNoticesTest {
   private static final String TEXT = "WATCHDOG_UNREACHABLE: Start the watchdog.";
 
@@ -89,7 +89,7 @@ class StatusNoticesTest {
     notices.clear("watchdog");
     awaitNotices(Map.of());
     assertTrue(!status().out().contains("NOTICE"), status().toString());
-    log.close(); // all is said
+    log.close(); // Closing flushes the pending notices.
     assertEquals(
         List.of("hotpair node-0: " + TEXT, "hotpair node-0: resolved: " + TEXT),
         standardError.toString(StandardCharsets.UTF_8).lines().toList());
@@ -129,7 +129,7 @@ class StatusNoticesTest {
     }
   }
 
-  /** What a primary that works shows all the time. */
+  /** Keeps updating the counters like a healthy primary. */
   private void beat(AtomicReference<View> view, AtomicBoolean isOver) {
     while (!isOver.get()) {
       counters.role(NodeRole.PRIMARY, view.get());

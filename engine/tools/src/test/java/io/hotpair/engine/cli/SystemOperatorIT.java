@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator does to the hosts of a system of real processes. */
+/** Tests operator commands on the hosts of a system with real processes. */
 class SystemOperatorIT {
   private static final long PAUSE_NS = 20_000_000;
 
@@ -140,7 +140,7 @@ class SystemOperatorIT {
 
   private void await(Predicate<CommandRun> condition, String... arguments) {
     while (!condition.test(run(arguments))) {
-      LockSupport.parkNanos(PAUSE_NS); // what is waited for needs the cores
+      LockSupport.parkNanos(PAUSE_NS); // Leave the cores to the processes under test.
     }
   }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A pair under load whose processes are replaced one by one by those of a build that speaks the
- * next version of the wire, and back again, as docs/upgrade.md has it.
+ * Performs the rolling upgrade and rollback of docs/upgrade.md under load. The new build uses the
+ * next wire protocol version.
  */
 class UpgradeIT {
   private static final String WATCHDOG = "watchdog";
@@ -34,7 +34,7 @@ class UpgradeIT {
 
   @TempDir private static Path builds;
 
-  /** Class path of the build with the next version. */
+  /** The class path of the build with the next version. */
   private static String next;
 
   @TempDir private Path directory;
@@ -54,7 +54,7 @@ class UpgradeIT {
               "hotpair.dir = " + directory.resolve(name),
               "hotpair.node.id = " + (name.endsWith("1") ? 1 : 0),
               "hotpair.watchdog.id = " + (name.equals(STANDBY) ? 1 : 0),
-              "hotpair.patience.floor.us = 100000", // others use the machine, too
+              "hotpair.patience.floor.us = 100000", // the machine is shared
               "hotpair.idle = backoff",
               String.join("\n", more));
       Files.write(settings(name), lines);
@@ -95,7 +95,10 @@ class UpgradeIT {
     return Hotpair.execute(new PrintWriter(out), new PrintWriter(out), words);
   }
 
-  /** Between two questions; nothing that is waited for comes once a process has failed. */
+  /**
+   * Pauses between polls. Fails if a process has exited, because the awaited state would never be
+   * reached.
+   */
   private void pause() throws InterruptedException {
     processes.forEach((name, process) -> assertTrue(process.isAlive(), () -> read(name)));
     Thread.sleep(10);
@@ -117,7 +120,7 @@ class UpgradeIT {
   private void replace(String classPath, String name) throws Exception {
     end(name);
     start(classPath, name, name.equals(WATCHDOG) ? name : "node");
-    awaitWhole(name); // the watchdog may not have missed the former process yet
+    awaitWhole(name); // The watchdog may not have noticed the old process's exit yet.
     awaitWhole(WATCHDOG);
   }
 
@@ -129,7 +132,10 @@ class UpgradeIT {
     }
   }
 
-  /** The hot node, then the primary, which hands over, then the watchdog. */
+  /**
+   * Replaces the hot standby, switches over, then replaces the former primary and finally the
+   * watchdog.
+   */
   private void replaceAll(String classPath, int hotId) throws Exception {
     replace(classPath, "node-" + hotId);
     StringWriter said = new StringWriter();
@@ -139,7 +145,7 @@ class UpgradeIT {
     replace(classPath, WATCHDOG);
   }
 
-  /** Waits until what {@code status} prints on the host of a process has all of these. */
+  /** Waits until the output of {@code status} for a process contains all the given parts. */
   private void awaitStatus(String asked, String... parts) throws InterruptedException {
     while (true) {
       StringWriter said = new StringWriter();
@@ -183,7 +189,7 @@ class UpgradeIT {
 
     replaceAll(next, 1);
     awaitStatus(WATCHDOG, "; wire " + NEXT);
-    replaceAll(PRESENT, 0); // the version before is understood for one release more
+    replaceAll(PRESENT, 0); // The previous version is supported for one more release.
     assertTrue(json(WATCHDOG).contains("\"wireVersion\":" + NEXT), () -> json(WATCHDOG));
     String events = Files.readString(directory.resolve(WATCHDOG).resolve("watchdog-events.jsonl"));
     assertTrue(

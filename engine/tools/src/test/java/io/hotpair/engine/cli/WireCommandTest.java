@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What it does beside a watchdog, {@code UpgradeIT} shows. */
+/** Tests invalid arguments. {@code UpgradeIT} tests the command against a running watchdog. */
 class WireCommandTest {
   @TempDir private Path directory;
 

@@ -24,8 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Evaluates the shipped rules with promtool, in simulated time, on the console's output. Each case
- * is a cluster of its own in the same Prometheus, so one cluster must not mask another's alert.
+ * Evaluates the shipped alert rules on the console's metrics, using promtool and simulated time.
+ * Each case is a separate cluster in the same Prometheus, so no cluster may mask another cluster's
+ * alert.
  */
 class AlertRulesIT {
   private static final Path RULES =
@@ -80,7 +81,7 @@ class AlertRulesIT {
     if (nodes == 1 && cluster.hasActiveWatchdog()) {
       alerts.add("NoSpare");
     } else if (nodes < 2) {
-      alerts.add("NobodyServes"); // a lone survivor waits for a watchdog to remove the other node
+      alerts.add("NobodyServes"); // A lone survivor waits for a watchdog to remove the other node.
     }
     if (!cluster.hasActiveWatchdog() && (nodes > 0 || watchdogs == 0)) {
       alerts.add("NoWatchdog");
@@ -145,7 +146,7 @@ class AlertRulesIT {
             });
   }
 
-  /** "cluster alert" for each firing alert. Each cluster is healthy at the first scrape. */
+  /** Returns "cluster alert" for each firing alert. Each cluster is healthy at the first scrape. */
   private Set<String> firingAfter(int minutes) throws IOException, InterruptedException {
     StringBuilder test = new StringBuilder("rule_files: ['" + RULES + "']\n");
     test.append("evaluation_interval: 1m\ntests:\n- interval: 1m\n  input_series:\n");
@@ -159,7 +160,7 @@ class AlertRulesIT {
         test.append("  - {series: '" + series + "', values: '" + values + "'}\n");
       }
     }
-    // Nothing is expected, so that promtool prints all that fires.
+    // Expect no samples, so that promtool prints every firing alert.
     test.append("  promql_expr_test:\n")
         .append("  - expr: 'group by (alertname, cluster) (ALERTS{alertstate=\"firing\"})'\n")
         .append("    eval_time: " + minutes + "m\n");
@@ -177,7 +178,7 @@ class AlertRulesIT {
     return firing;
   }
 
-  /** In promtool's notation. A counter grows by the same amount each minute. */
+  /** Formats a series in promtool's notation. A counter grows by the same amount each minute. */
   private static String values(String series, Double before, Double after, int minutes) {
     String first = before == null ? "_ " : before + " ";
     if (after == null) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person on call reads in a browser on another host, while things break. */
+/** Checks the console's page in a browser on another host while processes fail. */
 class ConsolePageIT {
   private static final Pattern HEADLINE = Pattern.compile("<h1>(.*?)</h1>");
 
@@ -50,7 +50,7 @@ class ConsolePageIT {
     return matcher.find() ? matcher.group(1) : "no headline";
   }
 
-  /** Each look takes seconds, so that is the pause between two. */
+  /** Polls the headline. No pause is needed, because loading the page takes seconds. */
   private void awaitHeadline(String expected, String host) throws IOException {
     String seen = headline(host);
     while (!seen.equals(expected)) {
@@ -86,7 +86,7 @@ class ConsolePageIT {
     system.start("a", "node");
     awaitHeadline("matching: b is primary, a is a hot standby: either host can fail safely.", "a");
 
-    system.kill("a"); // the hot one
+    system.kill("a"); // the hot standby
     awaitHeadline(alone, "b");
   }
 }

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Who may ask a console what. Requests are written by hand, as a browser's page could have them.
+ * Tests the console's access control. Requests are written as raw HTTP, so that they can carry the
+ * headers that a browser would send.
  */
 class ConsoleServerTest {
   @TempDir private Path directory;

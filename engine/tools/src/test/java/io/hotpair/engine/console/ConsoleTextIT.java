@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users call their pairs is shown as they have written it. */
+/** User-defined names must be displayed literally, not interpreted as HTML. */
 class ConsoleTextIT {
   private static final String NAME = "<img src=x onerror=document.title='run'>";
 

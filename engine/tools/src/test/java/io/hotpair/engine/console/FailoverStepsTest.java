@@ -41,7 +41,7 @@ class FailoverStepsTest {
     assertEquals(List.of(), steps(steps));
     log("granted", ",\"epoch\":1,\"primary\":0,\"why\":\"FIRST_START\"");
     log("suspected", ",\"node\":1");
-    log("granted", ",\"epoch\":1,\"primary\":0,\"why\":\"DROPPED\""); // the hot one
+    log("granted", ",\"epoch\":1,\"primary\":0,\"why\":\"DROPPED\""); // the hot standby
     log("suspected", ",\"node\":0");
     log("cleared", ",\"node\":0");
     log("ended", ",\"node\":0");

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever is woken finds a page for just that alert. */
+/** Every paging alert must have its own runbook. */
 class PagedTest {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
   private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\n(?:(?! +- alert).*\n?)+");

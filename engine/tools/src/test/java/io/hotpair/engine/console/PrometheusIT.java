@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prometheus itself scrapes the consoles, with the rules that the archive has. */
+/** Runs a real Prometheus that scrapes the consoles and evaluates the shipped alert rules. */
 class PrometheusIT {
   private static final Path MONITORING =
       Path.of(System.getProperty("hotpair.home", "../.."))
@@ -31,7 +31,7 @@ class PrometheusIT {
     ShownSystem.assumePrograms("prometheus", "promtool", "curl");
     system = new ShownSystem(directory);
     system.startAll();
-    // A minute's patience is for people, not for a test.
+    // Shorten the alerts' pending periods from minutes to a second.
     String rules = Files.readString(RULES).replaceAll("for: \\d+m", "for: 1s");
     Files.writeString(directory.resolve("alerts.yml"), rules);
     Files.writeString(
@@ -69,7 +69,7 @@ class PrometheusIT {
 
   private void awaitAnswer(String query, String part, boolean isThere) throws IOException {
     while (ask(query).contains(part) != isThere) {
-      Thread.onSpinWait(); // each question is a process of its own
+      Thread.onSpinWait(); // No pause is needed, because each query starts a process.
     }
   }
 
@@ -102,7 +102,7 @@ class PrometheusIT {
     awaitAnswer("query=ALERTS{alertstate=\"firing\"}", "HotpairNobodyServes", true);
   }
 
-  /** What the dashboard asks for, of any pair. */
+  /** Returns the dashboard's queries, rewritten to match any cluster. */
   private static List<String> dashboard() throws IOException {
     String json = Files.readString(MONITORING.resolve("grafana.json"));
     List<String> queries =

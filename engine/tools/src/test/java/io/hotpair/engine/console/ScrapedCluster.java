@@ -19,17 +19,18 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Prometheus scrapes from a cluster that has settled after a fault. The counters are set here;
- * the console's own code turns them into metrics. Hosts are n0, n1, w0 and, optionally, w1.
+ * Simulates the metrics that Prometheus scrapes from a cluster that has settled after a fault. This
+ * class sets the counters, and the console's real code converts them to metrics. The hosts are n0,
+ * n1, w0 and optionally w1.
  */
 final class ScrapedCluster {
-  /** What happens to a host's process. */
+  /** The fault that affects a host's process. */
   enum Fault {
     KILLED,
     STOPPED,
     FROZEN,
     HOST_DOWN,
-    /** The process runs on; only its console is down. */
+    /** Only the console is down. The process keeps running. */
     CONSOLE_DOWN
   }
 
@@ -55,7 +56,7 @@ final class ScrapedCluster {
     this.hit = hit;
   }
 
-  /** The same cluster before the fault. */
+  /** Returns the same cluster before the fault. */
   ScrapedCluster healthy() {
     return new ScrapedCluster(name, hosts, fault, Set.of());
   }
@@ -89,7 +90,7 @@ final class ScrapedCluster {
     return !hit.contains(host) || (fault != Fault.HOST_DOWN && fault != Fault.CONSOLE_DOWN);
   }
 
-  /** The standby takes over only with a promise from every member. */
+  /** A standby watchdog takes over only with a promise from every member. */
   boolean hasActiveWatchdog() {
     return runs("w0") || (runs("w1") && runs("n0") && runs("n1"));
   }
@@ -99,7 +100,7 @@ final class ScrapedCluster {
     return runs(node) || !hasActiveWatchdog() || (!runs("n0") && !runs("n1"));
   }
 
-  /** The samples by series, with the label {@code instance} that Prometheus adds. */
+  /** Returns the samples by series, including the {@code instance} label that Prometheus adds. */
   Map<String, Double> scrape() {
     Map<String, Double> samples = new TreeMap<>();
     for (String host : hosts) {

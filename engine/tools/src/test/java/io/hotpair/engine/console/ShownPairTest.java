@@ -14,7 +14,7 @@ class ShownPairTest {
   private static final String NODE_UNIT = "systemctl start hotpair-node";
   private static final String WATCHDOG_UNIT = "systemctl start hotpair-watchdog";
 
-  /** The commands for node 0, node 1 and the watchdog. */
+  /** Returns the start commands for node 0, node 1 and the watchdog. */
   private static List<Object> commands(ShownPair pair, String... seen) {
     Map<String, Object> json = pair.toJson(Set.of(seen));
     Map<?, ?> nodes = (Map<?, ?>) json.get("nodes");

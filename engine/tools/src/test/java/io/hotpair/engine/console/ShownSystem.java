@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 /**
- * A pair of real processes with a console beside each, every host in a network namespace of its
- * own, and one more from which they are looked at.
+ * A cluster of real processes with a console on each host. Each host has its own network namespace,
+ * and an extra viewer host queries the consoles.
  */
 final class ShownSystem implements AutoCloseable {
   static final String WATCHDOG = "watchdog";
@@ -46,7 +46,7 @@ final class ShownSystem implements AutoCloseable {
             "hotpair.dir = " + directory.resolve("data")));
   }
 
-  /** Skips a test where the program that it is about is not installed, or there can be no lab. */
+  /** Skips the test if a required program is not installed or a network lab cannot be created. */
   static void assumePrograms(String... programs) {
     assumeInstalled(programs);
     NetworkLab.whyUnavailable().ifPresent(why -> assumeTrue(false, why));
@@ -70,7 +70,7 @@ final class ShownSystem implements AutoCloseable {
     }
   }
 
-  /** A watchdog or a node; each has a host of its own. */
+  /** Starts a watchdog or a node on its own host. */
   void start(String host, String command, String... options) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(command, "--system", file.toString()));
     arguments.add("--set=hotpair.interface=" + lab.address(host));
@@ -110,14 +110,14 @@ final class ShownSystem implements AutoCloseable {
     return lab.address(host) + ":" + PORT;
   }
 
-  /** Starts a program where no process of the pair runs. */
+  /** Starts a program on the viewer host. */
   Process view(String... command) throws IOException {
     List<String> words = new ArrayList<>(lab.prefix(VIEWER));
     words.addAll(List.of(command));
     return new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 
-  /** What such a program prints until it ends. */
+  /** Runs a program on the viewer host, and returns its output. */
   String see(String... command) throws IOException {
     Process process = view(command);
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

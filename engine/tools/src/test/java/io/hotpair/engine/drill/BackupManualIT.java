@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the numbered steps of docs/backup.md with real processes. On the way it kills a backup, and
- * in the end it re-creates the cluster under a subscriber.
+ * Runs the numbered steps of docs/backup.md with real processes. It also kills a running backup,
+ * and finally recreates the cluster while a subscriber has a stored position.
  */
 @SuppressWarnings("try") // closing the processes can be interrupted
 class BackupManualIT {
@@ -47,7 +47,7 @@ class BackupManualIT {
     steps = STEP.matcher(Files.readString(PAGE)).results().map(step -> step.group(1)).iterator();
     Settings settings =
         Settings.defaults()
-            .with(Setting.DIGEST_INTERVAL, 1000) // so the snapshot is that of the page's sequence
+            .with(Setting.DIGEST_INTERVAL, 1000) // Puts the snapshot at the page's sequence.
             .with(Setting.PATIENCE_FLOOR_US, 3_000_000)
             .with(Setting.PROGRESS_TIMEOUT_MS, 30_000);
     try (ProcessPair started = new ProcessPair(directory.resolve("pair"), settings)) {
@@ -97,7 +97,10 @@ class BackupManualIT {
     assertTrue(step("verify").contains("restorable sequences: 1 to "));
   }
 
-  /** The copy is made afterwards, so everything that follows shows that the backup is intact. */
+  /**
+   * Kills a backup while it writes. The backup is copied afterwards, so the later steps prove that
+   * it is still intact.
+   */
   private void killWhileWriting() throws Exception {
     load();
     ChildProcess slow =
@@ -171,7 +174,7 @@ class BackupManualIT {
     run("load", "--config", config("client"), "--count", "1200", "--rate", "4000");
   }
 
-  /** Takes one output, with a position file. */
+  /** Receives one output, using a position file. */
   private CommandRun subscribe(int exitCode, String... options) {
     List<String> arguments =
         new ArrayList<>(List.of("follow", "trades", "--config", config("client"), "--count", "1"));

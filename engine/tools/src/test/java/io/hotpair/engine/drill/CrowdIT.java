@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A pair at its limit of sessions and subscribers. As root, each node has only the shared memory
- * that docs/tuning.md names for them. {@code hotpair bench crowd} does the same with 1,024 of each.
+ * Tests a cluster at its limit of sessions and subscribers. When run as root, each node gets only
+ * the shared memory that docs/tuning.md specifies. {@code hotpair bench crowd} runs the same test
+ * with 1,024 sessions and subscribers.
  */
 class CrowdIT implements Testbed {
   private static final int LIMIT = 8;
@@ -59,7 +60,7 @@ class CrowdIT implements Testbed {
       String first = killPrimary(crowd);
       crowd.trade();
       pair.fleet().start(first);
-      killPrimary(crowd); // the restarted node must now serve them all
+      killPrimary(crowd); // The restarted node must now serve all of them.
       crowd.trade();
 
       assertEquals(3 * 1_024, crowd.answered());

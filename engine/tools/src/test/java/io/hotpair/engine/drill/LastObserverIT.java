@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pair and its watchdog are gone for good: an operator has the observer carry on. */
+/**
+ * Both nodes and the watchdog are permanently lost, and an operator forces the observer to become
+ * primary.
+ */
 class LastObserverIT {
   private static final int OBSERVER = 2;
   private static final String NAME = Site.nameOf(OBSERVER);
@@ -85,7 +88,7 @@ class LastObserverIT {
     left.add(ChildProcess.start(command, line, output));
   }
 
-  /** A client offers operations, and ends well once all are answered. */
+  /** Runs a client, and checks that all its operations are answered. */
   private void load(String when) throws IOException, InterruptedException {
     List<String> load = pair.site().clientCommand("load", "--count", Integer.toString(OPERATIONS));
     ChildProcess client = ChildProcess.start("client", load, directory.resolve(when + ".out"));

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A pair of real processes, each node on a small disk of its own, which becomes full. Needs root:
- * elsewhere it is skipped.
+ * Fills the disks of a cluster of real processes. Each node has its own small disk. The test is
+ * skipped unless it runs as root.
  */
 class LowDiskIT implements AnswerListener {
   private static final long TIMEOUT_MS = TimeUnit.NANOSECONDS.toMillis(ProcessPair.TIMEOUT_NS);
@@ -41,13 +41,18 @@ class LowDiskIT implements AnswerListener {
   private static final long DISK_BYTES = 480 * MIB;
   private static final long LOW_BYTES = 350 * MIB;
 
-  /** Below the low mark, above the 256 MiB that a journal keeps free. */
+  /** Below the low-disk threshold, but above the 256 MiB that a journal keeps free. */
   private static final long LOW_FREE_BYTES = 310 * MIB;
 
-  /** Below what a journal keeps free; a mapped page without room would end the process. */
+  /**
+   * Below the space that a journal keeps free. Without that reserve, writing to a mapped page on a
+   * full disk would crash the process.
+   */
   private static final long FULL_FREE_BYTES = 120 * MIB;
 
-  /** Who is primary, and so whose disk counts, must not change by a stall of the machine. */
+  /**
+   * A long timeout, so that a machine stall does not change the primary, whose disk the test fills.
+   */
   private static final long PATIENCE_US = 1_000_000;
 
   private static final int WINDOW = 256;

@@ -24,7 +24,10 @@ class NodeEvidenceTest {
     site = PairSite.alone(settings, directory);
   }
 
-  /** The opening of a session is record 1, each put one more. */
+  /**
+   * Writes a journal for each value and compares them. Record 1 opens the session, and each
+   * character adds one put.
+   */
   private Optional<String> difference(long level, String... values) {
     RecordedPair pair = new RecordedPair(directory);
     for (int id = 0; id < values.length; id++) {
@@ -45,7 +48,7 @@ class NodeEvidenceTest {
     assertEquals(Optional.empty(), difference(Long.MAX_VALUE, "ab", "ab", "ab"));
   }
 
-  /** Timers go on while one node after the other ends. */
+  /** Timers keep adding records while the nodes stop one by one. */
   @Test
   void shouldLetAJournalEndBehindWhatAllMustHave() {
     assertEquals(Optional.empty(), difference(2, "a", "ab", "a"));

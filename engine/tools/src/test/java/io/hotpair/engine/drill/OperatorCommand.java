@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class OperatorCommand {
   private OperatorCommand() {}
 
-  /** Checks the exit code, and returns the output. */
+  /** Runs the command, checks its exit code, and returns its output. */
   static String run(ProcessPair pair, int exitCode, String... arguments)
       throws IOException, InterruptedException {
     Path directory = pair.directoryOf(Site.WATCHDOG);
@@ -37,7 +37,7 @@ final class OperatorCommand {
     }
   }
 
-  /** The version in the options that an unconfirmed run suggests. */
+  /** Returns the version that an unconfirmed run suggests for {@code --yes}. */
   static String versionToConfirm(String output, String nodeOption) {
     Matcher options = Pattern.compile(nodeOption + " --yes (\\S+)").matcher(output);
     assertTrue(options.find(), output);

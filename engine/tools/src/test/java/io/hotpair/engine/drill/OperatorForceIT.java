@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pair that lost a member for good waits, until an operator forces the other node. */
+/**
+ * A cluster that has permanently lost a member waits until an operator forces the other node to
+ * become primary.
+ */
 class OperatorForceIT {
   private static final String FORCED = Site.nameOf(0);
   private static final String LATE = Site.nameOf(1);
@@ -90,7 +93,7 @@ class OperatorForceIT {
     assertEquals(List.of(false, true), areEpochsForced(LATE), "journal of " + LATE);
   }
 
-  /** What the EpochStart records in a node's journal say. */
+  /** Returns the forced flag of each EpochStart record in a node's journal. */
   private List<Boolean> areEpochsForced(String name) {
     JournalReader journal = JournalReader.open(pair.directoryOf(name));
     RecordFlyweight record = new RecordFlyweight();
@@ -112,7 +115,7 @@ class OperatorForceIT {
     return forced;
   }
 
-  /** Node 1 alone answers operations, and has a snapshot with them. */
+  /** Lets node 1 commit operations alone, and waits until it has a snapshot. */
   private void serveWithNode1Alone() throws IOException, InterruptedException {
     fleet.process(FORCED).kill();
     List<String> load = site.clientCommand("load", "--count", Integer.toString(OPERATIONS));

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A watchdog and two nodes as real processes, for tests. One thread. */
+/** A test fixture that runs a watchdog and two nodes as real processes. Not thread-safe. */
 final class ProcessPair implements AutoCloseable {
-  /** How long anything may take. */
+  /** The timeout for every wait. */
   static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(180);
 
   private static final long PAUSE_NS = 1_000_000;
@@ -29,13 +29,13 @@ final class ProcessPair implements AutoCloseable {
   private final ProcessFleet fleet;
   private final PairObserver observer;
 
-  /** What is waited for. */
+  /** A condition to wait for. */
   @FunctionalInterface
   interface Check {
     boolean holds() throws IOException;
   }
 
-  /** One that is not started yet. */
+  /** Prepares the cluster without starting it. */
   ProcessPair(Path directory, Settings changed) throws IOException {
     this(directory, changed, Testbed.LOOPBACK);
   }
@@ -52,7 +52,7 @@ final class ProcessPair implements AutoCloseable {
     await("the pair is whole", observer::isWhole, () -> {});
   }
 
-  /** With the ports that were found. */
+  /** Returns the settings, including the chosen ports. */
   Settings settings() {
     return settings;
   }
@@ -61,7 +61,7 @@ final class ProcessPair implements AutoCloseable {
     return site;
   }
 
-  /** {@code hotpair.dir} of the watchdog or a node. */
+  /** Returns the {@code hotpair.dir} of the watchdog or a node. */
   Path directoryOf(String name) {
     return site.pair().directoryOf(name);
   }
@@ -74,18 +74,18 @@ final class ProcessPair implements AutoCloseable {
     return observer;
   }
 
-  /** Reads the events, and does something else, until the check holds. */
+  /** Polls the event logs and runs {@code meanwhile} until the check passes. */
   void await(String what, Check check, Runnable meanwhile) throws IOException {
     long startNs = System.nanoTime();
     while (!check.holds()) {
       assertTrue(System.nanoTime() - startNs < TIMEOUT_NS, () -> "timed out: " + what + state());
       observer.poll();
       meanwhile.run();
-      LockSupport.parkNanos(PAUSE_NS); // what is waited for needs the cores
+      LockSupport.parkNanos(PAUSE_NS); // Leave the cores to the processes under test.
     }
   }
 
-  /** The state of each process, for a failure message. */
+  /** Describes the state of each process for a failure message. */
   private String state() {
     StringBuilder text = new StringBuilder();
     for (ChildProcess process : fleet.all()) {
@@ -97,7 +97,7 @@ final class ProcessPair implements AutoCloseable {
     return text.toString();
   }
 
-  /** Kills whatever still runs, and waits until it is gone. */
+  /** Kills all remaining processes, and waits for them to exit. */
   @Override
   public void close() throws InterruptedException {
     fleet.destroyAll();

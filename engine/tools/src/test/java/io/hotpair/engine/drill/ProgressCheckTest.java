@@ -19,7 +19,9 @@ class ProgressCheckTest {
     return ProgressCheck.of(Fault.parse(fault), settings, 0);
   }
 
-  /** The fault begins at 1 s, and the client has no answer from one time to another. */
+  /**
+   * Checks a fault that starts at 1 s, with a gap in answers from {@code fromMs} to {@code toMs}.
+   */
   private static Optional<String> problem(String fault, long endMs, long fromMs, long toMs) {
     return check(fault, PAIR)
         .orElseThrow()

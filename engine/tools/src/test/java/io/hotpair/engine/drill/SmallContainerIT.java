@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The order book's pair in containers of 256 MB, each with the 64 MB of shared memory that a
- * container has by default. Peaks are measured, as not every system lets a test limit a process;
- * without root the media drivers' directories have no limit, either.
+ * Checks that an order book cluster fits in 256 MB containers with the default 64 MB of shared
+ * memory. The test measures peak memory use, because not every system lets a test limit a process.
+ * Without root, the media drivers' directories are not limited either.
  */
 class SmallContainerIT implements AnswerListener, Testbed {
   private static final int OPERATIONS = 1_000_000;
@@ -56,8 +56,8 @@ class SmallContainerIT implements AnswerListener, Testbed {
   }
 
   /**
-   * With half of the memory as heap, as the script has it in a container; and with C2, which takes
-   * memory, and which the processes of other tests do without.
+   * Limits the heap to half of the memory, as the start script does in a container. Also enables
+   * the C2 compiler, which needs memory and which other tests disable.
    */
   @Override
   public List<String> prefix(String process) {
@@ -87,7 +87,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
     try (OperationSource orders = FlowSources.generatedOrders(1, OPERATIONS)) {
       offer(orders);
     }
-    // A node that had no core under that load may have been dropped, and is on its way back.
+    // A node that was starved of CPU under the load may have been removed, and is rejoining.
     pair.await("both are hot", pair.observer()::isWhole, client::poll);
     String primary = Site.nameOf(pair.observer().primary());
     pair.fleet().process(primary).kill();
@@ -128,7 +128,10 @@ class SmallContainerIT implements AnswerListener, Testbed {
     pair.await("all is answered", () -> answered == offered, client::poll);
   }
 
-  /** What a container cannot take back: of mapped files, it can. */
+  /**
+   * Records the peak of unreclaimable memory. Mapped files are excluded, because a container can
+   * reclaim their pages.
+   */
   private void measure() {
     for (String process : pair.site().processes()) {
       long kib = lockedKib(pair.fleet().process(process).pid());
@@ -143,7 +146,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
           .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
           .sum();
     } catch (IOException e) {
-      return 0; // it was killed
+      return 0; // The process was killed.
     }
   }
 

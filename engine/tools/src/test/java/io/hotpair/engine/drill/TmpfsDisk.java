@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A small disk in memory, mounted on a directory: one that can be filled without harm to anybody.
- */
+/** A small tmpfs mounted on a directory, which a test can safely fill. */
 final class TmpfsDisk implements AutoCloseable {
   private static final int BLOCK_BYTES = 1 << 20;
 
@@ -25,7 +23,7 @@ final class TmpfsDisk implements AutoCloseable {
     ballast = directory.resolve("BALLAST");
   }
 
-  /** Mounts one, if that is allowed here (Linux, root). */
+  /** Mounts a tmpfs. The result is empty unless the test runs as root on Linux. */
   static Optional<TmpfsDisk> mount(Path directory, long bytes) throws IOException {
     Files.createDirectories(directory);
     boolean isMounted =
@@ -33,7 +31,7 @@ final class TmpfsDisk implements AutoCloseable {
     return isMounted ? Optional.of(new TmpfsDisk(directory)) : Optional.empty();
   }
 
-  /** Takes space away until no more than this is free. */
+  /** Fills the disk until at most {@code freeBytes} are free. */
   void fillUpTo(long freeBytes) throws IOException {
     ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
     try (FileChannel file =
@@ -44,7 +42,7 @@ final class TmpfsDisk implements AutoCloseable {
     }
   }
 
-  /** Gives the space back. */
+  /** Frees the space that {@link #fillUpTo} used. */
   void makeRoom() throws IOException {
     Files.delete(ballast);
   }
@@ -65,7 +63,7 @@ final class TmpfsDisk implements AutoCloseable {
               .start();
       return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
     } catch (IOException e) {
-      return false; // there is no such command
+      return false; // The command is not installed.
     } catch (InterruptedException e) {
       throw new UncheckedIOException(new IOException("interrupted", e));
     }

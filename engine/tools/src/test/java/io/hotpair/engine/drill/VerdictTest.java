@@ -93,7 +93,7 @@ class VerdictTest {
     assertProblem("node B had applied");
   }
 
-  /** A timer fired between the end of one node and that of the other. */
+  /** A timer fired after one node had stopped and before the other node stopped. */
   @Test
   void shouldHoldEachNodeAgainstTheStateAtItsOwnEnd() {
     level = SEQUENCE - 2;
@@ -166,7 +166,7 @@ class VerdictTest {
         new Failover(kill, 10, 15, grantedAtNs, 25, 40, hotAtNs), new AnswerGap(9, 30, 1));
   }
 
-  /** It offers 100 operations; the first one's answer may come last, or again. */
+  /** Returns a history of 100 operations. The first answer may arrive last or be repeated. */
   private ClientHistory client() {
     AnswerLog answers = new AnswerLog(100);
     LongStream.rangeClosed(1, 100).forEach(number -> answers.onOffered(number, number));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people do to a pair's processes and directories, done to real ones. */
+/** Tests duplicated processes, and copied or restored directories, with real processes. */
 class WhoIsWhoIT {
   private static final String A = Site.nameOf(0);
   private static final String B = Site.nameOf(1);
@@ -165,7 +165,7 @@ class WhoIsWhoIT {
         .orElseThrow();
   }
 
-  /** Clients are answered, each operation once. */
+  /** Checks that every operation of a client is answered exactly once. */
   private void assertServes() throws IOException, InterruptedException {
     List<String> load = site.clientCommand("load", "--count", "500", "--rate", "2000");
     ChildProcess client = started("client", load);
@@ -243,7 +243,10 @@ class WhoIsWhoIT {
         () -> {});
   }
 
-  /** As an operator does it while the node runs: files that go meanwhile are left out. */
+  /**
+   * Copies a running node's directory as an operator would. Files that are deleted during the copy
+   * are skipped.
+   */
   private static void copyInUse(Path from, Path to) throws IOException, InterruptedException {
     new ProcessBuilder("cp", "-r", from.toString(), to.toString()).start().waitFor();
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class JavaCommandTest {
-  /** As Aeron's driver has them, several in each turn of a node. */
+  /** Aeron's media driver runs several such loops in each of a node's duty cycles. */
   @Test
   void shouldHaveNodesAllocateNothingInLoopsOverLists() throws IOException, InterruptedException {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");

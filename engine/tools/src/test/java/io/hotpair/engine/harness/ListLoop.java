@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints how many bytes a loop over a list allocates, once the compiler has caught up. */
+/** Prints how many bytes a loop over a list allocates after JIT compilation. */
 final class ListLoop {
   private static final int LOOPS = 1_000_000;
   private static final int ROUNDS = 5;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Signals to real processes, whose state the kernel shows in {@code /proc}. */
+/** Sends signals to real processes, and checks their state in {@code /proc}. */
 class SignalsTest {
   private static final Path PROC = Path.of("/proc/self/stat");
   private static final long END_TIMEOUT_MS = 10_000;
@@ -66,7 +66,7 @@ class SignalsTest {
     return ChildProcess.start(name, List.of("sleep", "60"), directory.resolve(name));
   }
 
-  /** The field after the command's name, which is in parentheses. */
+  /** Returns the state field, which follows the parenthesized command name. */
   private static String stateOf(ChildProcess process) throws IOException {
     String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
     return stat.substring(stat.lastIndexOf(')') + 2).substring(0, 1);

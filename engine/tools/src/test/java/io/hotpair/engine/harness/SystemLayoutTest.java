@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drill runs the user's system as its file says, but for the hosts' addresses. */
+/** The drill must run a user's system as its file specifies, except for the hosts' addresses. */
 class SystemLayoutTest {
   @TempDir private Path directory;
   private SystemSettings system;

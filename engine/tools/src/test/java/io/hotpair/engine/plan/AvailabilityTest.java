@@ -22,7 +22,7 @@ class AvailabilityTest {
     return Availability.of(system).outages().get(outage);
   }
 
-  /** They fail so often that a simulated run sees enough of everything. */
+  /** Failures are frequent enough for the simulation to sample every case. */
   @ParameterizedTest
   @CsvSource({"1, 1", "2, 1", "3, 1", "4, 1", "2, 2", "3, 2", "2, 3"})
   @Tag("slow")
@@ -53,7 +53,10 @@ class AvailabilityTest {
     }
   }
 
-  /** Both down at once, one after the other: 2 / MTBF deaths, each with the risk of one more. */
+  /**
+   * Both hosts fail in sequence. Hosts fail at a rate of 2 / MTBF, and each failure risks a second
+   * failure before the repair.
+   */
   @Test
   void shouldStopUntilTheLastHostIsBack() {
     HotSystem system = new HotSystem(2, HOST, 1, IMMORTAL, 0, 0);
@@ -78,7 +81,9 @@ class AvailabilityTest {
     assertEquals(60, stop.secondsAYear() / stop.timesAYear(), 1);
   }
 
-  /** Then a host dies before another one decides, or all watchdogs are down. */
+  /**
+   * An outage then needs a host to fail before the standby takes over, or all watchdogs to be down.
+   */
   @Test
   void shouldHardlyEverStopForWantOfAWatchdogWhereTwoAre() {
     HotSystem one = new HotSystem(2, HOST, 1, HOST, 0, 0);

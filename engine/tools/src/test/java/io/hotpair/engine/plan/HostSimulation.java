@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Random;
 
 /**
- * Lives through the failures of a system host by host, by the rules of the protocol, and counts the
- * time without answers. It knows nothing of the chain's states and formulas.
+ * Simulates host failures by the protocol's rules, and measures the downtime. It is independent of
+ * the Markov chain's states and formulas.
  */
 final class HostSimulation {
   private final Random random;
@@ -48,7 +48,7 @@ final class HostSimulation {
     return failovers / elapsedS;
   }
 
-  /** Draws when each thing happens next, and lets the first of them happen. */
+  /** Draws a random time for each possible event, and applies the earliest event. */
   private void step() {
     double firstS = Double.MAX_VALUE;
     Runnable first = () -> {};
@@ -114,7 +114,7 @@ final class HostSimulation {
     return Arrays.stream(hosts).allMatch(host -> !host.isMember || host.hasServedSinceStart);
   }
 
-  /** Another watchdog decides if all members of the view are there to follow it. */
+  /** Activates a standby watchdog if the active watchdog is down and all members are up. */
   private void takeOver() {
     for (int i = 0; i < watchdogs.length; i++) {
       if (!watchdogs[deciding] && watchdogs[i] && areMembersUp()) {
@@ -127,7 +127,7 @@ final class HostSimulation {
     return Arrays.stream(hosts).allMatch(host -> !host.isMember || host.isUp);
   }
 
-  /** The watchdog names all that are up, if one of them has what was answered. */
+  /** Forms a view of all running hosts, provided that one of them has all committed operations. */
   private void decide() {
     boolean hasSurvivor = Arrays.stream(hosts).anyMatch(host -> host.hasServedSinceStart);
     if (hasSurvivor || areMembersUp()) {

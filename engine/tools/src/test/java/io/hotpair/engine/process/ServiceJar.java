@@ -21,24 +21,27 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.agrona.DirectBuffer;
 
-/** Jars of services that are on no class path, as users bring them. */
+/** Builds jars of services that are not on the class path, like a user's services. */
 public final class ServiceJar {
   private static final Path HOME = Path.of(System.getProperty("hotpair.home", "../.."));
 
   /** The sample project's service, whose operations are 8 bytes each. */
   public static final String TALLY = "tally.TallyService";
 
-  /** What {@link #orderBook} makes. */
+  /** The service class in the jar that {@link #orderBook} builds. */
   public static final String ORDER_BOOK = "own.OrderBookService";
 
   private ServiceJar() {}
 
-  /** Makes the jar of the sample project's service. */
+  /** Builds the jar of the sample project's service. */
   public static Path tally(Path directory) throws IOException {
     return of(directory, HOME.resolve("docs/tally/src/main/java/tally/TallyService.java"));
   }
 
-  /** A jar that only names classes, one a line, as those that implement something. */
+  /**
+   * Builds a jar that contains only a META-INF/services file, which lists the given classes as
+   * providers of a type.
+   */
   public static Path naming(Path directory, Class<?> type, String... classes) throws IOException {
     Path jar = Files.createTempFile(directory, "names", ".jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
@@ -53,10 +56,11 @@ public final class ServiceJar {
   }
 
   /**
-   * The order book as a user's own service, with one thing changed: {@link #ORDER_BOOK}.
+   * Builds a copy of the order book as the user service {@link #ORDER_BOOK}, with one text
+   * replacement.
    *
-   * @param from what stands in its source file, such as Levels.java; the same as {@code to} for an
-   *     unchanged one.
+   * @param file the source file to change, such as Levels.java
+   * @param from the text to replace; pass the same value as {@code to} for an unchanged copy
    */
   public static Path orderBook(Path directory, String file, String from, String to)
       throws IOException {
@@ -76,7 +80,7 @@ public final class ServiceJar {
     return of(changed, "orderbook", sources);
   }
 
-  /** Compiles a source file, and packs what comes of it. */
+  /** Compiles a source file, and packs the classes into a jar. */
   public static Path of(Path directory, Path source) throws IOException {
     String name = source.getFileName().toString().replace(".java", "");
     return of(directory, name, List.of(source));

@@ -24,13 +24,13 @@ import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which build of a service is loaded, and what is reported if none can be. */
+/** Tests which build of a service is loaded, and the errors when no build can be loaded. */
 class ServiceJarsTest {
   private static final String INSTALLED = Idle.class.getName();
 
   @TempDir private Path directory;
 
-  /** Cannot be initialized. */
+  /** A service whose static initializer throws. */
   static final class Unconfigured extends Idle {
     static final int SIZE = Integer.parseInt("many");
   }

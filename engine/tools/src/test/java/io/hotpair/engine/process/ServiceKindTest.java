@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ServiceKindTest {
   @TempDir private Path directory;
 
-  /** Cannot be made. */
+  /** A service whose constructor throws. */
   static final class Stubborn extends Idle {
     Stubborn() {
       throw new IllegalStateException("not today");
     }
   }
 
-  /** Needs something to be made of. */
+  /** A service without a no-argument constructor. */
   static final class Demanding extends Idle {
     Demanding(int size) {
       super.onTimer(size, 0);
@@ -64,13 +64,13 @@ class ServiceKindTest {
     assertEquals(Idle.class, ServiceKind.of(Idle.class.getName(), "").newService().getClass());
   }
 
-  /** As {@code META-INF/services} wants it: public, and so is its constructor. */
+  /** A service with the public class and constructor that {@code META-INF/services} requires. */
   public static final class First extends Idle {}
 
-  /** Another one. */
+  /** A second such service. */
   public static final class Second extends Idle {}
 
-  /** Counts. */
+  /** Generates the operations 1, 2, 3 and so on. */
   public static final class Counting implements OperationGenerator {
     private byte count;
 

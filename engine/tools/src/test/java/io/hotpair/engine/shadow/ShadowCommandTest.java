@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Another build over what a node has recorded. */
+/** Tests {@code hotpair shadow} on a recorded journal. */
 class ShadowCommandTest {
   private static final Path SOURCE =
       Path.of(System.getProperty("hotpair.home", "../.."))
@@ -68,7 +68,7 @@ class ShadowCommandTest {
     }
   }
 
-  /** All that a journal has. */
+  /** A source that treats the whole journal as committed. */
   private record Recorded(ChronicleJournal journal) implements JournalSource {
     @Override
     public long committed() {
@@ -86,7 +86,7 @@ class ShadowCommandTest {
     }
   }
 
-  /** The sample project's service with one thing changed. */
+  /** Builds the sample project's service with one text replacement, and returns the jar's path. */
   private String changed(String from, String to) throws IOException {
     String source = Files.readString(SOURCE);
     assertTrue(source.contains(from), "the sample has changed: " + from);
@@ -139,9 +139,7 @@ class ShadowCommandTest {
     assertTrue(run.out().contains("2,998 differences"), run.out());
   }
 
-  /**
-   * Orders at one price are to be served in the order in which they came, not the last one first.
-   */
+  /** Orders at the same price must match oldest first. The new build matches the newest first. */
   @Test
   @Tag("slow")
   void shouldNameTheOrderThatATieServesOtherwise() throws IOException {
@@ -163,7 +161,7 @@ class ShadowCommandTest {
     CommandRun run = shadow("--service=" + ServiceJar.ORDER_BOOK, present, jar);
     assertEquals(1, run.exitCode(), run.toString());
     assertTrue(run.out().contains("first difference: record 100, operation "), run.out());
-    // Orders 41 and 62 rest at the price at which that one trades.
+    // Orders 41 and 62 rest at the price at which that operation trades.
     assertTrue(run.out().matches("(?s).*    < answer \\S*2900000000000000.*"), run.out());
     assertTrue(run.out().matches("(?s).*    > answer \\S*3e00000000000000.*"), run.out());
   }

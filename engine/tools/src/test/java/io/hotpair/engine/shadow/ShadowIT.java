@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Beside a pair of real processes, of which the primary is killed under load. */
+/** Runs a shadow next to a cluster of real processes, and kills the primary. */
 class ShadowIT {
   @TempDir private Path directory;
   private final int portBase = FreePorts.findBase();
@@ -61,7 +61,7 @@ class ShadowIT {
     start("node-1", "node", "--set=hotpair.node.id=1");
     load();
     while (CommandRun.of(with("watchdog", "status", "--check")).exitCode() != 0) {
-      Thread.onSpinWait(); // each look reads files
+      Thread.onSpinWait(); // No pause is needed, because each check reads files.
     }
     Process shadow = start("node-1", "shadow", "--end-with-stdin");
     try (CommittedPosition ofFirst = new CommittedPosition(directory.resolve("node-0"))) {
@@ -73,7 +73,7 @@ class ShadowIT {
       start("node-0", "node", "--set=hotpair.node.id=0");
       while (ofFirst.getAsLong() < 2 * 4_000) {
         assertFalse(Thread.interrupted(), "the node's next process was not found");
-        LockSupport.parkNanos(1_000_000); // it needs the cores
+        LockSupport.parkNanos(1_000_000); // Leave the cores to the node.
       }
     }
     shadow.getOutputStream().close();

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Directories whose parts are intact, but were copied at different moments or from two clusters.
+ * Tests directories whose parts are intact, but were copied at different times or from different
+ * clusters.
  */
 @Tag("slow")
 class BelongTogetherTest {

@@ -66,7 +66,7 @@ class ExportCommandTest {
         exported.add(json.toString());
       }
     }
-    exported.remove(exported.size() - 1); // The file has begun again.
+    exported.remove(exported.size() - 1); // The source has wrapped around to the first operation.
     assertEquals(exported.size() + " operations in " + file + "\n", text);
     List<String> dumped =
         ToolRun.fine("dump", directory)

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real process that appends, rolls over and cuts is killed at random moments, again and again
- * over the same directory. {@code -Djournal.kills=200} for more kills, {@code
- * -Dhotpair.test.seed=N} to repeat a run's choices.
+ * Repeatedly kills a process at random times while it appends to, rolls and truncates the same
+ * journal. Use {@code -Djournal.kills=200} for more kills, and {@code -Dhotpair.test.seed=N} to
+ * repeat a run's random choices.
  */
 class JournalKillIT {
   private static final int KILLS = Integer.getInteger("journal.kills", 10);
@@ -77,7 +77,7 @@ class JournalKillIT {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (BufferedReader output = process.inputReader(StandardCharsets.US_ASCII)) {
-      // Now and then in the middle of opening, which begins behind the first line.
+      // Sometimes kill the process while it opens the journal, which follows the first line.
       int lines = random.nextInt(OPENING_KILLS) == 0 ? 1 : 1 + random.nextInt(MOST_LINES);
       for (int i = 0; i < lines; i++) {
         String line = output.readLine();
@@ -85,12 +85,13 @@ class JournalKillIT {
         told.onLine(line);
       }
       LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(MOST_PAUSE_US)));
-      // By its handle: destroying the Process itself would close the pipe, with lines left in it.
+      // Kill through the handle: Process.destroyForcibly would close the pipe and lose unread
+      // lines.
       assertTrue(process.toHandle().destroyForcibly());
       assertTrue(process.waitFor(20, TimeUnit.SECONDS));
       assertEquals(SIGKILL_EXIT, process.exitValue());
       for (String line = output.readLine(); line != null; line = output.readLine()) {
-        // The pipe may end in the middle of a line; a whole one was told.
+        // The output may end in the middle of a line. Only complete lines count.
         if (isWhole(line)) {
           told.onLine(line);
         }

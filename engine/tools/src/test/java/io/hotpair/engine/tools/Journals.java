@@ -19,9 +19,20 @@ final class Journals {
   private Journals() {}
 
   /**
-   * Records: 1 epoch 1; 2, 3 sessions 7 and 8 open; 4 session 7 buys (order 11, symbol 3); 5
-   * session 8 buys (order 12, symbol 4); 6 session 7 cancels 11; 7 epoch 2; 8 session 8 sells
-   * (order 13, symbol 4), which fills 12; 9 a timer; 10 session 7 closes.
+   * Writes a journal with these records:
+   *
+   * <ol>
+   *   <li>Epoch 1 starts.
+   *   <li>Session 7 opens.
+   *   <li>Session 8 opens.
+   *   <li>Session 7 buys (order 11, symbol 3).
+   *   <li>Session 8 buys (order 12, symbol 4).
+   *   <li>Session 7 cancels order 11.
+   *   <li>Epoch 2 starts.
+   *   <li>Session 8 sells (order 13, symbol 4), which matches order 12.
+   *   <li>A timer fires.
+   *   <li>Session 7 closes.
+   * </ol>
    */
   static Path small(Path directory) {
     try (JournalMaker maker = JournalMaker.open(directory, 0)) {
@@ -37,7 +48,7 @@ final class Journals {
     return directory;
   }
 
-  /** Generated orders of session 1: record 3 is the first operation. */
+  /** Writes a journal of generated orders for session 1. Record 3 is the first operation. */
   static Path generated(Path directory, long seed, int count, long segmentRecords) {
     try (JournalMaker maker = JournalMaker.open(directory, 0, 1 << 20, segmentRecords);
         OperationSource source = FlowSources.generatedOrders(seed, count)) {
@@ -46,7 +57,7 @@ final class Journals {
     return directory;
   }
 
-  /** Removes a segment, as a node does that needs it no more. */
+  /** Deletes a segment, as a node does when pruning. */
   static void prune(Path directory, String segment) throws IOException {
     try (Stream<Path> files = Files.walk(directory.resolve("segments").resolve(segment))) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

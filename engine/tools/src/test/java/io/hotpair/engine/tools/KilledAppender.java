@@ -10,13 +10,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * A process of its own that appends to a journal as fast as it can, rolls over and cuts, and tells
- * on its output what it has done, until it is killed.
+ * A process that appends to a journal at full speed until it is killed. It also rolls and truncates
+ * the journal, and reports each step on standard output.
  */
 final class KilledAppender {
   static final long SEGMENT_RECORDS = 3_000;
 
-  /** How each line ends. */
+  /** The marker at the end of each line. */
   static final String WHOLE = " .";
 
   private static final int BLOCK_BYTES = 1 << 20;
@@ -47,11 +47,7 @@ final class KilledAppender {
             .segmentMaxRecords(SEGMENT_RECORDS));
   }
 
-  /**
-   * Appends until it is killed.
-   *
-   * @param args directory and seed.
-   */
+  /** Appends until the process is killed. The arguments are the directory and the seed. */
   public static void main(String[] args) {
     tell("opening");
     ChronicleJournal journal = open(Path.of(args[0]));
@@ -69,7 +65,7 @@ final class KilledAppender {
     }
   }
 
-  /** Tells one thing; the mark at its end shows that it was told whole. */
+  /** Prints one report. The end marker lets the reader detect an incomplete line. */
   private static void tell(String line) {
     System.out.println(line + WHOLE);
     System.out.flush();
@@ -123,7 +119,10 @@ final class KilledAppender {
     journal.append(record, 0, size);
   }
 
-  /** What an operation's payload is follows from its place in the order. */
+  /**
+   * Returns an operation's payload length. The payload is a function of the epoch and the sequence
+   * number.
+   */
   static int payloadLength(long epoch, long sequence) {
     return (int) ((epoch * 7_919 + sequence * 104_729) % 300);
   }

@@ -11,7 +11,7 @@ import io.hotpair.journal.RecordFlyweight;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
-/** Writes the output log that a node with the order book has beside its journal. */
+/** Writes the output log that an order book node would keep next to its journal. */
 public final class OutputLogMaker implements AnswerOutput {
   private final ChronicleJournal log;
 
@@ -19,7 +19,7 @@ public final class OutputLogMaker implements AnswerOutput {
     this.log = log;
   }
 
-  /** Writes the log that belongs to a journal; returns its directory. */
+  /** Writes the output log for a journal, and returns the log's directory. */
   public static Path beside(Path directory) {
     Path outputs = directory.resolve("outputs");
     ChronicleJournal.Context context =

@@ -19,14 +19,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a service said unasked, as the tools show it. */
+/** Tests the journal tools on an output log. */
 class OutputLogToolsTest {
   private static final long OWNER = 9;
 
   @TempDir private Path directory;
   private Path outputs;
 
-  /** In epoch 1 an owner's order is hit by another session's, in epoch 2 again. */
+  /**
+   * Writes a journal in which another session trades against an owner's order, once in each of two
+   * epochs.
+   */
   @BeforeEach
   void write() {
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[OrderCommands.MAX_LENGTH]);

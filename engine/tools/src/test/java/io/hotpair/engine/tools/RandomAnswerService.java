@@ -7,7 +7,7 @@ import io.hotpair.engine.service.SnapshotOutput;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.MutableDirectBuffer;
 
-/** A service that is wrong on purpose: its 50th answer is random. */
+/** A deliberately nondeterministic service, whose 50th answer is random. */
 public final class RandomAnswerService implements ReplicatedService {
   private static final int RANDOM_ONE = 50;
 

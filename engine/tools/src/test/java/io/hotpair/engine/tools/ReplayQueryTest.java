@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Queries of past states. Records 1 to 60 are in the archive, and 61 to 102 in the journal. */
+/**
+ * Tests queries of past states. Records 1 to 60 are in the archive, and records 61 to 102 are in
+ * the journal.
+ */
 class ReplayQueryTest {
   @TempDir private static Path temp;
   private static Path node;

@@ -10,19 +10,22 @@ import io.hotpair.journal.RecordFlyweight;
 import io.hotpair.journal.sbe.RecordKind;
 import org.agrona.collections.LongArrayList;
 
-/** What a {@link KilledAppender} told that it holds, and what is found when it is dead. */
+/**
+ * Tracks the records that a {@link KilledAppender} reported, and checks them against the journal
+ * after the kill.
+ */
 final class ToldRecords {
   private static final long NONE = -1;
 
   private final LongArrayList epochs = new LongArrayList();
   private long pendingCut = NONE;
 
-  /** One line of its output. */
+  /** Handles one line of the appender's output. */
   void onLine(String line) {
     String[] words = line.split(" ", -1);
     switch (words[0]) {
       case "opening" -> {
-        // nothing is held by that
+        // Opening adds no records.
       }
       case "held" -> {
         pendingCut = NONE;
@@ -54,8 +57,9 @@ final class ToldRecords {
   }
 
   /**
-   * Requires all that was told, byte for byte; a cut that was begun may have happened or not, but
-   * not in part. What was found counts as told from then on.
+   * Asserts that the journal contains every reported record, byte for byte. A truncation in
+   * progress may have happened fully or not at all. Extra records in the journal count as reported
+   * from then on.
    */
   void requireIn(ChronicleJournal journal) {
     if (pendingCut != NONE && isCut(journal)) {
@@ -83,7 +87,10 @@ final class ToldRecords {
     }
   }
 
-  /** Whether the record behind a begun cut is gone, or one of a later epoch. */
+  /**
+   * Returns whether the pending truncation happened: the next record is missing or has a later
+   * epoch.
+   */
   private boolean isCut(ChronicleJournal journal) {
     if (pendingCut >= last()) {
       return false;

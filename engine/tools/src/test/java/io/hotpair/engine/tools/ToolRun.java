@@ -16,13 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/**
- * One run of {@code hotpair journal}, as a user sees it.
- *
- * @param exitCode of the command.
- * @param out what it printed.
- * @param err what it printed on the standard error output.
- */
+/** The exit code and output of one run of {@code hotpair journal}. */
 record ToolRun(int exitCode, String out, String err) {
   static ToolRun of(Object... arguments) {
     StringWriter out = new StringWriter();
@@ -39,7 +33,7 @@ record ToolRun(int exitCode, String out, String err) {
     return new ToolRun(exitCode, out.toString(), err.toString());
   }
 
-  /** A run that must succeed; what it printed. */
+  /** Runs a command that must succeed, and returns its output. */
   static String fine(Object... arguments) {
     ToolRun run = of(arguments);
     assertEquals(0, run.exitCode, run.err + run.out);
@@ -47,7 +41,7 @@ record ToolRun(int exitCode, String out, String err) {
     return run.out;
   }
 
-  /** A run that must fail with one line that has all these parts. */
+  /** Runs a command that must fail with a one-line error that contains all the given parts. */
   static void failing(int exitCode, List<String> parts, Object... arguments) {
     ToolRun run = of(arguments);
     assertEquals(exitCode, run.exitCode, run.err + run.out);

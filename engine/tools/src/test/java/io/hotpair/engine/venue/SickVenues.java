@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The same engine with a mistake each, as users make them. */
+/** Variants of {@link Venue}, each with one typical determinism bug. */
 public final class SickVenues {
   private SickVenues() {}
 
-  /** Answers with the time of its host. */
+  /** Answers with the host's wall-clock time. */
   public static final class WallClock extends Venue {
     @Override
     long timeOf(Operation operation) {
@@ -19,7 +19,7 @@ public final class SickVenues {
     }
   }
 
-  /** Goes through a hash set of objects without a hash code of their own. */
+  /** Iterates over a hash set of objects that use the identity hash code. */
   public static final class HashOrder extends Venue {
     @Override
     Collection<Order> inTurn(List<Order> gone) {
@@ -27,7 +27,7 @@ public final class SickVenues {
     }
   }
 
-  /** Goes through a {@code Set.of}, which each JVM does in another order. */
+  /** Iterates over a {@code Set.of}, whose order differs in each JVM. */
   public static final class SaltedOrder extends Venue {
     @Override
     long numberOf(long trade) {
@@ -35,7 +35,9 @@ public final class SickVenues {
     }
   }
 
-  /** Leaves out of its snapshots what answers never show, and outputs rarely. */
+  /**
+   * Omits a field from its snapshots. The field never affects answers, and rarely affects outputs.
+   */
   public static final class ForgottenField extends Venue {
     @Override
     long kept(long number) {
@@ -53,7 +55,7 @@ public final class SickVenues {
     }
   }
 
-  /** Says on a stream what only its own process knows. */
+  /** Publishes its process id on a stream. */
   public static final class LocalOutput extends Venue {
     @Override
     long tick(long number) {

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The simulator passes an engine whose timer never ends, and finds what is wrong with others. */
+/**
+ * The simulator must pass a correct service with a recurring timer, and detect the bugs in its
+ * faulty variants.
+ */
 @Tag("slow")
 class SimulatedVenueTest {
   private static Simulation simulate(Supplier<ReplicatedService> services) {
@@ -26,7 +29,10 @@ class SimulatedVenueTest {
     simulate(Venue::new).nodes(3).run();
   }
 
-  /** Those of one JVM: all nodes of a world have its process id, and its order of Set.of. */
+  /**
+   * Returns the bugs that are detectable in one JVM. All simulated nodes share the process id and
+   * the order of Set.of.
+   */
   static Stream<Supplier<ReplicatedService>> sick() {
     return Stream.of(
         SickVenues.WallClock::new,
@@ -35,7 +41,7 @@ class SimulatedVenueTest {
         SickVenues.StaticCounter::new);
   }
 
-  /** From a world on in which a snapshot that lacks something is taken up. */
+  /** Starts at a seed whose run restores a snapshot, so that an incomplete snapshot is detected. */
   @ParameterizedTest
   @MethodSource("sick")
   void shouldFindWhatIsWrong(Supplier<ReplicatedService> services) {

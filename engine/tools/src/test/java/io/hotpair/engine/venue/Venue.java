@@ -16,15 +16,16 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An engine as users write them, with all that a replica offers: a timer that is always pending,
- * hundreds of owners, two streams, orders that go with their session. It needs nothing but what is
- * embedded, so that it can come out of a jar; and it keeps no digest.
+ * A realistic user service that uses all of a replica's features. It has a timer that is always
+ * pending, hundreds of owners, two streams, and orders that are canceled when their session closes.
+ * It depends only on the embedded library, so it can be loaded from a jar. It has no digest.
  *
- * <p>An operation is a byte, {@link #BUY}, {@link #SELL} or what it refuses, and an account in an
- * int. Each order is for one lot at one price, so whoever came first trades.
+ * <p>An operation is a side byte followed by an account as an int. Any side other than {@link #BUY}
+ * or {@link #SELL} is rejected. Every order is for one lot at the same price, so the oldest order
+ * trades first.
  */
 public class Venue implements ReplicatedService {
-  /** Accounts are numbered from 0 to below this. */
+  /** The number of accounts, which are numbered from 0. */
   public static final int ACCOUNTS = 400;
 
   /** Length of an operation in bytes. */
@@ -38,7 +39,7 @@ public class Venue implements ReplicatedService {
   private static final long TICK = 7;
   private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  /** What rests; without a hash code of its own, as most objects. */
+  /** A resting order. Like most objects, it uses the identity hash code. */
   static final class Order {
     final long sessionId;
     final int account;
@@ -85,7 +86,7 @@ public class Venue implements ReplicatedService {
     }
   }
 
-  /** In which order owners hear that theirs are gone. */
+  /** Returns the canceled orders in the order in which their owners are notified. */
   Collection<Order> inTurn(List<Order> gone) {
     return gone;
   }
@@ -95,7 +96,7 @@ public class Venue implements ReplicatedService {
     context.scheduleTimer(TICK, nextTickNs);
   }
 
-  /** One account after the other hears its position. */
+  /** Sends one account its position on each tick, in rotation. */
   @Override
   public void onTimer(long correlationId, long timestampNs) {
     int account = (int) (ticks++ % ACCOUNTS);
@@ -105,7 +106,7 @@ public class Venue implements ReplicatedService {
     tickAfter(timestampNs);
   }
 
-  /** What the clock's stream says. */
+  /** Returns the value to publish on the clock stream. */
   long tick(long number) {
     return number;
   }
@@ -124,7 +125,7 @@ public class Venue implements ReplicatedService {
     return 1 + 2 * Long.BYTES;
   }
 
-  /** What answers say of the time. */
+  /** Returns the time to include in an answer. */
   long timeOf(Operation operation) {
     return operation.timestampNs();
   }
@@ -145,7 +146,7 @@ public class Venue implements ReplicatedService {
     outputs.toStream(TRADES, Long.BYTES);
   }
 
-  /** What a trade is called. */
+  /** Returns the id to publish for a trade. */
   long numberOf(long trade) {
     return trade;
   }
@@ -174,7 +175,10 @@ public class Venue implements ReplicatedService {
     }
   }
 
-  /** What a snapshot has of the number of sessions, which is told only when one ends. */
+  /**
+   * Returns the session count to store in a snapshot. The count is published only when a session
+   * closes.
+   */
   long kept(long number) {
     return number;
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code hotpair check} says of an engine with all that a replica offers. */
+/** Tests {@code hotpair check} on a service that uses all of a replica's features. */
 class VenueCheckIT {
   private static final int COUNT = 1_600;
 
@@ -32,7 +32,7 @@ class VenueCheckIT {
     assertTrue(run.out().contains("no differences found"), run.out());
   }
 
-  /** Each mistake is blamed on what it is, and nothing else is blamed. */
+  /** Each bug must be attributed to its real cause, and to no other cause. */
   @ParameterizedTest
   @CsvSource({
     "WallClock, the same again",

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Drills with an engine whose timer goes on while the pair ends, and that tells hundreds of owners
- * something.
+ * Runs drills with a service that has hundreds of owners, and a timer that keeps firing during
+ * shutdown.
  */
 class VenueDrillIT {
   @TempDir private Path directory;
@@ -48,7 +48,10 @@ class VenueDrillIT {
     assertTrue(run.out().contains("missed 0, repeated 0, out of order 0"), run.out());
   }
 
-  /** What one venue's clock says is an operation of the other one, whose own clock ticks, too. */
+  /**
+   * The first venue's clock outputs are the second venue's operations. The second venue's timer
+   * also keeps firing.
+   */
   @Test
   void shouldFindNothingWrongWithTwoVenuesOfWhichNoneIsEverAtRest() throws IOException {
     Path system = directory.resolve("venues.properties");

@@ -14,11 +14,11 @@ import java.util.random.RandomGenerator;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Orders of all accounts, and now and then one that is refused. */
+/** Generates orders for all accounts, including an occasional invalid order. */
 public final class VenueOrders implements OperationGenerator {
   private static final int KINDS = 20;
 
-  /** Some, always the same. */
+  /** Returns {@code count} orders from a fixed seed. */
   static List<byte[]> list(int count) {
     VenueOrders orders = new VenueOrders();
     SplittableRandom random = new SplittableRandom(1);
@@ -31,7 +31,7 @@ public final class VenueOrders implements OperationGenerator {
     return list;
   }
 
-  /** The same in a file, for the commands. */
+  /** Writes the orders of {@link #list} to a file for {@code --operations}. */
   static Path file(Path directory, int count) throws IOException {
     Path file = directory.resolve("operations");
     try (DataOutputStream out =

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A pair in a JUnit test that carries an engine with timers, owners, streams and sessions. */
+/** Runs a service with timers, owners, streams and sessions on a {@link TestPair}. */
 @Tag("slow")
 class VenuePairTest {
   private static final List<byte[]> ORDERS = VenueOrders.list(500);

@@ -10,9 +10,7 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * Accumulates the results of one matrix cell's runs. Not thread-safe.
- */
+/** Accumulates the results of one matrix cell's runs. Not thread-safe. */
 final class CellResult {
   private final MatrixCell cell;
   private final List<Verdict> verdicts = new ArrayList<>();
@@ -27,9 +25,7 @@ final class CellResult {
     problems.addAll(verdict.problems());
   }
 
-  /**
-   * Records a run that could not be completed.
-   */
+  /** Records a run that could not be completed. */
   void fail(String problem) {
     problems.add(problem);
   }
@@ -49,9 +45,7 @@ final class CellResult {
         "|---|---:|---:|---:|---:|---|---:|---|");
   }
 
-  /**
-   * Formats the result as a row of a Markdown table.
-   */
+  /** Formats the result as a row of a Markdown table. */
   String row() {
     List<Double> gapsMs = verdicts.stream().flatMap(CellResult::gapsMs).sorted().toList();
     boolean isInOrder = verdicts.stream().allMatch(it -> it.misplaced().isEmpty());

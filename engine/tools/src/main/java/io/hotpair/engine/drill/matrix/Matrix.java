@@ -23,9 +23,11 @@ import org.agrona.IoUtil;
  * Runs the fault matrix with real processes. Each cell runs one or more drills with two clients.
  *
  * @param runs how many times each cell's fault is injected
- * @param cells comma-separated substrings of the names of the cells to run, or an empty string for all cells
+ * @param cells comma-separated substrings of the names of the cells to run, or an empty string for
+ *     all cells
  * @param rate the combined rate of both clients
- * @param operations the operations for a user's own service. If present, every fault is tested on that service.
+ * @param operations the operations for a user's own service. If present, every fault is tested on
+ *     that service.
  */
 public record Matrix(
     int runs,
@@ -39,7 +41,8 @@ public record Matrix(
   private static final int FAULTS_PER_DRILL = 2;
 
   /**
-   * The limit is lower for storms, because a storm is a series of kills and a drill's load ends at most a minute after its planned count.
+   * The limit is lower for storms, because a storm is a series of kills and a drill's load ends at
+   * most a minute after its planned count.
    */
   private static final int STORMS_PER_DRILL = 1;
 
@@ -47,9 +50,7 @@ public record Matrix(
   private static final long FAULT_FOR_MS = 3_000;
   private static final long RESTART_AFTER_MS = 300;
 
-  /**
-   * Exceeds any stall of a busy disk, so that a slow machine does not fail the verdict.
-   */
+  /** Exceeds any stall of a busy disk, so that a slow machine does not fail the verdict. */
   private static final long SESSION_TIMEOUT_MS = 120_000;
 
   private static final double AT = 0.5;
@@ -60,7 +61,8 @@ public record Matrix(
   }
 
   /**
-   * Runs the cells, prints a Markdown table, and returns whether every cell passed. The log and files of a failed run are kept in the directory.
+   * Runs the cells, prints a Markdown table, and returns whether every cell passed. The log and
+   * files of a failed run are kept in the directory.
    */
   public boolean run(PrintWriter out) throws IOException, InterruptedException {
     List<MatrixCell> chosen = chosen();

@@ -9,7 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One combination of a fault and a service. If the fault is empty, {@code kill} specifies processes to kill in sequence.
+ * One combination of a fault and a service. If the fault is empty, {@code kill} specifies processes
+ * to kill in sequence.
  */
 public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind service) {
   private static final List<String> OF_PROCESSES =
@@ -71,7 +72,8 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
           "reorder:all");
 
   /**
-   * Returns all cells. The key-value service is tested with every fault, because its history can be checked.
+   * Returns all cells. The key-value service is tested with every fault, because its history can be
+   * checked.
    */
   public static List<MatrixCell> all() {
     List<MatrixCell> cells = of(ServiceKind.KV);
@@ -79,9 +81,7 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
     return cells;
   }
 
-  /**
-   * Returns a cell for every fault on the given service.
-   */
+  /** Returns a cell for every fault on the given service. */
   static List<MatrixCell> of(ServiceKind service) {
     List<MatrixCell> cells = new ArrayList<>(of(OF_PROCESSES, service));
     cells.add(new MatrixCell(Optional.empty(), KillTarget.WATCHDOG_PRIMARY, service));
@@ -95,16 +95,12 @@ public record MatrixCell(Optional<Fault> fault, KillTarget kill, ServiceKind ser
         .toList();
   }
 
-  /**
-   * Returns a small selection of cells for a quick check.
-   */
+  /** Returns a small selection of cells for a quick check. */
   static List<MatrixCell> quick(ServiceKind service) {
     return of(QUICK, service);
   }
 
-  /**
-   * Returns the name used to display and select the cell, such as {@code kill:primary/kv}.
-   */
+  /** Returns the name used to display and select the cell, such as {@code kill:primary/kv}. */
   String name() {
     String what =
         fault

@@ -21,7 +21,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Checks the clearing component against the trades of the matching component. Every account's positions and money must match exactly.
+ * Checks the clearing component against the trades of the matching component. Every account's
+ * positions and money must match exactly.
  */
 public final class AccountsProof implements OutputSink {
   private final long streamId;
@@ -41,9 +42,7 @@ public final class AccountsProof implements OutputSink {
       money = money.subtract(paid);
     }
 
-    /**
-     * Returns the nonzero positions. Clearing reports only those.
-     */
+    /** Returns the nonzero positions. Clearing reports only those. */
     Map<Integer, BigInteger> open() {
       Map<Integer, BigInteger> open = new TreeMap<>(positions);
       open.values().removeIf(position -> position.signum() == 0);
@@ -87,9 +86,7 @@ public final class AccountsProof implements OutputSink {
     return accounts.computeIfAbsent(account, any -> new Holdings());
   }
 
-  /**
-   * Queries the clearing service for every account, and records any mismatch.
-   */
+  /** Queries the clearing service for every account, and records any mismatch. */
   public void compare(ReplicatedService clearing) {
     accounts.forEach(
         (account, traded) -> {

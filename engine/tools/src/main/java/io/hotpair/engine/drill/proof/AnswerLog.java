@@ -7,7 +7,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records a client's history: the send time of each operation, and the time, source node and bytes of its answer. Only the load thread writes. Other threads may read the entries that {@link #answered} has counted.
+ * Records a client's history: the send time of each operation, and the time, source node and bytes
+ * of its answer. Only the load thread writes. Other threads may read the entries that {@link
+ * #answered} has counted.
  */
 public final class AnswerLog implements LoadObserver {
   private static final long NONE = Long.MIN_VALUE;
@@ -24,9 +26,7 @@ public final class AnswerLog implements LoadObserver {
   private long outOfOrder;
   private int last;
 
-  /**
-   * Creates a log with capacity for {@code count} operations.
-   */
+  /** Creates a log with capacity for {@code count} operations. */
   public AnswerLog(int count) {
     sentAtNs = new long[count + 1];
     answeredAtNs = new long[count + 1];
@@ -62,7 +62,8 @@ public final class AnswerLog implements LoadObserver {
   }
 
   /**
-   * Stores the sequence number of the journal record that contains an operation. Called while the journals are read.
+   * Stores the sequence number of the journal record that contains an operation. Called while the
+   * journals are read.
    */
   void recorded(long clientSequence, long sequence) {
     if (clientSequence > 0 && clientSequence <= capacity()) {
@@ -78,7 +79,8 @@ public final class AnswerLog implements LoadObserver {
   }
 
   /**
-   * Marks one more operation as sent. A killed client may have sent its last operation without recording it.
+   * Marks one more operation as sent. A killed client may have sent its last operation without
+   * recording it.
    */
   public void offerMayBeMissing() {
     for (int i = capacity() - 1; i > 0; i--) {
@@ -89,16 +91,12 @@ public final class AnswerLog implements LoadObserver {
     }
   }
 
-  /**
-   * Returns the number of operations that are known to have been sent.
-   */
+  /** Returns the number of operations that are known to have been sent. */
   long offered() {
     return Arrays.stream(sentAtNs).filter(atNs -> atNs != NONE).count();
   }
 
-  /**
-   * Returns the highest client sequence number that the log can store.
-   */
+  /** Returns the highest client sequence number that the log can store. */
   public int capacity() {
     return sentAtNs.length - 1;
   }
@@ -127,53 +125,45 @@ public final class AnswerLog implements LoadObserver {
     return answeredBy[(int) clientSequence];
   }
 
-  /**
-   * Returns the bytes of an answer. The operation must have been answered.
-   */
+  /** Returns the bytes of an answer. The operation must have been answered. */
   DirectBuffer answer(long clientSequence) {
     return store.get(answerAt[(int) clientSequence], answerLength[(int) clientSequence]);
   }
 
-  /**
-   * Returns whether the client received exactly these bytes as the answer.
-   */
+  /** Returns whether the client received exactly these bytes as the answer. */
   boolean isAnswer(long clientSequence, DirectBuffer buffer, int length) {
     return isAnswered(clientSequence)
         && answer(clientSequence).equals(new UnsafeBuffer(buffer, 0, length));
   }
 
-  /**
-   * Returns the number of answers that arrived after the answer to a later operation.
-   */
+  /** Returns the number of answers that arrived after the answer to a later operation. */
   long outOfOrder() {
     return outOfOrder;
   }
 
-  /**
-   * Returns the number of duplicate answers delivered to the application.
-   */
+  /** Returns the number of duplicate answers delivered to the application. */
   long repeated() {
     return repeated;
   }
 
   /**
-   * Returns the number of answered operations. Any thread may call this, and may then read the entries of those operations.
+   * Returns the number of answered operations. Any thread may call this, and may then read the
+   * entries of those operations.
    */
   public long answered() {
     return answered.get();
   }
 
   /**
-   * Returns the time of the last answer, or {@link Long#MIN_VALUE} if there is no answer yet. Thread-safe.
+   * Returns the time of the last answer, or {@link Long#MIN_VALUE} if there is no answer yet.
+   * Thread-safe.
    */
   public long lastAnswerNs() {
     int count = (int) Math.min(answered(), capacity());
     return count == 0 ? NONE : answeredAtNs[count];
   }
 
-  /**
-   * Returns the longest gap between answers that overlaps the given time range. Thread-safe.
-   */
+  /** Returns the longest gap between answers that overlaps the given time range. Thread-safe. */
   public AnswerGap longestGap(long fromNs, long toNs) {
     long count = Math.min(answered(), capacity());
     AnswerGap longest = AnswerGap.NONE;

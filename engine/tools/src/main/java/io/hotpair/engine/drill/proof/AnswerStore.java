@@ -6,9 +6,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * An append-only store for answer bytes, in off-heap chunks. Not thread-safe.
- */
+/** An append-only store for answer bytes, in off-heap chunks. Not thread-safe. */
 final class AnswerStore {
   private static final int CHUNK_BITS = 22;
   private static final int CHUNK_LENGTH = 1 << CHUNK_BITS;
@@ -16,9 +14,7 @@ final class AnswerStore {
   private final List<UnsafeBuffer> chunks = new ArrayList<>();
   private long end;
 
-  /**
-   * Appends bytes, and returns their position.
-   */
+  /** Appends bytes, and returns their position. */
   long add(DirectBuffer source, int offset, int length) {
     if (length > CHUNK_LENGTH) {
       throw new IllegalArgumentException("answer of " + length + " bytes");

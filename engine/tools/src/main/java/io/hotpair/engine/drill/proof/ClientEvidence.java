@@ -8,10 +8,12 @@ import java.util.Locale;
 /**
  * A client's results, compared with the reference run.
  *
- * @param lost the number of unanswered operations; always 0 for a killed client, which could not wait for answers
+ * @param lost the number of unanswered operations; always 0 for a killed client, which could not
+ *     wait for answers
  * @param repeated the number of operations that were answered or applied more than once
  * @param mismatched the number of answers that differ from those of the reference run
- * @param uncompared the number of answers that could not be compared because their records were pruned
+ * @param uncompared the number of answers that could not be compared because their records were
+ *     pruned
  * @param firstMismatch a description of the first mismatch, or null
  */
 public record ClientEvidence(
@@ -37,7 +39,8 @@ public record ClientEvidence(
   }
 
   /**
-   * Adds another client's error counts to this client's. The offered and answered counts remain those of this client.
+   * Adds another client's error counts to this client's. The offered and answered counts remain
+   * those of this client.
    */
   public ClientEvidence with(ClientEvidence other) {
     return new ClientEvidence(

@@ -12,13 +12,9 @@ import java.util.function.IntFunction;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes client histories for an independent checker, with one operation per line.
- */
+/** Writes client histories for an independent checker, with one operation per line. */
 public record HistoryWriter(ServiceCodec codec, IntFunction<String> letterOf) {
-  /**
-   * Writes all histories to one file, replacing the file if it exists.
-   */
+  /** Writes all histories to one file, replacing the file if it exists. */
   public void write(Path file, List<ClientHistory> clients) throws IOException {
     Files.deleteIfExists(file);
     try (BufferedWriter writer = Files.newBufferedWriter(file)) {

@@ -9,19 +9,16 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Compares a node's output log with the outputs of a reference run. This verifies the streams and owners to which the drill did not subscribe. Not thread-safe.
+ * Compares a node's output log with the outputs of a reference run. This verifies the streams and
+ * owners to which the drill did not subscribe. Not thread-safe.
  */
 public final class KeptOutputs implements AutoCloseable {
-  /**
-   * The result of looking up an output in the log.
-   */
+  /** The result of looking up an output in the log. */
   enum Finding {
     SAME,
     DIFFERENT,
 
-    /**
-     * The output has been pruned.
-     */
+    /** The output has been pruned. */
     GONE,
     MISSING
   }
@@ -33,9 +30,7 @@ public final class KeptOutputs implements AutoCloseable {
   private final UnsafeBuffer said = new UnsafeBuffer(0, 0);
   private JournalCursor cursor;
 
-  /**
-   * Opens the output log of a stopped node. {@code node} is the node's display name.
-   */
+  /** Opens the output log of a stopped node. {@code node} is the node's display name. */
   public KeptOutputs(String node, Path directory) {
     this.node = node;
     log = JournalReader.open(Records.outputsIn(directory));
@@ -46,9 +41,7 @@ public final class KeptOutputs implements AutoCloseable {
     return node;
   }
 
-  /**
-   * Looks up an output of the reference run, which is given as an output log record.
-   */
+  /** Looks up an output of the reference run, which is given as an output log record. */
   Finding find(OutputRecord output, DirectBuffer record, int length) {
     long position = output.position();
     if (position < log.firstSequence()) {

@@ -15,7 +15,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Verifies a link between two components. The source's outputs come from a reference run over its journal. Each output must appear in the target's journal exactly once, in order, and with the same bytes.
+ * Verifies a link between two components. The source's outputs come from a reference run over its
+ * journal. Each output must appear in the target's journal exactly once, in order, and with the
+ * same bytes.
  */
 public final class LinkProof implements OutputSink {
   private final SystemSettings.Link link;
@@ -26,9 +28,7 @@ public final class LinkProof implements OutputSink {
   private final List<String> problems = new ArrayList<>();
   private long taken;
 
-  /**
-   * Creates the checker. {@code streamId} is -n for the source's public stream n.
-   */
+  /** Creates the checker. {@code streamId} is -n for the source's public stream n. */
   public LinkProof(SystemSettings.Link link, long streamId) {
     this.link = link;
     this.streamId = streamId;
@@ -47,9 +47,7 @@ public final class LinkProof implements OutputSink {
     }
   }
 
-  /**
-   * Checks the target's journal, which must contain at least {@code due} outputs from the link.
-   */
+  /** Checks the target's journal, which must contain at least {@code due} outputs from the link. */
   public void compare(JournalReader target, long due) {
     long sessionId = LinkSession.idOf(link.source());
     Records.forEach(

@@ -10,7 +10,8 @@ import java.util.Map;
  * The result of comparing the subscribers' outputs with those of the reference run.
  *
  * @param said the number of outputs that the reference run published
- * @param different the number of outputs that differ from the reference run's, or that the reference run did not publish
+ * @param different the number of outputs that differ from the reference run's, or that the
+ *     reference run did not publish
  * @param first a description of the first missed or different output, or null
  */
 public record OutputEvidence(

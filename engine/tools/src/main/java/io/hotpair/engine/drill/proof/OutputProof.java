@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Compares each output of the reference run with the output that a subscriber received, and with the nodes' output logs.
+ * Compares each output of the reference run with the output that a subscriber received, and with
+ * the nodes' output logs.
  */
 public class OutputProof implements OutputSink {
   private final List<TakenOutputs> all;
@@ -20,9 +21,7 @@ public class OutputProof implements OutputSink {
   private long different;
   private String first;
 
-  /**
-   * Creates a checker for one reference run, from the subscribers' outputs and the nodes' logs.
-   */
+  /** Creates a checker for one reference run, from the subscribers' outputs and the nodes' logs. */
   public OutputProof(List<TakenOutputs> all, List<KeptOutputs> logs) {
     this.all = all;
     this.logs = logs;
@@ -47,7 +46,8 @@ public class OutputProof implements OutputSink {
   }
 
   /**
-   * Checks an output against the nodes' logs. One copy is enough, because a subscriber tries each node in turn.
+   * Checks an output against the nodes' logs. One copy is enough, because a subscriber tries each
+   * node in turn.
    */
   private void compareLogs(DirectBuffer record, int length) {
     boolean isKept = logs.isEmpty();
@@ -88,9 +88,7 @@ public class OutputProof implements OutputSink {
     first = first == null ? number + " of " + stream : first;
   }
 
-  /**
-   * Checks that no subscriber received more outputs than the reference run published.
-   */
+  /** Checks that no subscriber received more outputs than the reference run published. */
   @Override
   public void end(OutputStreams streams) {
     for (TakenOutputs stream : all) {

@@ -6,12 +6,17 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Checks that the journal order is consistent with real time. An operation that was offered after another operation's answer arrived must come later in the journal.
- * <p>{@link ReferenceRun} checks that each answer is correct for its position in the journal. Together, the two checks prove that a history is linearizable for any service, without searching for a valid order.
+ * Checks that the journal order is consistent with real time. An operation that was offered after
+ * another operation's answer arrived must come later in the journal.
+ *
+ * <p>{@link ReferenceRun} checks that each answer is correct for its position in the journal.
+ * Together, the two checks prove that a history is linearizable for any service, without searching
+ * for a valid order.
  */
 public final class RealTimeOrder {
   /**
-   * Iterates over one client's journaled operations. The journal has them in the order in which the client sent them.
+   * Iterates over one client's journaled operations. The journal has them in the order in which the
+   * client sent them.
    */
   private static final class Client {
     private final long sessionId;
@@ -51,7 +56,8 @@ public final class RealTimeOrder {
   private RealTimeOrder() {}
 
   /**
-   * Describes the first violation of real-time order, if any. Call this after the reference run has matched the operations to their records.
+   * Describes the first violation of real-time order, if any. Call this after the reference run has
+   * matched the operations to their records.
    */
   public static Optional<String> violation(List<ClientHistory> clients) {
     PriorityQueue<Client> next = new PriorityQueue<>(Comparator.comparingLong(Client::record));

@@ -16,7 +16,8 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Applies a journal to a new service instance, and compares every answer with the answer that the client received. Runs on one thread, without the replication pipeline.
+ * Applies a journal to a new service instance, and compares every answer with the answer that the
+ * client received. Runs on one thread, without the replication pipeline.
  */
 public final class ReferenceRun implements AnswerOutput {
   private static final long NO_END = Long.MAX_VALUE;
@@ -58,7 +59,9 @@ public final class ReferenceRun implements AnswerOutput {
   /**
    * Performs a reference run from record 1, or from a snapshot if the journal has been pruned.
    *
-   * @param ends the last record that each node applied, or 0 if it is unknown. The run stops at the highest of these, because no node applied later records. If all are unknown, the run continues to the end of the journal.
+   * @param ends the last record that each node applied, or 0 if it is unknown. The run stops at the
+   *     highest of these, because no node applied later records. If all are unknown, the run
+   *     continues to the end of the journal.
    * @param outputs the receivers of the service's outputs
    */
   public static Result of(
@@ -132,9 +135,7 @@ public final class ReferenceRun implements AnswerOutput {
     firstMismatch = firstMismatch == null ? what : firstMismatch;
   }
 
-  /**
-   * Reports each acknowledged operation that is missing from the journal.
-   */
+  /** Reports each acknowledged operation that is missing from the journal. */
   private void findUnrecorded() {
     for (int i = 1; i <= answers.capacity(); i++) {
       if (answers.isAnswered(i) && !applied.get(i)) {

@@ -10,12 +10,11 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records a checksum of each output that a subscriber receives from one stream. Not thread-safe, except where noted.
+ * Records a checksum of each output that a subscriber receives from one stream. Not thread-safe,
+ * except where noted.
  */
 public final class TakenOutputs implements OutputListener {
-  /**
-   * The checksum value for an output that was not received.
-   */
+  /** The checksum value for an output that was not received. */
   static final long NONE = 0;
 
   private final long streamId;
@@ -29,7 +28,8 @@ public final class TakenOutputs implements OutputListener {
   private volatile String trouble;
 
   /**
-   * Computes a checksum over an output's epoch, sequence number, timestamp and bytes. The result is never {@link #NONE}.
+   * Computes a checksum over an output's epoch, sequence number, timestamp and bytes. The result is
+   * never {@link #NONE}.
    */
   static final class Checksum {
     private static final int SAID_OFFSET = 3 * Long.BYTES;
@@ -50,9 +50,7 @@ public final class TakenOutputs implements OutputListener {
     }
   }
 
-  /**
-   * Creates an empty recorder. {@code streamId} is -n for public stream n, or else an owner id.
-   */
+  /** Creates an empty recorder. {@code streamId} is -n for public stream n, or else an owner id. */
   public TakenOutputs(long streamId, String name) {
     this.streamId = streamId;
     this.name = name;
@@ -97,22 +95,19 @@ public final class TakenOutputs implements OutputListener {
   }
 
   /**
-   * Sets how many outputs the subscriber must receive. Later outputs may be missing, because the drill does not wait for them.
+   * Sets how many outputs the subscriber must receive. Later outputs may be missing, because the
+   * drill does not wait for them.
    */
   public void due(long number) {
     due = number;
   }
 
-  /**
-   * Returns whether the number of outputs set by {@link #due} has been received. Thread-safe.
-   */
+  /** Returns whether the number of outputs set by {@link #due} has been received. Thread-safe. */
   public boolean hasAllDue() {
     return count() >= due;
   }
 
-  /**
-   * Returns whether the subscriber was required to receive the given output.
-   */
+  /** Returns whether the subscriber was required to receive the given output. */
   boolean isDue(long number) {
     return number <= due;
   }
@@ -125,23 +120,17 @@ public final class TakenOutputs implements OutputListener {
     return name;
   }
 
-  /**
-   * Returns the number of distinct outputs received. Thread-safe.
-   */
+  /** Returns the number of distinct outputs received. Thread-safe. */
   long count() {
     return count.get();
   }
 
-  /**
-   * Returns the highest output number received.
-   */
+  /** Returns the highest output number received. */
   long last() {
     return checksums.size();
   }
 
-  /**
-   * Returns an output's checksum, or {@link #NONE} if the output was not received.
-   */
+  /** Returns an output's checksum, or {@link #NONE} if the output was not received. */
   long checksum(long number) {
     return number <= checksums.size() ? checksums.getLong((int) number - 1) : NONE;
   }
@@ -150,15 +139,14 @@ public final class TakenOutputs implements OutputListener {
     return repeated;
   }
 
-  /**
-   * Returns the number of outputs that arrived after a later output.
-   */
+  /** Returns the number of outputs that arrived after a later output. */
   long outOfOrder() {
     return outOfOrder;
   }
 
   /**
-   * Returns a description of the subscription's failure, or null if there was no failure. Thread-safe.
+   * Returns a description of the subscription's failure, or null if there was no failure.
+   * Thread-safe.
    */
   public String trouble() {
     return trouble;

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Checks that disk use and memory use level off. Compares the maximum in the last third of the samples with the maximum in the middle third. The first third is ignored. Disk use may grow by an extra journal segment, because it changes in steps of that size.
+ * Checks that disk use and memory use level off. Compares the maximum in the last third of the
+ * samples with the maximum in the middle third. The first third is ignored. Disk use may grow by an
+ * extra journal segment, because it changes in steps of that size.
  */
 record LevelJudge(List<SoakSample> samples, long segmentBytes) {
   private static final int THIRDS = 3;
@@ -20,9 +22,7 @@ record LevelJudge(List<SoakSample> samples, long segmentBytes) {
         + " % plus 16 MiB";
   }
 
-  /**
-   * Returns a description of each resource whose use does not level off.
-   */
+  /** Returns a description of each resource whose use does not level off. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     if (samples.size() < 2 * THIRDS) {

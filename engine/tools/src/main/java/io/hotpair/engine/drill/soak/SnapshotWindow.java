@@ -6,9 +6,11 @@ import java.util.Locale;
 import org.HdrHistogram.Histogram;
 
 /**
- * A client's latencies in one time window. During the window, the hot standby takes snapshots either continuously or not at all.
+ * A client's latencies in one time window. During the window, the hot standby takes snapshots
+ * either continuously or not at all.
  *
- * @param snapshots the number of snapshots, including one that is still in progress when the window ends
+ * @param snapshots the number of snapshots, including one that is still in progress when the window
+ *     ends
  */
 record SnapshotWindow(boolean isWithSnapshots, int snapshots, Histogram latencies) {
 

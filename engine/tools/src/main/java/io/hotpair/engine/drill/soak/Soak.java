@@ -64,7 +64,8 @@ public final class Soak implements LoadObserver {
   }
 
   /**
-   * Runs the soak test, and returns whether all checks passed. Always stops the processes that it started. If {@code isTerminal} is true, the status line is redrawn in place.
+   * Runs the soak test, and returns whether all checks passed. Always stops the processes that it
+   * started. If {@code isTerminal} is true, the status line is redrawn in place.
    */
   public static boolean run(SoakPlan plan, PrintWriter out, boolean isTerminal)
       throws IOException, InterruptedException {
@@ -112,16 +113,15 @@ public final class Soak implements LoadObserver {
   }
 
   /**
-   * Records a latency on the load thread. The main thread collects the recorded values after each window.
+   * Records a latency on the load thread. The main thread collects the recorded values after each
+   * window.
    */
   @Override
   public void onLatency(long intendedNs, long latencyNs) {
     latencies.recordValue(latencyNs);
   }
 
-  /**
-   * Reads new events, and throws if a process has exited.
-   */
+  /** Reads new events, and throws if a process has exited. */
   private void step() {
     pair.poll();
     pair.fleet().requireAlive();
@@ -135,9 +135,7 @@ public final class Soak implements LoadObserver {
     until(() -> System.nanoTime() - atNs >= 0, Polling.FOR_EVER);
   }
 
-  /**
-   * Starts a load on a new thread.
-   */
+  /** Starts a load on a new thread. */
   private LoadRunner load(OperationSource source, long count, long rate, LoadObserver observer) {
     Settings settings = pair.site().clientSettings();
     LoadRunner load = new LoadRunner(settings, source, LoadPlan.of(count, rate), observer);
@@ -145,9 +143,7 @@ public final class Soak implements LoadObserver {
     return load;
   }
 
-  /**
-   * Waits until all operations have been offered and answered.
-   */
+  /** Waits until all operations have been offered and answered. */
   private LoadResult await(LoadRunner load, long aboutSeconds) throws InterruptedException {
     if (!until(load::isDone, aboutSeconds + PATIENCE_S)) {
       throw new CommandException(
@@ -218,9 +214,7 @@ public final class Soak implements LoadObserver {
         });
   }
 
-  /**
-   * Returns each node's current resource use, keyed by node letter.
-   */
+  /** Returns each node's current resource use, keyed by node letter. */
   private Map<String, NodeUsage> usage() throws IOException {
     Map<String, NodeUsage> usage = new LinkedHashMap<>();
     for (int nodeId : site.nodeIds()) {

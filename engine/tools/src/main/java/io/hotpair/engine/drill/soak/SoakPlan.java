@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The parameters of a soak test. By default, the test runs a load with snapshots and retention enabled, and samples the nodes periodically. If {@code windows} is positive, the test instead compares pairs of time windows, with and without snapshots on the hot standby.
+ * The parameters of a soak test. By default, the test runs a load with snapshots and retention
+ * enabled, and samples the nodes periodically. If {@code windows} is positive, the test instead
+ * compares pairs of time windows, with and without snapshots on the hot standby.
  *
  * @param book the number of resting orders to add before the test
- * @param directory the working directory. If empty, a new directory is created, and is deleted after a successful test unless {@code isKept} is true.
+ * @param directory the working directory. If empty, a new directory is created, and is deleted
+ *     after a successful test unless {@code isKept} is true.
  * @param operations the input file, or empty to generate operations
  */
 public record SoakPlan(

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Compares latencies in the windows with snapshots and the windows without them. Both kinds alternate within one run.
+ * Compares latencies in the windows with snapshots and the windows without them. Both kinds
+ * alternate within one run.
  */
 record WindowComparison(List<SnapshotWindow> windows) {
   private static final double[] PERCENTILES = {50, 99, 99.9};
@@ -17,9 +18,7 @@ record WindowComparison(List<SnapshotWindow> windows) {
         + " without";
   }
 
-  /**
-   * Returns the given percentile of each window of one kind, in ascending order.
-   */
+  /** Returns the given percentile of each window of one kind, in ascending order. */
   private List<Double> values(boolean isWithSnapshots, double percentile) {
     return windows.stream()
         .filter(window -> window.isWithSnapshots() == isWithSnapshots)

@@ -4,9 +4,7 @@ import com.sun.jna.Native;
 import com.sun.jna.Pointer;
 import io.hotpair.engine.process.CommandException;
 
-/**
- * Bindings for the system calls that have no Java API. Supports only 64-bit Linux.
- */
+/** Bindings for the system calls that have no Java API. Supports only 64-bit Linux. */
 final class LibC {
   static final int READ_WRITE = 2;
   static final int NON_BLOCKING = 0x800;
@@ -34,9 +32,7 @@ final class LibC {
 
   static native int setns(int descriptor, int kind);
 
-  /**
-   * Opens a file and returns its descriptor. Throws on failure.
-   */
+  /** Opens a file and returns its descriptor. Throws on failure. */
   static int opened(String path, int flags) {
     int descriptor = open(path, flags);
     if (descriptor < 0) {

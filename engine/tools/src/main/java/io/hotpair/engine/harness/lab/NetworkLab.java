@@ -12,7 +12,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * An isolated test network. Each host is a network namespace, and a switch connects the hosts. {@link #close} removes everything. One thread creates and closes the lab, but any thread may change the links.
+ * An isolated test network. Each host is a network namespace, and a switch connects the hosts.
+ * {@link #close} removes everything. One thread creates and closes the lab, but any thread may
+ * change the links.
  */
 public final class NetworkLab implements AutoCloseable {
   private static final String NETWORK = "10.20.26.";
@@ -45,7 +47,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Creates a lab with at most 200 hosts. All links start as {@link LinkState#GOOD}. The seed determines their random behavior.
+   * Creates a lab with at most 200 hosts. All links start as {@link LinkState#GOOD}. The seed
+   * determines their random behavior.
    */
   public static NetworkLab create(List<String> hosts, long seed) {
     NetworkLab lab = new NetworkLab(hosts);
@@ -58,7 +61,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Creates a lab that uses a kernel bridge, which is the closest that one machine gets to several hosts. Its links are fast, but do not support fault injection.
+   * Creates a lab that uses a kernel bridge, which is the closest that one machine gets to several
+   * hosts. Its links are fast, but do not support fault injection.
    */
   public static NetworkLab bridged(List<String> hosts) {
     NetworkLab lab = new NetworkLab(hosts);
@@ -67,7 +71,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Creates a namespace for each host, and configures the device that {@code wiring} creates in that namespace.
+   * Creates a namespace for each host, and configures the device that {@code wiring} creates in
+   * that namespace.
    */
   private void addHosts(IntFunction<String> wiring) {
     try {
@@ -93,9 +98,7 @@ public final class NetworkLab implements AutoCloseable {
             .toArray(String[]::new));
   }
 
-  /**
-   * Creates a TAP device that connects a host to the switch in this process.
-   */
+  /** Creates a TAP device that connects a host to the switch in this process. */
   private String addTap(int host) {
     TapDevice tap = TapDevice.create(namespaces.get(host));
     taps.add(tap);
@@ -106,7 +109,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Creates a veth pair that connects a host to the bridge. The bridge is in the first host's namespace.
+   * Creates a veth pair that connects a host to the bridge. The bridge is in the first host's
+   * namespace.
    */
   private String addCable(int host) {
     if (host == 0) {
@@ -136,15 +140,14 @@ public final class NetworkLab implements AutoCloseable {
     return addressOf(indexOf(host));
   }
 
-  /**
-   * Returns the arguments to prepend to a command line so that it runs on the given host.
-   */
+  /** Returns the arguments to prepend to a command line so that it runs on the given host. */
   public List<String> prefix(String host) {
     return List.of("ip", "netns", "exec", namespaces.get(indexOf(host)));
   }
 
   /**
-   * Permanently moves the calling thread to a host. Sockets that the thread opens afterwards belong to that host. Threads that it starts later inherit the host.
+   * Permanently moves the calling thread to a host. Sockets that the thread opens afterwards belong
+   * to that host. Threads that it starts later inherit the host.
    */
   public void enter(String host) {
     String path = "/run/netns/" + namespaces.get(indexOf(host));
@@ -156,16 +159,12 @@ public final class NetworkLab implements AutoCloseable {
     }
   }
 
-  /**
-   * Sets the state of the link from one host to another. The opposite direction is unchanged.
-   */
+  /** Sets the state of the link from one host to another. The opposite direction is unchanged. */
   public void link(String from, String to, LinkState state) {
     network.link(indexOf(from), indexOf(to), state);
   }
 
-  /**
-   * Sets the state of every link whose source and destination hosts match the predicate.
-   */
+  /** Sets the state of every link whose source and destination hosts match the predicate. */
   public void links(BiPredicate<String, String> isMeant, LinkState state) {
     for (String from : hosts) {
       for (String to : hosts) {
@@ -209,7 +208,8 @@ public final class NetworkLab implements AutoCloseable {
   }
 
   /**
-   * Runs iproute2's {@code ip} command. On failure, throws an exception that contains the command's output.
+   * Runs iproute2's {@code ip} command. On failure, throws an exception that contains the command's
+   * output.
    */
   private static void ip(String... arguments) {
     List<String> command = new ArrayList<>(List.of("ip"));

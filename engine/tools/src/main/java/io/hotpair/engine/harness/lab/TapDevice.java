@@ -6,7 +6,8 @@ import com.sun.jna.Pointer;
 import io.hotpair.engine.process.CommandException;
 
 /**
- * A TAP device. Reading returns the frames that its host sends, and writing delivers frames to its host. Not thread-safe.
+ * A TAP device. Reading returns the frames that its host sends, and writing delivers frames to its
+ * host. Not thread-safe.
  */
 record TapDevice(String name, int descriptor) implements AutoCloseable {
   private static final String CLONE = "/dev/net/tun";
@@ -15,9 +16,7 @@ record TapDevice(String name, int descriptor) implements AutoCloseable {
   private static final int REQUEST_LENGTH = 40;
   private static final int FLAGS_OFFSET = 16;
 
-  /**
-   * Creates a device in the calling thread's namespace. Closing the device removes it.
-   */
+  /** Creates a device in the calling thread's namespace. Closing the device removes it. */
   static TapDevice create(String name) {
     int descriptor = LibC.opened(CLONE, LibC.READ_WRITE | LibC.NON_BLOCKING | LibC.CLOSE_ON_EXEC);
     Memory request = new Memory(REQUEST_LENGTH);
@@ -32,16 +31,12 @@ record TapDevice(String name, int descriptor) implements AutoCloseable {
     return new TapDevice(name, descriptor);
   }
 
-  /**
-   * Reads the next frame and returns its length. Returns 0 or less if no frame is available.
-   */
+  /** Reads the next frame and returns its length. Returns 0 or less if no frame is available. */
   int read(Pointer into, int capacity) {
     return (int) LibC.read(descriptor, into, capacity);
   }
 
-  /**
-   * Writes a frame. If the queue is full, the frame is dropped, as on a real link.
-   */
+  /** Writes a frame. If the queue is full, the frame is dropped, as on a real link. */
   void write(Pointer frame, int length) {
     LibC.write(descriptor, frame, length);
   }

@@ -10,7 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Forwards Ethernet frames between TAP devices, and applies each link's {@link LinkState}. The last byte of a host's MAC address is its port number. One thread runs the switch, but any thread may set link states.
+ * Forwards Ethernet frames between TAP devices, and applies each link's {@link LinkState}. The last
+ * byte of a host's MAC address is its port number. One thread runs the switch, but any thread may
+ * set link states.
  */
 final class VirtualSwitch implements Runnable {
   private static final int FRAME_CAPACITY = 2048;
@@ -36,7 +38,8 @@ final class VirtualSwitch implements Runnable {
   private long order;
 
   /**
-   * A frame that is waiting for delivery. {@code order} breaks ties between frames that are due at the same time.
+   * A frame that is waiting for delivery. {@code order} breaks ties between frames that are due at
+   * the same time.
    */
   private record DelayedFrame(long dueNs, long order, int to, byte[] bytes)
       implements Comparable<DelayedFrame> {

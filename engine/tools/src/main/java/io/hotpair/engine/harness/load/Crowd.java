@@ -22,11 +22,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Runs many client sessions against an order book cluster, with an equal number of subscribers to its trades. All of them share one media driver, and the calling thread polls them.
+ * Runs many client sessions against an order book cluster, with an equal number of subscribers to
+ * its trades. All of them share one media driver, and the calling thread polls them.
  */
 public final class Crowd implements AutoCloseable {
   /**
-   * The minimum number of orders in one {@link #trade} call. It is large enough for some orders to match.
+   * The minimum number of orders in one {@link #trade} call. It is large enough for some orders to
+   * match.
    */
   private static final int ORDERS_PER_ROUND = 1_024;
 
@@ -49,9 +51,7 @@ public final class Crowd implements AutoCloseable {
   private long answered;
   private long deliveredTrades;
 
-  /**
-   * Waits for a condition. On timeout, throws an exception that describes the cluster's state.
-   */
+  /** Waits for a condition. On timeout, throws an exception that describes the cluster's state. */
   @FunctionalInterface
   public interface Waiter {
     void await(String what, BooleanSupplier condition);
@@ -109,7 +109,8 @@ public final class Crowd implements AutoCloseable {
   }
 
   /**
-   * Keeps the sessions alive until the condition is true. Throws if the cluster closes any session or subscription.
+   * Keeps the sessions alive until the condition is true. Throws if the cluster closes any session
+   * or subscription.
    */
   public void await(String what, BooleanSupplier condition) {
     waiter.await(
@@ -135,16 +136,12 @@ public final class Crowd implements AutoCloseable {
     return answered;
   }
 
-  /**
-   * Returns the number of trades that the first subscriber has received.
-   */
+  /** Returns the number of trades that the first subscriber has received. */
   public long trades() {
     return subscribers.get(0).number();
   }
 
-  /**
-   * Returns the total number of trades that all subscribers have received.
-   */
+  /** Returns the total number of trades that all subscribers have received. */
   public long deliveredTrades() {
     return deliveredTrades;
   }

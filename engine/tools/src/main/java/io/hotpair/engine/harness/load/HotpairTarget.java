@@ -7,9 +7,7 @@ import io.hotpair.engine.process.CommandException;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/**
- * A load target that uses {@link HotpairClient}.
- */
+/** A load target that uses {@link HotpairClient}. */
 public final class HotpairTarget implements LoadTarget, AnswerListener {
   private static final long OPEN_TIMEOUT_MS = 60_000;
   private static final long WHY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
@@ -17,9 +15,7 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
   private final AnswerSink sink;
   private final HotpairClient client;
 
-  /**
-   * Connects, and waits until the session is open.
-   */
+  /** Connects, and waits until the session is open. */
   public HotpairTarget(ClientContext context, AnswerSink sink) {
     this.sink = sink;
     client = HotpairClient.connect(context.listener(this));
@@ -35,7 +31,8 @@ public final class HotpairTarget implements LoadTarget, AnswerListener {
   }
 
   /**
-   * Waits for the session to open. If the cluster reports that it is stalled, prints the reason without waiting for the timeout.
+   * Waits for the session to open. If the cluster reports that it is stalled, prints the reason
+   * without waiting for the timeout.
    */
   private void awaitOpen() {
     long untilNs = System.nanoTime() + WHY_TIMEOUT_NS;

@@ -3,22 +3,17 @@ package io.hotpair.engine.harness.load;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives a callback for every operation and answer of a load. Callbacks run on the load thread, and must not block.
+ * Receives a callback for every operation and answer of a load. Callbacks run on the load thread,
+ * and must not block.
  */
 public interface LoadObserver {
-  /**
-   * An observer that ignores all callbacks.
-   */
+  /** An observer that ignores all callbacks. */
   LoadObserver NONE = new LoadObserver() {};
 
-  /**
-   * Called when an operation has been sent. Operations are numbered from 1.
-   */
+  /** Called when an operation has been sent. Operations are numbered from 1. */
   default void onOffered(long clientSequence, long atNs) {}
 
-  /**
-   * Called when an answer is delivered. The buffer is valid only during the call.
-   */
+  /** Called when an answer is delivered. The buffer is valid only during the call. */
   default void onAnswer(
       long clientSequence, int nodeId, long atNs, DirectBuffer buffer, int offset, int length) {}
 

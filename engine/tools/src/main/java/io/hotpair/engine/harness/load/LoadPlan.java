@@ -8,9 +8,11 @@ import java.util.concurrent.TimeUnit;
  * @param warmUpCount the number of initial operations whose latencies are not recorded
  * @param count the number of operations, including the warm-up
  * @param mostCount the maximum number of operations if the load is extended
- * @param mostLagNs how long the load may overrun its planned end before the remaining operations are dropped
+ * @param mostLagNs how long the load may overrun its planned end before the remaining operations
+ *     are dropped
  * @param patienceNs how long to wait for answers after the last operation
- * @param isSettling whether to wait for all warm-up answers before continuing. This keeps a backlog caused by uncompiled code out of the measurement.
+ * @param isSettling whether to wait for all warm-up answers before continuing. This keeps a backlog
+ *     caused by uncompiled code out of the measurement.
  */
 public record LoadPlan(
     long ratePerSecond,
@@ -34,7 +36,8 @@ public record LoadPlan(
   }
 
   /**
-   * Returns a plan for {@code count} operations. The first quarter of them is the warm-up, which lasts at most 3 s.
+   * Returns a plan for {@code count} operations. The first quarter of them is the warm-up, which
+   * lasts at most 3 s.
    */
   public static LoadPlan of(long count, long ratePerSecond) {
     return new LoadPlan(
@@ -47,9 +50,7 @@ public record LoadPlan(
         false);
   }
 
-  /**
-   * Returns a plan for a warm-up followed by a measured period.
-   */
+  /** Returns a plan for a warm-up followed by a measured period. */
   public static LoadPlan ofSeconds(long ratePerSecond, double warmUpSeconds, double seconds) {
     long warmUp = Math.round(ratePerSecond * warmUpSeconds);
     long count = warmUp + Math.round(ratePerSecond * seconds);
@@ -57,22 +58,19 @@ public record LoadPlan(
     return new LoadPlan(ratePerSecond, warmUp, count, count, patienceNs, patienceNs, true);
   }
 
-  /**
-   * Returns a copy that ends at the planned time, even if some operations have not been sent.
-   */
+  /** Returns a copy that ends at the planned time, even if some operations have not been sent. */
   public LoadPlan inTime() {
     return new LoadPlan(ratePerSecond, warmUpCount, count, mostCount, 0, patienceNs, isSettling);
   }
 
-  /**
-   * Returns a copy that can be extended to {@code most} operations.
-   */
+  /** Returns a copy that can be extended to {@code most} operations. */
   public LoadPlan upTo(long most) {
     return new LoadPlan(ratePerSecond, warmUpCount, count, most, mostLagNs, patienceNs, isSettling);
   }
 
   /**
-   * Returns an operation's intended send time, relative to the start of the load. The index starts at 0.
+   * Returns an operation's intended send time, relative to the start of the load. The index starts
+   * at 0.
    */
   public long intendedNs(long index) {
     long seconds = index / ratePerSecond;

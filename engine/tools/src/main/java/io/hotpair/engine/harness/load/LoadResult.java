@@ -3,7 +3,8 @@ package io.hotpair.engine.harness.load;
 import org.HdrHistogram.Histogram;
 
 /**
- * The result of a load. The offered and answered counts include the warm-up. The late count, the answer rate and the latencies cover the measured period.
+ * The result of a load. The offered and answered counts include the warm-up. The late count, the
+ * answer rate and the latencies cover the measured period.
  *
  * @param givenUp the number of operations that the system dropped without an answer
  * @param late the number of operations that met back pressure when they were due
@@ -20,16 +21,12 @@ public record LoadResult(
     double answersPerSecond,
     Histogram latencies) {
 
-  /**
-   * Returns the latency at a percentile (0 to 100), in microseconds.
-   */
+  /** Returns the latency at a percentile (0 to 100), in microseconds. */
   public double latencyMicros(double percentile) {
     return Latencies.micros(latencies, percentile);
   }
 
-  /**
-   * Returns the number of unanswered operations, including {@link #givenUp}.
-   */
+  /** Returns the number of unanswered operations, including {@link #givenUp}. */
   public long lost() {
     return offered - answered;
   }

@@ -9,7 +9,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs a load with one Hotpair client, from opening the session to the last answer. Run it on a dedicated thread.
+ * Runs a load with one Hotpair client, from opening the session to the last answer. Run it on a
+ * dedicated thread.
  */
 public final class LoadRunner extends OpenLoop implements Runnable {
   private final Settings settings;
@@ -29,7 +30,8 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   }
 
   /**
-   * Connects, sends all operations, waits for the answers, and closes the client. A failure is not thrown, but is reported by {@link #trouble}.
+   * Connects, sends all operations, waits for the answers, and closes the client. A failure is not
+   * thrown, but is reported by {@link #trouble}.
    */
   @Override
   public void run() {
@@ -52,30 +54,28 @@ public final class LoadRunner extends OpenLoop implements Runnable {
   }
 
   /**
-   * Returns whether {@link #run()} has finished. If so, its results are visible to the calling thread.
+   * Returns whether {@link #run()} has finished. If so, its results are visible to the calling
+   * thread.
    */
   public boolean isDone() {
     return isDone;
   }
 
-  /**
-   * Returns the client's session id, or 0 before the session is open.
-   */
+  /** Returns the client's session id, or 0 before the session is open. */
   public long sessionId() {
     HotpairClient current = client;
     return current == null ? 0 : current.sessionId();
   }
 
   /**
-   * Returns the client, or null if it never opened a session. The client is closed when the load ends.
+   * Returns the client, or null if it never opened a session. The client is closed when the load
+   * ends.
    */
   public HotpairClient client() {
     return client;
   }
 
-  /**
-   * Returns the reason why the load failed, or null if it did not fail.
-   */
+  /** Returns the reason why the load failed, or null if it did not fail. */
   public String trouble() {
     Throwable cause = failure;
     if (cause == null) {

@@ -14,7 +14,9 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Records each operation and answer of a load in a memory-mapped file, so that the history survives if the process is killed. An entry becomes valid when its kind is written, which happens last. One thread writes the file. Read it after the process has exited.
+ * Records each operation and answer of a load in a memory-mapped file, so that the history survives
+ * if the process is killed. An entry becomes valid when its kind is written, which happens last.
+ * One thread writes the file. Read it after the process has exited.
  */
 public final class LoadTrace implements LoadObserver, AutoCloseable {
   private static final long CAPACITY = 1L << 28;
@@ -37,9 +39,7 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
     file = new UnsafeBuffer((ByteBuffer) mapped);
   }
 
-  /**
-   * Creates the file, which must not exist yet.
-   */
+  /** Creates the file, which must not exist yet. */
   public static LoadTrace create(Path path) throws IOException {
     try (FileChannel channel =
         FileChannel.open(
@@ -51,9 +51,7 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
     }
   }
 
-  /**
-   * Sets the supplier of the session id. The supplier is called for every entry.
-   */
+  /** Sets the supplier of the session id. The supplier is called for every entry. */
   public void session(LongSupplier source) {
     sessionId = source;
   }
@@ -85,7 +83,8 @@ public final class LoadTrace implements LoadObserver, AutoCloseable {
   }
 
   /**
-   * Replays a trace file to an observer. Returns the session id, or 0 if the load never offered an operation. The last operation may be missing if the process died just after sending it.
+   * Replays a trace file to an observer. Returns the session id, or 0 if the load never offered an
+   * operation. The last operation may be missing if the process died just after sending it.
    */
   public static long read(Path path, LoadObserver observer) throws IOException {
     if (!Files.exists(path) || Files.size(path) < CAPACITY) {

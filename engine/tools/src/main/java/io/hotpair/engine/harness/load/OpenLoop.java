@@ -13,7 +13,10 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An open-loop load generator, which sends operations at a fixed rate without waiting for answers. Latency is measured from each operation's intended send time, which avoids coordinated omission. Multiple clients are used round-robin. Nothing is allocated per operation.
+ * An open-loop load generator, which sends operations at a fixed rate without waiting for answers.
+ * Latency is measured from each operation's intended send time, which avoids coordinated omission.
+ * Multiple clients are used round-robin. Nothing is allocated per operation.
+ *
  * <p>One thread connects and runs the load. Other threads may read its progress and stop it.
  */
 public class OpenLoop implements AutoCloseable {
@@ -57,7 +60,8 @@ public class OpenLoop implements AutoCloseable {
   private int operationLength;
 
   /**
-   * Creates a generator that reports every operation and answer to the observer. The caller must close the source.
+   * Creates a generator that reports every operation and answer to the observer. The caller must
+   * close the source.
    */
   public OpenLoop(OperationSource source, LoadObserver observer, NanoClock clock) {
     this.source = source;
@@ -67,7 +71,8 @@ public class OpenLoop implements AutoCloseable {
   }
 
   /**
-   * Connects the clients. If any connection fails, the clients that are already connected are closed.
+   * Connects the clients. If any connection fails, the clients that are already connected are
+   * closed.
    */
   public void connect(int clients, Function<LoadTarget.AnswerSink, LoadTarget> connector) {
     try {
@@ -85,7 +90,8 @@ public class OpenLoop implements AutoCloseable {
   }
 
   /**
-   * Sends the planned operations, waits for the answers, and returns the result. May be called repeatedly.
+   * Sends the planned operations, waits for the answers, and returns the result. May be called
+   * repeatedly.
    */
   public LoadResult run(LoadPlan newPlan, IdleStrategy idle) {
     begin(newPlan);
@@ -229,9 +235,7 @@ public class OpenLoop implements AutoCloseable {
     return sum;
   }
 
-  /**
-   * Returns the result. Call this after {@link #run} has returned.
-   */
+  /** Returns the result. Call this after {@link #run} has returned. */
   public LoadResult result() {
     long count = offered.get();
     return new LoadResult(
@@ -245,9 +249,7 @@ public class OpenLoop implements AutoCloseable {
         latencies);
   }
 
-  /**
-   * Sets whether the load continues beyond the planned count, up to {@link LoadPlan#mostCount}.
-   */
+  /** Sets whether the load continues beyond the planned count, up to {@link LoadPlan#mostCount}. */
   public void goOn(boolean value) {
     isGoingOn = value;
   }
@@ -259,24 +261,18 @@ public class OpenLoop implements AutoCloseable {
     isFinishing = true;
   }
 
-  /**
-   * Makes {@link #run} return soon, without waiting for outstanding answers.
-   */
+  /** Makes {@link #run} return soon, without waiting for outstanding answers. */
   public void stop() {
     isStopping = true;
   }
 
-  /**
-   * Returns whether the load has started and has not finished sending.
-   */
+  /** Returns whether the load has started and has not finished sending. */
   public boolean isFlowing() {
     Phase now = phase;
     return now != Phase.IDLE && now != Phase.ENDING;
   }
 
-  /**
-   * Returns whether the load is in its measured period.
-   */
+  /** Returns whether the load is in its measured period. */
   public boolean isCounting() {
     return phase == Phase.COUNTING;
   }
@@ -289,15 +285,14 @@ public class OpenLoop implements AutoCloseable {
     return answered.get();
   }
 
-  /**
-   * Returns the intended send time of the first operation, or 0 before the load starts.
-   */
+  /** Returns the intended send time of the first operation, or 0 before the load starts. */
   public long startNs() {
     return startNs;
   }
 
   /**
-   * Returns an operation's intended send time. Operations are numbered from 1. Call this only after the load has started.
+   * Returns an operation's intended send time. Operations are numbered from 1. Call this only after
+   * the load has started.
    */
   public long intendedNs(long clientSequence) {
     return startNs + plan.intendedNs(clientSequence - 1);

@@ -11,7 +11,10 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 
 /**
- * Samples how long the busy threads of this process and other processes wait for a core. A dedicated thread samples once a millisecond, but only for a quarter of the time. Continuous sampling would use 5% of a core, and would increase tail latency by a fifth on a machine with few cores.
+ * Samples how long the busy threads of this process and other processes wait for a core. A
+ * dedicated thread samples once a millisecond, but only for a quarter of the time. Continuous
+ * sampling would use 5% of a core, and would increase tail latency by a fifth on a machine with few
+ * cores.
  */
 public final class RunQueueSampler implements AutoCloseable {
   private static final Path PROC = Path.of("/proc");
@@ -21,7 +24,8 @@ public final class RunQueueSampler implements AutoCloseable {
   private static final long REST_NS = 3 * SPELL_NS;
 
   /**
-   * The interval between selections of the busy threads. A selection takes 1 to 2 ms, which may delay other threads.
+   * The interval between selections of the busy threads. A selection takes 1 to 2 ms, which may
+   * delay other threads.
    */
   private static final long CHOICE_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -45,7 +49,8 @@ public final class RunQueueSampler implements AutoCloseable {
   }
 
   /**
-   * Selects the threads to sample, and starts the sampler. The sampler's thread calls both suppliers repeatedly.
+   * Selects the threads to sample, and starts the sampler. The sampler's thread calls both
+   * suppliers repeatedly.
    *
    * @param pids supplies the ids of the other processes to sample
    * @param isMeasured supplies whether the current time is part of the measurement
@@ -114,7 +119,8 @@ public final class RunQueueSampler implements AutoCloseable {
   }
 
   /**
-   * Stops sampling and returns the result. Returns {@link RunQueueLatency#UNKNOWN} if no statistics are available or no time was measured.
+   * Stops sampling and returns the result. Returns {@link RunQueueLatency#UNKNOWN} if no statistics
+   * are available or no time was measured.
    */
   public RunQueueLatency stop() {
     close();

@@ -12,18 +12,21 @@ import java.util.regex.Pattern;
 import org.agrona.CloseHelper;
 
 /**
- * Reads a thread's Linux scheduler statistics from {@code /proc/PID/task/TID/schedstat}. Not thread-safe.
+ * Reads a thread's Linux scheduler statistics from {@code /proc/PID/task/TID/schedstat}. Not
+ * thread-safe.
  */
 final class ThreadAccount implements AutoCloseable {
   private static final int LONGEST = 80;
 
   /**
-   * Matches the JVM's compiler and collector threads. They are excluded because they either yield to the application's threads or stop them all.
+   * Matches the JVM's compiler and collector threads. They are excluded because they either yield
+   * to the application's threads or stop them all.
    */
   private static final Pattern OF_JVM = Pattern.compile("(C1|C2|G1|GC|VM|Sweeper) .*");
 
   /**
-   * A thread counts as busy if its CPU time is at least that of the busiest thread divided by this number.
+   * A thread counts as busy if its CPU time is at least that of the busiest thread divided by this
+   * number.
    */
   private static final int PART = 10;
 
@@ -38,7 +41,8 @@ final class ThreadAccount implements AutoCloseable {
   }
 
   /**
-   * Opens the statistics of a process's busiest application threads, which are the threads that operations wait for. Returns an empty list if the system has no such statistics.
+   * Opens the statistics of a process's busiest application threads, which are the threads that
+   * operations wait for. Returns an empty list if the system has no such statistics.
    *
    * @param process the process's directory in {@code /proc}
    */
@@ -63,9 +67,7 @@ final class ThreadAccount implements AutoCloseable {
     return own.stream().filter(account -> account.ranNs >= least).toList();
   }
 
-  /**
-   * Rereads the statistics. Throws if the thread has exited.
-   */
+  /** Rereads the statistics. Throws if the thread has exited. */
   void read() throws IOException {
     file.read(text.clear(), 0);
     String[] fields =
@@ -79,15 +81,14 @@ final class ThreadAccount implements AutoCloseable {
   }
 
   /**
-   * Returns the total time that the thread has waited for a core, excluding a wait that is still in progress.
+   * Returns the total time that the thread has waited for a core, excluding a wait that is still in
+   * progress.
    */
   long waitedNs() {
     return waitedNs;
   }
 
-  /**
-   * Returns how many times the thread has been scheduled.
-   */
+  /** Returns how many times the thread has been scheduled. */
   long turns() {
     return turns;
   }

@@ -5,7 +5,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramIterationValue;
 
 /**
- * Records waits for a core, and estimates the wait that an operation arriving at a random time would encounter. Not thread-safe.
+ * Records waits for a core, and estimates the wait that an operation arriving at a random time
+ * would encounter. Not thread-safe.
  */
 final class WaitTimes {
   private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(10);
@@ -16,7 +17,9 @@ final class WaitTimes {
   private final Histogram waits = new Histogram(LONGEST_NS, DIGITS);
 
   /**
-   * Records a thread's waits between two samples. The kernel reports only their sum and count. Any excess of the sum over the sampling interval must belong to a single wait that began before the interval.
+   * Records a thread's waits between two samples. The kernel reports only their sum and count. Any
+   * excess of the sum over the sampling interval must belong to a single wait that began before the
+   * interval.
    */
   void add(long waitedNs, long turns, long betweenNs) {
     if (waitedNs <= 0) {
@@ -30,9 +33,7 @@ final class WaitTimes {
     }
   }
 
-  /**
-   * Returns the statistics for a measured period of the given length.
-   */
+  /** Returns the statistics for a measured period of the given length. */
   RunQueueLatency over(long measuredNs) {
     long low = 0;
     long high = waits.getMaxValue();
@@ -48,7 +49,8 @@ final class WaitTimes {
   }
 
   /**
-   * Returns the total time during which the remaining part of a wait was longer than {@code restNs}.
+   * Returns the total time during which the remaining part of a wait was longer than {@code
+   * restNs}.
    */
   private double beyond(long restNs) {
     double sum = 0;

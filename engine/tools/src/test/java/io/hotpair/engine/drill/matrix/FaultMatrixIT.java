@@ -21,14 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A few cells of the fault matrix, once each, on real processes. */
+/** Runs a few cells of the fault matrix once each, with real processes. */
 class FaultMatrixIT {
   private static final long RATE = 1_000;
 
-  /** As the matrix stops processes. */
+  /** How long the matrix stops a process. */
   private static final double STOPPED_FOR_MS = 3_000;
 
-  /** The median and the greatest gap of a row. */
+  /** Matches the median and maximum gap in a row. */
   private static final Pattern GAP = Pattern.compile("\\| ([0-9.]+) / [0-9.]+ \\|");
 
   private static Optional<String> noLab;
@@ -66,7 +66,7 @@ class FaultMatrixIT {
     assertTrue(Double.parseDouble(gap.group(1)) >= STOPPED_FOR_MS, row);
   }
 
-  /** Runs a cell once; returns what was printed. */
+  /** Runs a cell once, and returns the output. */
   private String run(String cell, boolean isQuick) throws IOException, InterruptedException {
     Settings settings = Settings.defaults().with(Setting.IDLE, "backoff");
     StringWriter out = new StringWriter();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever followers did not get as it was said is counted. */
+/** Every output that a subscriber did not receive exactly as published must be counted. */
 class OutputProofTest {
   private static final int WINDOW = 16;
   private static final int ORDERS = 400;
@@ -34,7 +34,7 @@ class OutputProofTest {
   private final List<TakenOutputs> taken = new ArrayList<>();
   private JournalReader journal;
 
-  /** What a follower would be given. */
+  /** An output as a subscriber would receive it. */
   private record Said(
       long stream, long number, long epoch, long sequence, long timestampNs, DirectBuffer buffer)
       implements Output {
@@ -62,7 +62,7 @@ class OutputProofTest {
     }
   }
 
-  /** A reference run that only writes down what is said. */
+  /** Collects the outputs of a reference run. */
   private static final class Listener implements OutputSink {
     private final OutputRecord output = new OutputRecord();
     private final List<Said> said;
@@ -109,7 +109,10 @@ class OutputProofTest {
     }
   }
 
-  /** A node that has applied so many orders; the seed of the others' is 1. */
+  /**
+   * Returns the output log of a node that has applied {@code count} orders. The reference run uses
+   * seed 1.
+   */
   private KeptOutputs log(String node, long seed, int count) {
     Path other = directory.resolve(node);
     record(other, seed, count);
@@ -117,7 +120,7 @@ class OutputProofTest {
     return new KeptOutputs(node, other);
   }
 
-  /** Nobody was followed. */
+  /** Verifies the logs alone, without any subscriber. */
   private OutputEvidence proveBy(KeptOutputs... logs) {
     OutputProof proof = new OutputProof(List.of(), List.of(logs));
     run(proof);
@@ -148,7 +151,7 @@ class OutputProofTest {
     return proof.evidence();
   }
 
-  /** Where the third output of a stream is. */
+  /** Returns the index of a stream's third output. */
   private int third(long stream) {
     for (int i = 0; i < said.size(); i++) {
       if (said.get(i).stream == stream && said.get(i).number == 3) {
@@ -230,7 +233,7 @@ class OutputProofTest {
     assertTrue(evidence.first().endsWith("in node B's log"), evidence::first);
   }
 
-  /** What a timer made while the pair ended may have reached nobody. */
+  /** An output that a timer publishes during shutdown may reach no subscriber. */
   @Test
   void shouldNotAskAFollowerForWhatWasSaidBehindTheEnd() {
     Said last = said.stream().filter(each -> each.stream == 1).reduce((a, b) -> b).orElseThrow();

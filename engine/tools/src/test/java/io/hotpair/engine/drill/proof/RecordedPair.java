@@ -23,7 +23,7 @@ public final class RecordedPair {
     this.directory = directory;
   }
 
-  /** A journal with the opening of the session and a put for each value, in order. */
+  /** Writes a journal that opens the session and then has one put for each value, in order. */
   public JournalReader journal(int nodeId, String... values) {
     Path own = directory.resolve("node-" + nodeId);
     ChronicleJournal.Context context =

@@ -116,7 +116,7 @@ class ReferenceRunTest {
     }
   }
 
-  /** What the service answers to each of the puts, got without the class under test. */
+  /** Returns the service's answer to a put, computed without the class under test. */
   private static UnsafeBuffer answer() {
     UnsafeBuffer[] taken = new UnsafeBuffer[1];
     ReplicatedService service = new KeyValueService();

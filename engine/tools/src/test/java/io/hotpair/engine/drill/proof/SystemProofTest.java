@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What came over a link, and what clearing booked, are held against what matching said. */
+/**
+ * Tests the checks that compare a link's records and clearing's accounts with the outputs of
+ * matching.
+ */
 class SystemProofTest {
   private static final int WINDOW = 16;
   private static final int ORDERS = 2_000;
@@ -37,7 +40,7 @@ class SystemProofTest {
   private final LinkProof link = new LinkProof(LINK, EXECUTIONS);
   private final AccountsProof accounts = new AccountsProof(EXECUTIONS, OWNERS);
 
-  /** As an output goes over a link: its bytes, and behind them its epoch. */
+  /** The outputs in the link's format: the payload, followed by the epoch. */
   private final List<Linked> linked = new ArrayList<>();
 
   private long due;
@@ -83,7 +86,7 @@ class SystemProofTest {
         List.of(sinks));
   }
 
-  /** Journals what came over the link, and has it booked. */
+  /** Writes the link's operations to clearing's journal, and runs both checks. */
   private void clear() {
     Path clearing = directory.resolve("clearing");
     long session = LinkSession.idOf(LINK.source());

@@ -126,7 +126,7 @@ class NetworkLabTest {
     }
   }
 
-  /** The number in the next datagram; -1 if none comes. */
+  /** Returns the number in the next datagram, or -1 on timeout. */
   private static int receive(DatagramSocket socket) throws IOException {
     DatagramPacket packet = new DatagramPacket(new byte[1], 1);
     try {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class LoadRunnerTest {
-  /** Others wait until it is done. */
+  /** A failed load must still report that it is done, because other threads wait for that. */
   @Test
   void shouldSayWhyItOfferedNothing() {
     Settings settings = Settings.defaults().with(Setting.IDLE, "sleepily");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class OpenLoopTest {
   private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(80);
 
-  /** Answers at the next poll, but not at all within one stall. */
+  /** Answers at the next poll, except during a single stall. */
   private static final class StallingTarget implements LoadTarget {
     private final AnswerSink sink;
     private final long stallAt;
@@ -65,7 +65,7 @@ final class OpenLoopTest {
     }
   }
 
-  /** Whoever idles gets the core back after a while. */
+  /** Simulates losing the core for {@code awayNs} whenever the thread idles. */
   private record LostCore(AtomicLong nowNs, long awayNs) implements IdleStrategy {
     @Override
     public void idle(int workCount) {
@@ -81,11 +81,11 @@ final class OpenLoopTest {
 
     @Override
     public void reset() {
-      // it has no state
+      // There is no state to reset.
     }
   }
 
-  /** Answers at once, so that its polls find nothing. */
+  /** Answers immediately, so that polling never finds work. */
   private static final class AnsweringTarget implements LoadTarget {
     private final AnswerSink sink;
     private final NanoClock clock;
@@ -109,7 +109,7 @@ final class OpenLoopTest {
 
     @Override
     public void close() {
-      // nothing is open
+      // There is nothing to close.
     }
   }
 

@@ -23,7 +23,7 @@ class RunQueueSamplerTest {
     Files.writeString(task.resolve("schedstat"), schedule + "\n");
   }
 
-  /** Lets the sampler look once, changes the files, and lets it look again. */
+  /** Takes one sample, changes the files, and takes a second sample. */
   private RunQueueLatency sample(Change change) throws IOException, InterruptedException {
     Semaphore looks = new Semaphore(0);
     Semaphore asked = new Semaphore(0);
@@ -37,7 +37,7 @@ class RunQueueSamplerTest {
               return true;
             })) {
       looks.release();
-      asked.acquire(2); // the first look is over, the second has not begun
+      asked.acquire(2); // The first sample is complete, and the second has not started.
       change.run();
       looks.release();
       asked.acquire();
@@ -69,7 +69,7 @@ class RunQueueSamplerTest {
     assertEquals("unknown", latency.text());
   }
 
-  /** What happens between two looks. */
+  /** A change to make between two samples. */
   @FunctionalInterface
   private interface Change {
     void run() throws IOException;

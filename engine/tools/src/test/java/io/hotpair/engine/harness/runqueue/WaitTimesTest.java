@@ -13,7 +13,7 @@ class WaitTimesTest {
 
   @Test
   void shouldTellWhatOneOfAHundredMomentsMeets() {
-    // In 20 of 1,000 ms somebody waits: in 10 of them for another 5 ms or more.
+    // A thread waits for 20 of 1,000 ms. For 10 of those ms, at least 5 ms of the wait remain.
     waits.add(10 * MS, 1, 11 * MS);
     waits.add(10 * MS, 1, 11 * MS);
     RunQueueLatency latency = waits.over(SECOND);
@@ -29,7 +29,7 @@ class WaitTimesTest {
 
   @Test
   void shouldFindTheLongWaitAmongManyShortOnes() {
-    // 5 ms within 1 ms: at least 4 of them are one wait.
+    // 5 ms of waiting are reported for a 1 ms interval, so one wait lasted at least 4 ms.
     waits.add(5 * MS, 100, MS);
     assertEquals(4_000, waits.over(SECOND).maxMicros(), 10);
   }
