@@ -25,7 +25,8 @@ final class SmallerCommands {
           // Drill variants: DrillIT
           ".* drill .*(--kill (?!none)|--fault|--orders|--service|--jar|--system|--set|--netns).*",
           ".* watchdog .*(--force|--create-for|--accept) .*", // LastObserverIT
-          ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT, WhoIsWhoIT
+          ".*hotpair (promote|accept) .*", // need a blocked watchdog: OperatorForceIT,
+          // StorageIdentityIT
           ".* watchdog .*--component .*", // extends a running system
           ".* shadow .*", // ShadowIT
           ".* drill --restore", // RestoreDrillIT

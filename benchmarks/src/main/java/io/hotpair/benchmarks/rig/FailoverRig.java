@@ -268,7 +268,7 @@ public final class FailoverRig implements Rig {
     long fromNs = System.nanoTime();
     switch (fault) {
       case KILL -> running.start(victim);
-      case STOP -> Signals.goOn(List.of(running.node(victim)));
+      case STOP -> Signals.resume(List.of(running.node(victim)));
       case CUT, LINK -> running.heal();
       case MOVE -> {
         // The node never left the view.

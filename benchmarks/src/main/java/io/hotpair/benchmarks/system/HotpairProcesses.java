@@ -91,7 +91,7 @@ class HotpairProcesses extends RunningSystem {
   @Override
   public boolean isFullyRedundant() {
     observer.poll();
-    return observer.isWhole();
+    return observer.isFullyRedundant();
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class DeterminismCheck {
   private int different;
 
   /** The index of the first service call at which two identical runs differed. */
-  private long chanceFrom = Long.MAX_VALUE;
+  private long firstRandomIndex = Long.MAX_VALUE;
 
   private int moreRuns = MORE_RUNS;
 
@@ -118,13 +118,13 @@ public final class DeterminismCheck {
 
   private void compare(Variation variation) throws IOException, InterruptedException {
     Optional<Difference> found = differenceTo(variation);
-    if (found.isPresent() && found.get().index() < chanceFrom) {
-      leaveToChance(found.get().index());
+    if (found.isPresent() && found.get().index() < firstRandomIndex) {
+      probeRandomness(found.get().index());
     }
     boolean isChance =
         found.isPresent()
             && !variation.equals(Variation.AGAIN)
-            && found.get().index() >= chanceFrom;
+            && found.get().index() >= firstRandomIndex;
     if (isChance) {
       tried++;
       out.printf(ROW, variation.name(), "the same, apart from what differs in every run");
@@ -137,10 +137,10 @@ public final class DeterminismCheck {
   /**
    * Repeats the first run unchanged, to detect intermittent nondeterminism up to the given call.
    */
-  private void leaveToChance(long index) throws IOException, InterruptedException {
-    for (; moreRuns > 0 && index < chanceFrom; moreRuns--) {
+  private void probeRandomness(long index) throws IOException, InterruptedException {
+    for (; moreRuns > 0 && index < firstRandomIndex; moreRuns--) {
       Optional<Difference> found = differenceTo(Variation.AGAIN);
-      if (index >= chanceFrom) {
+      if (index >= firstRandomIndex) {
         report(Variation.AGAIN, "the same once more", found);
       }
     }
@@ -164,7 +164,7 @@ public final class DeterminismCheck {
             .run(variation.begin() == Trial.Begin.SNAPSHOT);
     IoUtil.delete(trace.toFile(), false);
     if (variation.equals(Variation.AGAIN) && found.isPresent()) {
-      chanceFrom = Math.min(chanceFrom, found.get().index());
+      firstRandomIndex = Math.min(firstRandomIndex, found.get().index());
     }
     return found;
   }

@@ -88,8 +88,8 @@ record Difference(long index, String event, long number, String what, String fir
           return snapshots(one);
         }
       }
-      if (!Arrays.equals(one.said(), other.said())) {
-        String[] texts = Effects.firstDifferentOutput(one.said(), other.said(), codec);
+      if (!Arrays.equals(one.outputs(), other.outputs())) {
+        String[] texts = Effects.firstDifferentOutput(one.outputs(), other.outputs(), codec);
         return of(one, "output", texts[0], texts[1]);
       }
       return one.digest() == other.digest()

@@ -21,14 +21,14 @@ public final class Effects implements AnswerOutput {
 
   private final OutputRecord output = new OutputRecord();
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
-  private final ExpandableArrayBuffer said = new ExpandableArrayBuffer();
+  private final ExpandableArrayBuffer outputs = new ExpandableArrayBuffer();
   private int answerLength;
-  private int saidLength;
+  private int outputsLength;
 
   /** Discards the recorded answer and outputs. Call this before each service call. */
   public void clear() {
     answerLength = 0;
-    saidLength = 0;
+    outputsLength = 0;
   }
 
   @Override
@@ -41,10 +41,10 @@ public final class Effects implements AnswerOutput {
   @Override
   public void onOutput(DirectBuffer record, int length) {
     output.wrap(record, 0, length);
-    said.putLong(saidLength, output.stream());
-    said.putInt(saidLength + Long.BYTES, output.length());
-    said.putBytes(saidLength + HEADER, output.buffer(), output.offset(), output.length());
-    saidLength += HEADER + output.length();
+    outputs.putLong(outputsLength, output.stream());
+    outputs.putInt(outputsLength + Long.BYTES, output.length());
+    outputs.putBytes(outputsLength + HEADER, output.buffer(), output.offset(), output.length());
+    outputsLength += HEADER + output.length();
   }
 
   /** Returns a copy of the answer, or an empty array if there was no answer. */
@@ -53,8 +53,8 @@ public final class Effects implements AnswerOutput {
   }
 
   /** Returns a copy of all outputs, concatenated. */
-  public byte[] said() {
-    return Arrays.copyOf(said.byteArray(), saidLength);
+  public byte[] outputs() {
+    return Arrays.copyOf(outputs.byteArray(), outputsLength);
   }
 
   /** Returns whether both instances recorded the same answer and the same outputs. */
@@ -62,7 +62,12 @@ public final class Effects implements AnswerOutput {
     return Arrays.equals(
             answer.byteArray(), 0, answerLength, other.answer.byteArray(), 0, other.answerLength)
         && Arrays.equals(
-            said.byteArray(), 0, saidLength, other.said.byteArray(), 0, other.saidLength);
+            outputs.byteArray(),
+            0,
+            outputsLength,
+            other.outputs.byteArray(),
+            0,
+            other.outputsLength);
   }
 
   /** Formats an answer as text. */
@@ -73,7 +78,7 @@ public final class Effects implements AnswerOutput {
   }
 
   /**
-   * Finds the first output that differs between two results of {@link #said}, and returns both
+   * Finds the first output that differs between two results of {@link #outputs}, and returns both
    * versions as text. The text is "none" for a result that has no more outputs.
    */
   public static String[] firstDifferentOutput(byte[] one, byte[] other, ServiceCodec codec) {
@@ -88,18 +93,18 @@ public final class Effects implements AnswerOutput {
     return new String[] {text(one, at, codec), text(other, at, codec)};
   }
 
-  private static int endOf(byte[] said, int at) {
-    return at + HEADER + new UnsafeBuffer(said).getInt(at + Long.BYTES);
+  private static int endOf(byte[] outputs, int at) {
+    return at + HEADER + new UnsafeBuffer(outputs).getInt(at + Long.BYTES);
   }
 
-  private static String text(byte[] said, int at, ServiceCodec codec) {
-    if (at == said.length) {
+  private static String text(byte[] outputs, int at, ServiceCodec codec) {
+    if (at == outputs.length) {
       return "none";
     }
-    long to = new UnsafeBuffer(said).getLong(at);
+    long to = new UnsafeBuffer(outputs).getLong(at);
     StringBuilder text = new StringBuilder(to < 0 ? "stream " + -to : "owner " + to).append(' ');
-    int length = endOf(said, at) - at - HEADER;
-    codec.describeOutput(new UnsafeBuffer(said), at + HEADER, length, text);
+    int length = endOf(outputs, at) - at - HEADER;
+    codec.describeOutput(new UnsafeBuffer(outputs), at + HEADER, length, text);
     return text.toString();
   }
 }

@@ -13,17 +13,17 @@ import java.io.IOException;
  *     reason
  * @param failure the exception as text, or an empty string if the service did not throw
  * @param answer the answer to an operation, or the fingerprint of a snapshot
- * @param said the outputs, in the format of {@link Effects}
+ * @param outputs the outputs, in the format of {@link Effects}
  */
-record Step(String event, long number, String failure, byte[] answer, byte[] said, long digest) {
+record Step(String event, long number, String failure, byte[] answer, byte[] outputs, long digest) {
   void write(DataOutputStream out) throws IOException {
     out.writeUTF(event);
     out.writeLong(number);
     out.writeUTF(failure);
     out.writeInt(answer.length);
     out.write(answer);
-    out.writeInt(said.length);
-    out.write(said);
+    out.writeInt(outputs.length);
+    out.write(outputs);
     out.writeLong(digest);
   }
 

@@ -69,7 +69,7 @@ public final class Trial {
         OperationSource source =
             FlowSources.open(FlowKind.RECORDED, Optional.of(operations), 0, count)) {
       UnsafeBuffer buffer =
-          new UnsafeBuffer(new byte[2 * offset + source.longest() + ServiceRun.ROOM_BEHIND]);
+          new UnsafeBuffer(new byte[2 * offset + source.longest() + ServiceRun.TRAILER_LENGTH]);
       for (long i = 0; i < number; i++) {
         source.next(buffer, offset);
       }

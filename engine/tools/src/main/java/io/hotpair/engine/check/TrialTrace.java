@@ -66,7 +66,7 @@ final class TrialTrace implements ServiceRun.Caller, AutoCloseable {
     try {
       call.run();
       byte[] answer = fingerprint == null ? effects.answer() : fingerprint;
-      step = new Step(event, number, "", answer, effects.said(), service.digest());
+      step = new Step(event, number, "", answer, effects.outputs(), service.digest());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       String text = e.toString();
       String failure = text.substring(0, Math.min(text.length(), LONGEST_FAILURE));

@@ -161,7 +161,7 @@ final class BackupCommand extends Subcommand implements BackupListener {
     }
     lastWarning = "";
     if (isJson) {
-      say(JsonText.of(json(result)));
+      printLine(JsonText.of(json(result)));
     } else if (!isFollowing || result.addedBytes() > 0) {
       printf(
           "%s: backed up to sequence %d in %s; added %,d records (%s), total %s; restorable"

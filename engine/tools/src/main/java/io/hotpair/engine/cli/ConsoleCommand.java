@@ -54,7 +54,7 @@ final class ConsoleCommand extends Subcommand {
     Lifetime lifetime = new Lifetime(isTied);
     try (ConsoleServer server = ConsoleServer.start(address, options.onThisHost(), pairs())) {
       String host = server.address().getAddress().getHostAddress();
-      say("hotpair console: http://" + host + ":" + server.address().getPort());
+      printLine("hotpair console: http://" + host + ":" + server.address().getPort());
       lifetime.await();
     }
     return 0;

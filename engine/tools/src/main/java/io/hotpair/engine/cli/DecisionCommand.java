@@ -59,7 +59,7 @@ abstract class DecisionCommand extends WatchdogRequestCommand {
     }
     try {
       DecisionRequests.Plan plan = requests.plan(nodes, seconds);
-      say(names.in(plan.text()));
+      printLine(names.in(plan.text()));
       long version = confirmedVersion != null ? confirmedVersion : prompt(plan, names);
       return names.in(requests.confirm(plan.nodes(), version, seconds));
     } catch (NotDoneException e) {

@@ -13,7 +13,7 @@ import io.hotpair.engine.process.EndSignals;
 import io.hotpair.engine.process.HexCodec;
 import io.hotpair.engine.process.ServiceKind;
 import io.hotpair.engine.report.Json;
-import io.hotpair.engine.tools.Moments;
+import io.hotpair.engine.tools.Timestamps;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -156,7 +156,7 @@ final class FollowCommand extends Subcommand implements OutputListener {
    */
   @Override
   public void onOutput(Output output) {
-    String time = Moments.text(output.timestampNs());
+    String time = Timestamps.text(output.timestampNs());
     if (isJson) {
       Json json =
           new Json()

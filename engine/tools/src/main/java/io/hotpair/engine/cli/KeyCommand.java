@@ -70,7 +70,7 @@ final class KeyCommand extends Subcommand {
       } else if (change != null) {
         write(changed(KeyFile.digits(file)));
       }
-      say(file + ": " + KeyFile.describe(KeyFile.read(file)));
+      printLine(file + ": " + KeyFile.describe(KeyFile.read(file)));
       return 0;
     } catch (IllegalArgumentException e) {
       throw new CommandException(e.getMessage(), e);

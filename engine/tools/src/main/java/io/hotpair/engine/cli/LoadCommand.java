@@ -66,7 +66,7 @@ final class LoadCommand extends Subcommand {
     Optional<Path> file = flow.fileFor(service);
     Optional<String> remark = FlowSources.check(service.flow(), file);
     if (!isJson) {
-      remark.ifPresent(this::say);
+      remark.ifPresent(this::printLine);
     }
     long most = count == null ? Math.multiplyExact(rate, seconds) : count;
     LoadPlan plan = LoadPlan.of(most, rate);
@@ -102,7 +102,7 @@ final class LoadCommand extends Subcommand {
     thread.start();
     for (thread.join(SHOW_MS); thread.isAlive(); thread.join(SHOW_MS)) {
       if (load.startNs() != 0 && !isJson) {
-        say(
+        printLine(
             String.format(
                 Locale.ROOT, "offered %,d  answered %,d", load.offered(), load.answered()));
       }
@@ -110,7 +110,7 @@ final class LoadCommand extends Subcommand {
     if (load.trouble() != null && load.offered() == 0) {
       throw new CommandException(load.trouble());
     }
-    say(isJson ? json(load) : summary(load));
+    printLine(isJson ? json(load) : summary(load));
     if (load.trouble() != null) {
       throw new CommandException(load.trouble());
     }

@@ -40,7 +40,7 @@ public final class OneLineErrors {
       print(command, "interrupted; all child processes were stopped");
       return INTERRUPTED_EXIT;
     }
-    if (isForPeople(error) || outOfMemoryIn(error) != null) {
+    if (hasUserMessage(error) || outOfMemoryIn(error) != null) {
       print(command, describe(error));
     } else {
       print(command, "unexpected error: " + error);
@@ -78,7 +78,7 @@ public final class OneLineErrors {
     return error.getCause() instanceof OutOfMemoryError cause ? cause : null;
   }
 
-  private static boolean isForPeople(Throwable error) {
+  private static boolean hasUserMessage(Throwable error) {
     return error instanceof CommandException
         || error instanceof BackupException
         || error instanceof FlowException
@@ -96,12 +96,12 @@ public final class OneLineErrors {
   static String describe(Throwable error) {
     OutOfMemoryError memory = outOfMemoryIn(error);
     if (memory == null) {
-      return isForPeople(error)
+      return hasUserMessage(error)
           ? line(error)
           : error.getClass().getSimpleName() + ": " + line(error);
     }
     String advice = OutOfMemory.describe(memory) + "; JVM options go in HOTPAIR_JAVA_OPTIONS";
-    if (!isForPeople(error)) {
+    if (!hasUserMessage(error)) {
       return advice;
     }
     return line(error).contains(advice) ? line(error) : line(error) + "; " + advice;

@@ -8,7 +8,7 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.process.ServiceKind;
-import io.hotpair.engine.tools.Moments;
+import io.hotpair.engine.tools.Timestamps;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class RestoreCommand extends Subcommand {
   @Option(
       names = "--to-time",
       paramLabel = "T",
-      converter = Moments.class,
+      converter = Timestamps.class,
       description = "Restore the state at this time, such as 2026-01-31T12:00:00Z.")
   private Long timeNs;
 
@@ -148,18 +148,20 @@ final class RestoreCommand extends Subcommand {
   private void report(RestoreResult result) {
     result.clusters().forEach(this::report);
     if (options.isOfSystem() && !result.clusters().isEmpty()) {
-      say("Each component ends before the first output that its sender's restore point lacks.");
+      printLine(
+          "Each component ends before the first output that its sender's restore point lacks.");
     }
-    result.directories().forEach(directory -> say("filled " + directory));
-    say("restore id: " + result.restoreId());
+    result.directories().forEach(directory -> printLine("filled " + directory));
+    printLine("restore id: " + result.restoreId());
     if (restoreId == null || restoreId.equals(RestoreContext.NEW_ID)) {
-      say("Every node and watchdog of the new cluster needs a restored directory. If any remain:");
+      printLine(
+          "Every node and watchdog of the new cluster needs a restored directory. If any remain:");
       String id = " --restore-id " + result.restoreId();
       String source = options.isOfSystem() ? "--system FILE" : "--config FILE";
-      say("  hotpair restore " + source + nodeOptions(result) + id);
-      say("  hotpair restore " + source + watchdogOption() + id);
+      printLine("  hotpair restore " + source + nodeOptions(result) + id);
+      printLine("  hotpair restore " + source + watchdogOption() + id);
     }
-    say("Then start all nodes and the watchdog as usual, without --create.");
+    printLine("Then start all nodes and the watchdog as usual, without --create.");
   }
 
   private String watchdogOption() {
@@ -168,7 +170,7 @@ final class RestoreCommand extends Subcommand {
 
   private String nodeOptions(RestoreResult result) {
     if (options.isOfSystem()) {
-      String time = timeNs == null ? "" : " --to-time " + Moments.text(timeNs);
+      String time = timeNs == null ? "" : " --to-time " + Timestamps.text(timeNs);
       return " --host NAME --from DIR" + time;
     }
     String snapshot = snapshotBefore == null ? "" : " --snapshot-before " + snapshotBefore;

@@ -92,10 +92,10 @@ final class ShadowCommand extends Subcommand {
         against == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, against);
     ServiceKind newBuild =
         jar == null ? ServiceKind.of(name, present) : ServiceKind.inJars(name, jar);
-    say("current build: " + presentBuild.build());
-    say("new build: " + newBuild.build());
+    printLine("current build: " + presentBuild.build());
+    printLine("new build: " + newBuild.build());
     if (rules < 0 && presentBuild.build().equals(newBuild.build())) {
-      say("warning: both builds are loaded from the same file; check --jar and --against");
+      printLine("warning: both builds are loaded from the same file; check --jar and --against");
     }
     Path directory = from == null ? ShownProcess.directoryOf(settings) : from;
     CommittedPosition committed = new CommittedPosition(directory);
@@ -133,7 +133,7 @@ final class ShadowCommand extends Subcommand {
         if (from == null) {
           printf(", %,d behind the node", shadow.behind());
         }
-        say("");
+        printLine("");
       }
     }
   }

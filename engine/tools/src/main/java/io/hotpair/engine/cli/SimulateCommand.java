@@ -181,7 +181,7 @@ final class SimulateCommand extends Subcommand {
             options,
             result -> {
               if (result.isFailed()) {
-                say(oneLine(result, options));
+                printLine(oneLine(result, options));
               } else if (done.incrementAndGet() % PROGRESS_INTERVAL == 0) {
                 printf("%s: %d of %d seeds%n", options.label(), done.get(), options.seeds());
               }
@@ -253,14 +253,15 @@ final class SimulateCommand extends Subcommand {
   }
 
   private boolean showBreaks() {
-    say(BreakResult.HEADING);
+    printLine(BreakResult.HEADING);
     boolean isEachCaught = true;
     for (Break what : Break.values()) {
       BreakResult result = BreakResult.search(what, from, seeds);
       isEachCaught &= result.isCaught();
-      say(result);
+      printLine(result);
     }
-    say(isEachCaught ? "every injected bug was detected" : "SOME INJECTED BUGS WERE NOT DETECTED");
+    printLine(
+        isEachCaught ? "every injected bug was detected" : "SOME INJECTED BUGS WERE NOT DETECTED");
     return isEachCaught;
   }
 }

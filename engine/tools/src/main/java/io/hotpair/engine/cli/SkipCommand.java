@@ -66,7 +66,7 @@ final class SkipCommand extends Subcommand {
                   settings.getInt(Setting.SESSION_WINDOW))
               .leaveOut(sequence);
       log.event("leftOut", "sequence", sequence, "threw", failure.toString(), "why", why);
-      say(
+      printLine(
           "record "
               + sequence
               + " was skipped on "

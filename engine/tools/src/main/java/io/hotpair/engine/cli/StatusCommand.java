@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
       "3:with --check: the cluster is not fully redundant"
     })
 final class StatusCommand extends Subcommand {
-  private static final int NOT_WHOLE = 3;
+  private static final int NOT_REDUNDANT = 3;
   private static final double NS_PER_MS = 1e6;
   private static final String ROW = "  %-10s %-11s %9s %10s %13s %13s %9s %10s %10s %10s  %s%n";
 
@@ -57,12 +57,12 @@ final class StatusCommand extends Subcommand {
                   : "the directory " + ShownProcess.directoryOf(options.settings()))
               + " (hotpair.dir). Start one, or give the --config of the running process");
     }
-    boolean isWhole = found.stream().allMatch(each -> each.state().troubles().isEmpty());
+    boolean isFullyRedundant = found.stream().allMatch(each -> each.state().troubles().isEmpty());
     List<String> drained =
         options.isOfSystem() ? Drains.of(options.watchdogDirectory()) : List.of();
     if (isJson) {
       Map<String, Object> all = new LinkedHashMap<>();
-      all.put("whole", isWhole);
+      all.put("whole", isFullyRedundant);
       all.put("processes", found.stream().map(ShownProcess::toJson).toList());
       if (options.isOfSystem()) {
         all.put("drained", drained);
@@ -73,7 +73,7 @@ final class StatusCommand extends Subcommand {
       found.forEach(each -> print(each, names));
       drained.forEach(host -> out().println("host " + host + " is drained: it gets no primaries"));
     }
-    return isCheck && !isWhole ? NOT_WHOLE : 0;
+    return isCheck && !isFullyRedundant ? NOT_REDUNDANT : 0;
   }
 
   private void print(ShownProcess shown, NodeNames names) {

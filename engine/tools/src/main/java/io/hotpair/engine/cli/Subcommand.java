@@ -29,7 +29,7 @@ abstract class Subcommand implements Callable<Integer> {
   }
 
   /** Prints a line and flushes, so that long-running commands show their output immediately. */
-  final void say(Object line) {
+  final void printLine(Object line) {
     out().println(line);
     out().flush();
   }

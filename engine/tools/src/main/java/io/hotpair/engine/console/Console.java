@@ -28,8 +28,8 @@ final class Console {
   private final Map<String, Settings> processes;
   private final List<ShownPair> pairs;
   private final Collection<String> consoles;
-  private final Map<String, DiskNews<StorageStatus>> storages = new HashMap<>();
-  private final Map<Path, DiskNews<FailoverSteps.Known>> failovers = new HashMap<>();
+  private final Map<String, DiskReadCache<StorageStatus>> storages = new HashMap<>();
+  private final Map<Path, DiskReadCache<FailoverSteps.Known>> failovers = new HashMap<>();
 
   /** Names of the processes that have run in this console's directories, such as node-0. */
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
@@ -48,13 +48,16 @@ final class Console {
 
   private synchronized Optional<StorageStatus> storage(ShownProcess shown) {
     return shown.hasStorage()
-        ? storages.computeIfAbsent(shown.name(), name -> new DiskNews<>(shown::readStorage)).get()
+        ? storages
+            .computeIfAbsent(shown.name(), name -> new DiskReadCache<>(shown::readStorage))
+            .get()
         : Optional.empty();
   }
 
   private synchronized FailoverSteps.Known failovers(ProcessFile.Entry process) {
     return failovers
-        .computeIfAbsent(process.events(), file -> new DiskNews<>(new FailoverSteps(file)::read))
+        .computeIfAbsent(
+            process.events(), file -> new DiskReadCache<>(new FailoverSteps(file)::read))
         .get()
         .orElse(FailoverSteps.Known.NOTHING);
   }

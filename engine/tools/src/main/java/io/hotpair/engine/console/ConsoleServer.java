@@ -124,7 +124,7 @@ public final class ConsoleServer implements AutoCloseable {
           try {
             answer(exchange, path, type, answer, policy);
           } catch (RuntimeException e) {
-            say(exchange, 500, "this console has failed: " + e);
+            sendText(exchange, 500, "this console has failed: " + e);
           } finally {
             exchange.close();
           }
@@ -136,12 +136,12 @@ public final class ConsoleServer implements AutoCloseable {
       throws IOException {
     Headers request = exchange.getRequestHeaders();
     boolean isRead = List.of("GET", "HEAD").contains(exchange.getRequestMethod());
-    if (!isCalledRight(request.getFirst("Host"))) {
-      say(exchange, FORBIDDEN, "use this host's IP address, or a host name from the settings");
+    if (!isAllowedHost(request.getFirst("Host"))) {
+      sendText(exchange, FORBIDDEN, "use this host's IP address, or a host name from the settings");
     } else if (!isRead) {
-      say(exchange, WRONG_METHOD, "this console is read-only");
+      sendText(exchange, WRONG_METHOD, "this console is read-only");
     } else if (!exchange.getRequestURI().getPath().equals(path)) {
-      say(exchange, NOT_FOUND, "the available paths are /, /status and /metrics");
+      sendText(exchange, NOT_FOUND, "the available paths are /, /status and /metrics");
     } else {
       Headers response = exchange.getResponseHeaders();
       String origin = request.getFirst("Origin");
@@ -156,7 +156,7 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  private boolean isCalledRight(String called) {
+  private boolean isAllowedHost(String called) {
     if (called == null) {
       return false;
     }
@@ -167,7 +167,7 @@ public final class ConsoleServer implements AutoCloseable {
         || hosts.contains(host);
   }
 
-  private static void say(HttpExchange exchange, int status, String text) throws IOException {
+  private static void sendText(HttpExchange exchange, int status, String text) throws IOException {
     send(exchange, status, TEXT, (text + "\n").getBytes(StandardCharsets.UTF_8));
   }
 

@@ -2,7 +2,7 @@ package io.hotpair.engine.drill;
 
 import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.drill.proof.ClientHistory;
-import io.hotpair.engine.drill.proof.TakenOutputs;
+import io.hotpair.engine.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.harness.Polling;
@@ -32,8 +32,8 @@ public final class Drill {
   private final Screen screen;
   private final DrilledSystem system;
   private final List<DrillClient> clients = new ArrayList<>();
-  private final OutputFollowers followers;
-  private final MortalClients mortals;
+  private final OutputSubscribers subscribers;
+  private final KillableClients killableClients;
   private final KillDriver kills;
   private final FaultDriver faults;
   private final ProgressView progress;
@@ -46,16 +46,16 @@ public final class Drill {
     for (int i = 0; i < plan.clients(); i++) {
       clients.add(new DrillClient(plan, i, system.site()));
     }
-    followers = new OutputFollowers(listeners(), system.site());
-    mortals = new MortalClients(plan, system);
+    subscribers = new OutputSubscribers(listeners(), system.site());
+    killableClients = new KillableClients(plan, system);
     kills = new KillDriver(plan, system, screen, clients.get(0));
-    faults = new FaultDriver(plan, system, mortals, screen, this::trouble);
+    faults = new FaultDriver(plan, system, killableClients, screen, this::trouble);
     progress = new ProgressView(plan, screen, system.entry());
   }
 
-  private List<TakenOutputs> listeners() {
+  private List<ReceivedOutputs> listeners() {
     try (OperationSource operations = clients.get(0).openSource()) {
-      return Listeners.of(plan.service(), operations);
+      return Subscriptions.of(plan.service(), operations);
     }
   }
 
@@ -84,8 +84,8 @@ public final class Drill {
       RunQueueLatency runQueue = load();
       List<ClientHistory> histories = new ArrayList<>();
       clients.forEach(client -> histories.add(client.history()));
-      histories.addAll(mortals.histories());
-      if (!until(() -> kills.isSettled() && system.levelling().isLevel(), SETTLE_TIMEOUT_S)) {
+      histories.addAll(killableClients.histories());
+      if (!until(() -> kills.isSettled() && system.catchUp().isCaughtUp(), SETTLE_TIMEOUT_S)) {
         trouble(
             "the cluster was not fully redundant and caught up within "
                 + SETTLE_TIMEOUT_S
@@ -94,11 +94,11 @@ public final class Drill {
       screen.status("", "");
       awaitOutputs();
       system.end();
-      followers.stop();
-      followers.troubles().forEach(this::trouble);
+      subscribers.stop();
+      subscribers.troubles().forEach(this::trouble);
       return judge(histories, runQueue);
     } finally {
-      followers.stop();
+      subscribers.stop();
     }
   }
 
@@ -109,16 +109,16 @@ public final class Drill {
   private RunQueueLatency load() throws IOException, InterruptedException {
     LoadRunner load = clients.get(0).load();
     try (RunQueueSampler sampler = RunQueueSampler.start(system.fleet()::pids, load::isCounting)) {
-      followers.start();
-      if (!until(() -> kills.isSettled() && followers.isReady(), START_TIMEOUT_S)) {
+      subscribers.start();
+      if (!until(() -> kills.isSettled() && subscribers.isReady(), START_TIMEOUT_S)) {
         throw new CommandException(
             "not all nodes had their roles within " + START_TIMEOUT_S + " s of the start");
       }
       clients.forEach(DrillClient::start);
       if (plan.fault().filter(Fault::isOfClient).isPresent()) {
-        mortals.start();
+        killableClients.start();
       }
-      until(() -> clients.stream().allMatch(it -> it.load().isDone()), Polling.FOR_EVER);
+      until(() -> clients.stream().allMatch(it -> it.load().isDone()), Polling.FOREVER);
       clients.forEach(it -> Optional.ofNullable(it.load().trouble()).ifPresent(this::trouble));
       return sampler.stop();
     } finally {
@@ -143,8 +143,8 @@ public final class Drill {
       faults.step(load.isFlowing(), kills.isSettled(), answers);
     }
     progress.show(load);
-    system.entry().tellGaps(load, answers);
-    clients.forEach(client -> client.load().goOn(!kills.isDone() || !faults.isDone()));
+    system.entry().printGaps(load, answers);
+    clients.forEach(client -> client.load().setExtended(!kills.isDone() || !faults.isDone()));
   }
 
   private void trouble(String what) {
@@ -154,11 +154,11 @@ public final class Drill {
 
   /** Waits for the subscribers to receive the remaining outputs. */
   private void awaitOutputs() throws IOException, InterruptedException {
-    if (!followers.taken().isEmpty()) {
-      Long2LongHashMap said =
+    if (!subscribers.taken().isEmpty()) {
+      Long2LongHashMap published =
           Records.lastNumbers(Records.outputsIn(system.entry().primaryDirectory()));
-      followers.taken().forEach(taken -> taken.due(said.get(taken.streamId())));
-      until(followers::haveAllDue, OUTPUTS_TIMEOUT_S);
+      subscribers.taken().forEach(taken -> taken.due(published.get(taken.streamId())));
+      until(subscribers::haveAllDue, OUTPUTS_TIMEOUT_S);
     }
   }
 
@@ -169,7 +169,7 @@ public final class Drill {
     DrillClient client = clients.get(0);
     Proof proof = new Proof(plan, system, histories, troubles);
     Verdict verdict =
-        proof.verdict(client.load().result(), runQueue, followers.taken(), faults.gaps());
+        proof.verdict(client.load().result(), runQueue, subscribers.taken(), faults.gaps());
     if (plan.json().isPresent()) {
       Files.writeString(plan.json().get(), verdict.json(plan, system.entry().site()) + "\n");
     }

@@ -80,7 +80,7 @@ public record DrillPlan(
 
   /** Returns the number of accounts to which orders belong. Accounts are numbered from 1. */
   int accounts() {
-    return service == ServiceKind.RISK ? TradingSystem.ACCOUNTS : Listeners.OWNERS;
+    return service == ServiceKind.RISK ? TradingSystem.ACCOUNTS : Subscriptions.OWNERS;
   }
 
   int kills() {

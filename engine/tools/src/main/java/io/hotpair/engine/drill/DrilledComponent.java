@@ -59,7 +59,7 @@ public final class DrilledComponent {
     return switch (role) {
       case Fault.PRIMARY -> site.processOf(observer.primary());
       case Fault.HOT -> site.processOf(observer.otherThan(observer.primary()));
-      case Fault.WATCHDOG -> observer.decider();
+      case Fault.WATCHDOG -> observer.activeWatchdog();
       default -> role;
     };
   }
@@ -69,11 +69,11 @@ public final class DrilledComponent {
   }
 
   /** Records the death of a watchdog or a node, and returns its component and role as text. */
-  String onDeath(String name, long atNs, boolean isByHand) {
+  String onDeath(String name, long atNs, boolean isExternal) {
     int nodeId = PairObserver.nodeOf(name);
     String role = nodeId < 0 ? Site.WATCHDOG : observer.role(nodeId);
     long incarnation = nodeId < 0 ? 0 : observer.incarnation(nodeId);
-    kills.add(new Kill(name, role, incarnation, atNs, isByHand));
+    kills.add(new Kill(name, role, incarnation, atNs, isExternal));
     if (nodeId >= 0) {
       observer.onGone(nodeId, atNs);
     }
@@ -81,13 +81,13 @@ public final class DrilledComponent {
   }
 
   /** Returns whether all nodes are members and every killed process has rejoined. */
-  boolean isWhole() {
-    return observer.isWhole() && kills.stream().allMatch(kill -> failover(kill).isOver());
+  boolean isFullyRedundant() {
+    return observer.isFullyRedundant() && kills.stream().allMatch(kill -> failover(kill).isOver());
   }
 
   /** Returns whether the work of every killed process has been taken over. */
-  boolean isCarriedOn() {
-    return kills.stream().allMatch(kill -> failover(kill).isCarriedOn());
+  boolean isServiceResumed() {
+    return kills.stream().allMatch(kill -> failover(kill).isServiceResumed());
   }
 
   /**
@@ -107,13 +107,13 @@ public final class DrilledComponent {
    * Prints the client's gap in answers for each failover, once the failover is complete and answers
    * have resumed.
    */
-  void tellGaps(LoadRunner load, AnswerLog answers) {
+  void printGaps(LoadRunner load, AnswerLog answers) {
     long nowNs = System.nanoTime();
     boolean isAllAnswered = !load.isFlowing() && load.answered() == load.offered();
     for (Kill kill : kills) {
       Failover failover = failover(kill);
       boolean isAnswering = isAllAnswered || answers.lastAnswerNs() > failover.settledAtNs();
-      if (failover.isCarriedOn()
+      if (failover.isServiceResumed()
           && isAnswering
           && !told.contains(kill)
           && nowNs - failover.settledAtNs() > NOTICE_NS) {

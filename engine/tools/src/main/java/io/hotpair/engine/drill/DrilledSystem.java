@@ -24,7 +24,7 @@ public final class DrilledSystem implements AutoCloseable {
   private final Site site;
   private final ProcessFleet fleet;
   private final List<DrilledComponent> components;
-  private final Levelling levelling;
+  private final CatchUpCheck catchUp;
   private final Thread cleaner = new Thread(this::clear, "drill-cleaner");
   private boolean isKept = true;
 
@@ -34,7 +34,7 @@ public final class DrilledSystem implements AutoCloseable {
     this.screen = screen;
     fleet = site.newFleet();
     components = site.components().stream().map(it -> new DrilledComponent(it, screen)).toList();
-    levelling = new Levelling(this);
+    catchUp = new CatchUpCheck(this);
     Runtime.getRuntime().addShutdownHook(cleaner);
   }
 
@@ -62,8 +62,8 @@ public final class DrilledSystem implements AutoCloseable {
     return components.get(0);
   }
 
-  public Levelling levelling() {
-    return levelling;
+  public CatchUpCheck catchUp() {
+    return catchUp;
   }
 
   /** Returns the id of a link's stream in the source component. Public stream n has the id -n. */
@@ -99,9 +99,9 @@ public final class DrilledSystem implements AutoCloseable {
   }
 
   /** Returns whether all processes are running and every component is fully redundant. */
-  boolean isWhole() {
+  boolean isFullyRedundant() {
     return fleet.all().stream().allMatch(ChildProcess::isAlive)
-        && components.stream().allMatch(DrilledComponent::isWhole);
+        && components.stream().allMatch(DrilledComponent::isFullyRedundant);
   }
 
   /**

@@ -49,7 +49,7 @@ public record Failover(
     LoggedEvent suspicion = suspicion(kill, events);
     long suspectedAtNs = suspicion == null ? NEVER : suspicion.atNs();
     long killedAtNs =
-        kill.isByHand() && suspicion != null
+        kill.isExternal() && suspicion != null
             ? suspectedAtNs - suspicion.number("silentNs")
             : kill.atNs();
     long grantedAtNs =
@@ -87,7 +87,7 @@ public record Failover(
           event.is("suspected")
               && event.number("node") == kill.nodeId()
               && event.number("incarnation") == kill.incarnation();
-      if (isThis && (kill.isByHand() || event.atNs() >= kill.atNs())) {
+      if (isThis && (kill.isExternal() || event.atNs() >= kill.atNs())) {
         last = event;
       }
     }
@@ -121,7 +121,7 @@ public record Failover(
    * Returns whether service has resumed, either on the remaining processes or with a restarted
    * watchdog.
    */
-  boolean isCarriedOn() {
+  boolean isServiceResumed() {
     if (kill.isWatchdog()) {
       return isOver() || grantedAtNs != NEVER;
     }
@@ -135,7 +135,7 @@ public record Failover(
    * Returns whether the killed process was a watchdog or an observer. Neither is a member, so no
    * view change is needed.
    */
-  boolean isOfNobody() {
+  boolean isOfNonMember() {
     return kill.isWatchdog() || kill.isObserver();
   }
 

@@ -30,7 +30,7 @@ final class FaultDriver {
   private final DrillPlan plan;
   private final Fault fault;
   private final DrilledSystem system;
-  private final MortalClients mortals;
+  private final KillableClients killableClients;
   private final Screen screen;
   private final SplittableRandom random;
   private final Consumer<String> onProblem;
@@ -54,13 +54,13 @@ final class FaultDriver {
   FaultDriver(
       DrillPlan plan,
       DrilledSystem system,
-      MortalClients mortals,
+      KillableClients killableClients,
       Screen screen,
       Consumer<String> onProblem) {
     this.plan = plan;
     fault = plan.fault().orElse(null);
     this.system = system;
-    this.mortals = mortals;
+    this.killableClients = killableClients;
     this.screen = screen;
     this.onProblem = onProblem;
     long intervalNs = TimeUnit.SECONDS.toNanos(plan.clients()) / plan.rate();
@@ -90,7 +90,7 @@ final class FaultDriver {
       case CALM -> {
         // Wait for a first answer, because a gap is measured from the previous answer.
         boolean isReady = isFlowing && isSettled && answers.answered() > 0;
-        if (!isReady || (fault.isOfClient() && !mortals.isFlowing())) {
+        if (!isReady || (fault.isOfClient() && !killableClients.isFlowing())) {
           return;
         }
         if (!isScheduled) {
@@ -163,7 +163,7 @@ final class FaultDriver {
         }
         processes().forEach(ChildProcess::kill);
         if (fault.isOfClient()) {
-          mortals.start();
+          killableClients.start();
         }
         killsLeft--;
         dueNs = nowNs + random.nextInt(STORM_PAUSE_MS) * NS_PER_MS;
@@ -171,7 +171,7 @@ final class FaultDriver {
           return;
         }
       }
-      case STOP -> Signals.goOn(processes());
+      case STOP -> Signals.resume(processes());
       case CUT, LOSS, DELAY, DUPLICATE, REORDER -> system.site().testbed().lab().heal();
     }
     healedAtNs = nowNs;
@@ -181,7 +181,11 @@ final class FaultDriver {
 
   private List<ChildProcess> processes() {
     return names.stream()
-        .map(name -> name.equals(Fault.CLIENT) ? mortals.current() : system.fleet().process(name))
+        .map(
+            name ->
+                name.equals(Fault.CLIENT)
+                    ? killableClients.current()
+                    : system.fleet().process(name))
         .toList();
   }
 

@@ -7,10 +7,10 @@ import io.hotpair.engine.harness.PairObserver;
  *
  * @param role the role at the time of the kill, such as primary, hot, observer or watchdog
  * @param incarnation the node's incarnation, or 0 for a watchdog
- * @param atNs the time of the kill, or the time of its detection if {@code isByHand} is true
- * @param isByHand whether the process was killed from outside the drill
+ * @param atNs the time of the kill, or the time of its detection if {@code isExternal} is true
+ * @param isExternal whether the process was killed from outside the drill
  */
-public record Kill(String process, String role, long incarnation, long atNs, boolean isByHand) {
+public record Kill(String process, String role, long incarnation, long atNs, boolean isExternal) {
   int nodeId() {
     return PairObserver.nodeOf(process);
   }

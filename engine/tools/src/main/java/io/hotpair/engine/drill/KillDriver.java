@@ -23,7 +23,7 @@ final class KillDriver {
   private static final int SIGKILL_EXIT = 137;
 
   /** How long a successor serves before it is killed too. */
-  private static final long REIGN_NS = 1_000_000_000;
+  private static final long SUCCESSOR_SERVES_NS = 1_000_000_000;
 
   private final DrillPlan plan;
   private final DrilledSystem system;
@@ -62,7 +62,7 @@ final class KillDriver {
     for (String name : List.copyOf(restartsAtNs.keySet())) {
       if (System.nanoTime() - restartsAtNs.get(name) >= 0 && !fleet.process(name).isAlive()) {
         restartsAtNs.remove(name);
-        tellIfNobodyIsLeft();
+        printIfNoNodeIsLeft();
         screen.note("restarted", titleOf(name) + ", pid " + fleet.start(name).pid());
       }
     }
@@ -107,12 +107,12 @@ final class KillDriver {
 
   /**
    * Returns whether the last kill's failover is complete, answers have flowed for {@link
-   * #REIGN_NS}, and the next successor is ready.
+   * #SUCCESSOR_SERVES_NS}, and the next successor is ready.
    */
   private boolean isSucceeded() {
-    return system.components().stream().allMatch(DrilledComponent::isCarriedOn)
-        && entry.observer().isWholeButForTheDead()
-        && entry.answeredSinceNs(answers) > REIGN_NS;
+    return system.components().stream().allMatch(DrilledComponent::isServiceResumed)
+        && entry.observer().areSurvivorsInView()
+        && entry.answeredSinceNs(answers) > SUCCESSOR_SERVES_NS;
   }
 
   private boolean isBack(String process) {
@@ -122,7 +122,7 @@ final class KillDriver {
 
   /** Returns whether all processes are running and every component is fully redundant. */
   boolean isSettled() {
-    return restartsAtNs.isEmpty() && system.isWhole();
+    return restartsAtNs.isEmpty() && system.isFullyRedundant();
   }
 
   /**
@@ -130,14 +130,14 @@ final class KillDriver {
    * because its failure affects clients most.
    */
   private String target() {
-    List<Integer> followers = entry.site().followerIds();
+    List<Integer> replicas = entry.site().replicaIds();
     return switch (plan.target()) {
       case WATCHDOG -> entry.processOf(Fault.WATCHDOG);
       case WATCHDOG_PRIMARY ->
           entry.processOf(succession.isUnderWay() ? Fault.PRIMARY : Fault.WATCHDOG);
       case PRIMARY, SUCCESSION, HOST -> entry.processOf(Fault.PRIMARY);
       case HOT -> entry.processOf(Fault.HOT);
-      case OBSERVER -> entry.site().processOf(followers.get(followers.size() - 1));
+      case OBSERVER -> entry.site().processOf(replicas.get(replicas.size() - 1));
       case NONE -> throw new IllegalStateException("no kill is planned");
     };
   }
@@ -146,14 +146,14 @@ final class KillDriver {
     return entry.site().nameOn(process).map(entry.site()::titleOf).orElse(process);
   }
 
-  private void onKilled(ChildProcess process, long atNs, boolean isByHand) throws IOException {
+  private void onKilled(ChildProcess process, long atNs, boolean isExternal) throws IOException {
     String name = process.name();
     List<String> what = new ArrayList<>();
     for (DrilledComponent each : system.components()) {
-      each.site().nameOn(name).ifPresent(part -> what.add(each.onDeath(part, atNs, isByHand)));
+      each.site().nameOn(name).ifPresent(part -> what.add(each.onDeath(part, atNs, isExternal)));
     }
     what.add("pid " + process.pid());
-    what.add(isByHand ? "killed externally, just detected" : "SIGKILL");
+    what.add(isExternal ? "killed externally, just detected" : "SIGKILL");
     screen.event(atNs, "killed", titleOf(name) + " (" + String.join(", ", what) + ")");
     boolean isWatchdog = system.site().watchdogs().contains(name);
     boolean isWithRegister = isWatchdog && plan.target() == KillTarget.WATCHDOG_PRIMARY;
@@ -167,7 +167,7 @@ final class KillDriver {
     }
   }
 
-  private void tellIfNobodyIsLeft() {
+  private void printIfNoNodeIsLeft() {
     boolean isAnyLeft =
         fleet.all().stream()
             .anyMatch(each -> each.isAlive() && !system.site().watchdogs().contains(each.name()));

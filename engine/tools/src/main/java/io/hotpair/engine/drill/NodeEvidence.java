@@ -53,7 +53,7 @@ record NodeEvidence(
     PairSite site = component.site();
     Map<String, String> digests = new TreeMap<>();
     Map<String, Long> applied = new TreeMap<>();
-    for (int nodeId : site.followerIds()) {
+    for (int nodeId : site.replicaIds()) {
       String letter = site.letterOf(nodeId);
       digests.put(letter, "unknown");
       applied.put(letter, 0L);
@@ -82,7 +82,7 @@ record NodeEvidence(
   /** Compares the first node's journal with each other journal. */
   static List<Comparison> compare(PairSite site) {
     ServiceKind service = ServiceKind.of(site.settings());
-    List<Path> journals = site.followerIds().stream().map(site::directoryOf).toList();
+    List<Path> journals = site.replicaIds().stream().map(site::directoryOf).toList();
     return journals.stream()
         .skip(1)
         .map(other -> new RecordDiff(journals.get(0), other, service).compare(scan -> {}))

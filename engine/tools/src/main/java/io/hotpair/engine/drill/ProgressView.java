@@ -50,7 +50,7 @@ final class ProgressView {
     String bar = "[" + "#".repeat(done) + ".".repeat(WIDTH - done) + "]";
     PairSite site = entry.site();
     List<String> roles =
-        site.followerIds().stream()
+        site.replicaIds().stream()
             .map(id -> site.letterOf(id) + " " + entry.observer().role(id))
             .toList();
     screen.status(

@@ -8,14 +8,14 @@ import io.hotpair.engine.drill.proof.AnswerLog;
 import io.hotpair.engine.drill.proof.ClientEvidence;
 import io.hotpair.engine.drill.proof.ClientHistory;
 import io.hotpair.engine.drill.proof.HistoryWriter;
-import io.hotpair.engine.drill.proof.KeptOutputs;
 import io.hotpair.engine.drill.proof.LinkProof;
+import io.hotpair.engine.drill.proof.OutputLogCheck;
 import io.hotpair.engine.drill.proof.OutputProof;
 import io.hotpair.engine.drill.proof.OutputSink;
 import io.hotpair.engine.drill.proof.ProvenJournal;
 import io.hotpair.engine.drill.proof.RealTimeOrder;
+import io.hotpair.engine.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.drill.proof.ReferenceRun;
-import io.hotpair.engine.drill.proof.TakenOutputs;
 import io.hotpair.engine.harness.PairSite;
 import io.hotpair.engine.harness.load.LoadResult;
 import io.hotpair.engine.harness.runqueue.RunQueueLatency;
@@ -81,20 +81,23 @@ final class Proof {
   }
 
   Verdict verdict(
-      LoadResult load, RunQueueLatency runQueue, List<TakenOutputs> taken, List<AnswerGap> faults)
+      LoadResult load,
+      RunQueueLatency runQueue,
+      List<ReceivedOutputs> taken,
+      List<AnswerGap> faults)
       throws IOException {
     PairSite entry = system.entry().site();
-    List<KeptOutputs> logs = new ArrayList<>();
-    if (StreamNames.isSpeaking(plan.service().newService())) {
+    List<OutputLogCheck> logs = new ArrayList<>();
+    if (StreamNames.hasOutputs(plan.service().newService())) {
       for (int id : entry.nodeIds()) {
-        logs.add(new KeptOutputs(entry.letterOf(id), entry.directoryOf(id)));
+        logs.add(new OutputLogCheck(entry.letterOf(id), entry.directoryOf(id)));
       }
     }
     OutputProof outputs = logs.isEmpty() ? null : new OutputProof(taken, logs);
     system.components().forEach(component -> prove(component, outputs));
-    logs.forEach(KeptOutputs::close);
+    logs.forEach(OutputLogCheck::close);
     for (LinkProof link : links) {
-      link.compare(journals.get(link.link().to()), system.levelling().saidOver(link.link()));
+      link.compare(journals.get(link.link().to()), system.catchUp().publishedOver(link.link()));
     }
     if (plan.history().isPresent()) {
       new HistoryWriter(plan.service().newCodec(), entry::letterOf)
@@ -124,7 +127,7 @@ final class Proof {
   private void prove(DrilledComponent component, OutputProof outputs) {
     PairSite site = component.site();
     List<ProvenJournal> all = new ArrayList<>();
-    for (int nodeId : site.followerIds()) {
+    for (int nodeId : site.replicaIds()) {
       Path directory = site.directoryOf(nodeId);
       all.add(ProvenJournal.open(directory));
       try {
@@ -144,13 +147,14 @@ final class Proof {
               + ". Run it with --set hotpair.retention=keep");
     }
     journals.put(site.component(), journal.reader());
-    List<OutputSink> said = saidBy(site.component(), component == system.entry() ? outputs : null);
+    List<OutputSink> published =
+        sinksFor(site.component(), component == system.entry() ? outputs : null);
     components.add(
         NodeEvidence.of(
             component,
             journal,
-            system.levelling().levelOf(component),
-            ends -> runReference(component, journal, ends, said)));
+            system.catchUp().caughtUpSequence(component),
+            ends -> runReference(component, journal, ends, published)));
   }
 
   /**
@@ -161,7 +165,7 @@ final class Proof {
       DrilledComponent component,
       ProvenJournal journal,
       Collection<Long> ends,
-      List<OutputSink> said) {
+      List<OutputSink> published) {
     PairSite site = component.site();
     int window = site.settings().getInt(Setting.SESSION_WINDOW);
     boolean isEntry = component == system.entry();
@@ -170,7 +174,7 @@ final class Proof {
     for (ClientHistory client : isEntry ? histories : List.of(nobody)) {
       ReplicatedService service = kindOf(site.component()).newService();
       // All reference runs publish the same outputs, so check them only once.
-      List<OutputSink> sinks = runs.isEmpty() ? said : List.of();
+      List<OutputSink> sinks = runs.isEmpty() ? published : List.of();
       ReferenceRun.Result run =
           ReferenceRun.of(
               journal, service, window, client.sessionId(), client.answers(), ends, sinks);
@@ -186,7 +190,7 @@ final class Proof {
   }
 
   /** Returns the checkers that need the outputs of a component. */
-  private List<OutputSink> saidBy(String component, OutputProof outputs) {
+  private List<OutputSink> sinksFor(String component, OutputProof outputs) {
     List<OutputSink> sinks = new ArrayList<>();
     links.stream().filter(link -> link.link().from().equals(component)).forEach(sinks::add);
     if (cleared.isPresent() && cleared.get().from().equals(component)) {

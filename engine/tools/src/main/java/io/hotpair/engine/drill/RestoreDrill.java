@@ -109,7 +109,7 @@ public final class RestoreDrill {
     if (beyond.number() > 0) {
       checkSubscriber(atPoint, ResumingSubscriber.continuesWith(atPoint.number() + 1));
     }
-    await("all nodes have applied the load", system.levelling()::isLevel);
+    await("all nodes have applied the load", system.catchUp()::isCaughtUp);
     stop();
     checkFinalStates(reference);
 
@@ -120,7 +120,7 @@ public final class RestoreDrill {
 
   private void start() throws InterruptedException {
     system.start();
-    await("the cluster is fully redundant", observer::isWhole);
+    await("the cluster is fully redundant", observer::isFullyRedundant);
     screen.note("serving", "node " + pair.letterOf(observer.primary()) + " is primary");
   }
 
@@ -139,7 +139,7 @@ public final class RestoreDrill {
    */
   private long backUpUnderLoad() throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
-    client.load().goOn(true);
+    client.load().setExtended(true);
     client.start();
     try {
       int primary = observer.primary();
@@ -195,7 +195,7 @@ public final class RestoreDrill {
     observer.onGone(killed, System.nanoTime());
     screen.note("kill -9", "node " + pair.letterOf(killed) + ", the primary");
     system.fleet().start(Site.nameOf(killed));
-    await("the killed node is back", observer::isWhole);
+    await("the killed node is back", observer::isFullyRedundant);
     screen.note("failover", "node " + pair.letterOf(observer.primary()) + " is primary");
     return observer.primary();
   }
@@ -239,7 +239,7 @@ public final class RestoreDrill {
   private void serveUntilPast(Position beyond) throws InterruptedException {
     DrillClient client = new DrillClient(plan, 0, system.site());
     LoadRunner load = client.load();
-    load.goOn(true);
+    load.setExtended(true);
     client.start();
     try {
       awaitPart(load);

@@ -52,14 +52,14 @@ record Timeline(Screen screen, PairSite site) {
     return Optional.ofNullable(
         switch (event.name()) {
           case "suspected" ->
-              patienceMs(event) == 0
+              timeoutMs(event) == 0
                   ? node(event) + ": its process has exited"
                   : String.format(
                       Locale.ROOT,
                       "%s: silent for %.1f ms (timeout %.1f ms)",
                       node(event),
                       event.number("silentNs") / NS_PER_MS,
-                      patienceMs(event));
+                      timeoutMs(event));
           case "cleared" ->
               String.format(
                   Locale.ROOT,
@@ -122,7 +122,7 @@ record Timeline(Screen screen, PairSite site) {
     return ViewNumbers.format(event.number(key));
   }
 
-  private static double patienceMs(LoggedEvent event) {
+  private static double timeoutMs(LoggedEvent event) {
     return event.number("patienceNs") / NS_PER_MS;
   }
 

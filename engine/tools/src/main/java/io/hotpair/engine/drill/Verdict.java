@@ -81,9 +81,9 @@ public record Verdict(
     int planned = 0;
     for (FailoverGap each : failovers) {
       Failover failover = each.failover();
-      planned += failover.kill().isByHand() ? 0 : 1;
+      planned += failover.kill().isExternal() ? 0 : 1;
       String process = failover.kill().process();
-      if (!failover.isOfNobody() && failover.grantedAtNs() == Failover.NEVER) {
+      if (!failover.isOfNonMember() && failover.grantedAtNs() == Failover.NEVER) {
         problems.add("no view was granted after " + process + " was killed");
       }
       if (!failover.isOver()) {
@@ -185,7 +185,7 @@ public record Verdict(
     return new Json()
         .put("killed", site.titleOf(kill.process()))
         .put("role", kill.role())
-        .put("byHand", kill.isByHand())
+        .put("byHand", kill.isExternal())
         .put("killedAtNs", each.failover().killedAtNs())
         .put("suspectedMicros", rounded(each.suspectedMicros()))
         .put("grantedMicros", rounded(each.grantedMicros()))

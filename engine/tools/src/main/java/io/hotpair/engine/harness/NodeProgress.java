@@ -59,7 +59,7 @@ public record NodeProgress(PairSite site) {
    * read.
    */
   public long applied() {
-    return site.followerIds().stream()
+    return site.replicaIds().stream()
         .map(this::read)
         .mapToLong(reading -> reading.map(Reading::applied).orElse(0L))
         .min()
@@ -69,9 +69,9 @@ public record NodeProgress(PairSite site) {
   /**
    * Returns whether every node and observer has applied all records that any of them has appended.
    */
-  public boolean isLevel() {
-    List<Reading> all = readings(site.followerIds());
-    return all.size() == site.followerIds().size()
+  public boolean isCaughtUp() {
+    List<Reading> all = readings(site.replicaIds());
+    return all.size() == site.replicaIds().size()
         && all.stream().distinct().count() == 1
         && all.get(0).held() == all.get(0).applied();
   }

@@ -75,14 +75,15 @@ public final class PairObserver {
    * Returns whether the latest view contains the current incarnation of every node, and every node
    * knows that it is a member.
    */
-  public boolean isWhole() {
+  public boolean isFullyRedundant() {
     return isViewOf(nodeIds);
   }
 
   /**
-   * Like {@link #isWhole}, but requires the view to contain exactly the nodes that were not killed.
+   * Like {@link #isFullyRedundant}, but requires the view to contain exactly the nodes that were
+   * not killed.
    */
-  public boolean isWholeButForTheDead() {
+  public boolean areSurvivorsInView() {
     return isViewOf(nodeIds.stream().filter(id -> !role(id).equals(DOWN)).toList());
   }
 
@@ -114,7 +115,7 @@ public final class PairObserver {
   }
 
   /** Returns the name of the watchdog that granted the latest view. */
-  public String decider() {
+  public String activeWatchdog() {
     return lastGrant == null ? Site.WATCHDOG : lastGrant.source();
   }
 

@@ -20,7 +20,7 @@ public final class PairSite {
   private final String component;
   private final Settings settings;
   private final List<Integer> nodeIds;
-  private final List<Integer> followerIds;
+  private final List<Integer> replicaIds;
   private final Map<String, Part> parts = new LinkedHashMap<>();
 
   /** One of the component's nodes or watchdogs, and the process in which it runs. */
@@ -30,7 +30,7 @@ public final class PairSite {
     this.component = component;
     this.settings = settings;
     nodeIds = List.copyOf(TopologySettings.nodesOf(settings).keySet());
-    followerIds =
+    replicaIds =
         Stream.concat(nodeIds.stream(), TopologySettings.observersOf(settings).keySet().stream())
             .toList();
   }
@@ -44,9 +44,9 @@ public final class PairSite {
     for (String name : Site.watchdogsOf(settings)) {
       site.parts.put(name, new Part(name, name, directory.resolve(name)));
     }
-    for (int id : site.followerIds) {
+    for (int id : site.replicaIds) {
       String name = Site.nameOf(id);
-      String letter = Character.toString('A' + site.followerIds.indexOf(id));
+      String letter = Character.toString('A' + site.replicaIds.indexOf(id));
       site.parts.put(name, new Part(name, letter, directory.resolve(name)));
     }
     return site;
@@ -94,8 +94,8 @@ public final class PairSite {
   }
 
   /** Returns the ids of the nodes, followed by the ids of the observers. */
-  public List<Integer> followerIds() {
-    return followerIds;
+  public List<Integer> replicaIds() {
+    return replicaIds;
   }
 
   /** Returns the names of the watchdogs, nodes and observers. */

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 /** Waits for a condition that depends on other processes, by polling it. */
 public final class Polling {
   /** A timeout that never expires. */
-  public static final long FOR_EVER = Long.MAX_VALUE;
+  public static final long FOREVER = Long.MAX_VALUE;
 
   private Polling() {}
 

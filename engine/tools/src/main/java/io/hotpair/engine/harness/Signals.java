@@ -40,7 +40,7 @@ public final class Signals {
     }
   }
 
-  public static void goOn(List<ChildProcess> processes) {
+  public static void resume(List<ChildProcess> processes) {
     send("-CONT", processes);
   }
 

@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * @param isWatched whether the active watchdog is up
  * @param standingBy the number of standby watchdogs that are up
- * @param isDark whether a common failure of all hosts is in progress
+ * @param isCommonFailure whether a common failure of all hosts is in progress
  * @param serving the number of members that are running and registered
  * @param dead the number of members that are down
  * @param restarted the number of members that have restarted but are not registered yet
@@ -26,7 +26,7 @@ import java.util.Map;
 record SystemState(
     boolean isWatched,
     int standingBy,
-    boolean isDark,
+    boolean isCommonFailure,
     int serving,
     int dead,
     int restarted,
@@ -48,7 +48,7 @@ record SystemState(
 
   /** Returns the cause of the outage. Call this only for a state that is not serving. */
   Outage outage() {
-    if (isDark) {
+    if (isCommonFailure) {
       return Outage.ALL_HOSTS;
     }
     return serving > 0 || dead == 0 ? Outage.NO_WATCHDOG : Outage.NO_REPLICA;
@@ -66,7 +66,7 @@ record SystemState(
     put(next, watched(isWatched, standingBy - 1), standingBy * watchdog.failuresPerS());
     put(next, watched(isWatched, standingBy + 1), goneOthers * watchdog.repairsPerS());
     double repair = system.host().repairsPerS();
-    if (isDark) {
+    if (isCommonFailure) {
       put(next, new SystemState(isWatched, standingBy, false, 0, 0, dead, away, 0), repair);
       return next;
     }
@@ -93,7 +93,7 @@ record SystemState(
 
   private SystemState watched(boolean isNowWatched, int nowStandingBy) {
     return new SystemState(
-        isNowWatched, nowStandingBy, isDark, serving, dead, restarted, waiting, away);
+        isNowWatched, nowStandingBy, isCommonFailure, serving, dead, restarted, waiting, away);
   }
 
   private SystemState dark() {
@@ -106,7 +106,7 @@ record SystemState(
     return new SystemState(
         isWatched,
         standingBy,
-        isDark,
+        isCommonFailure,
         serving + servingMore,
         dead + deadMore,
         restarted + restartedMore,
@@ -119,11 +119,11 @@ record SystemState(
    * can. The active watchdog then removes dead members and adds the hosts that are up.
    */
   private SystemState settled() {
-    if (!isWatched && !isDark && standingBy > 0 && dead == 0) {
+    if (!isWatched && !isCommonFailure && standingBy > 0 && dead == 0) {
       return watched(true, standingBy - 1).settled();
     }
-    boolean canGoOn = serving > 0 || dead == 0;
-    return isWatched && !isDark && canGoOn
+    boolean canServe = serving > 0 || dead == 0;
+    return isWatched && !isCommonFailure && canServe
         ? new SystemState(
             true, standingBy, false, serving + restarted + waiting, 0, 0, 0, dead + away)
         : this;

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class ServiceRun {
   /** The number of spare bytes that must follow an operation that arrives over a link. */
-  public static final int ROOM_BEHIND = LinkSession.EPOCH_LENGTH;
+  public static final int TRAILER_LENGTH = LinkSession.EPOCH_LENGTH;
 
   private static final int SESSIONS = 3;
 
@@ -103,7 +103,7 @@ public final class ServiceRun {
 
   /**
    * Fires the timers that are due, then applies the next operation. The buffer must have {@link
-   * #ROOM_BEHIND} spare bytes after the operation.
+   * #TRAILER_LENGTH} spare bytes after the operation.
    */
   public void apply(DirectBuffer buffer, int offset, int length) {
     nowNs += STEP_NS;

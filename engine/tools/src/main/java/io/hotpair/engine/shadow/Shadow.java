@@ -33,10 +33,10 @@ public final class Shadow implements AutoCloseable {
   private final Plan plan;
   private final PrintWriter out;
   private final ServiceCodec codec;
-  private final Figures figures;
+  private final OperationStats stats;
   private JournalScan scan;
-  private TriedBuild present;
-  private TriedBuild next;
+  private ShadowBuild present;
+  private ShadowBuild next;
   private long sequence;
   private long differences;
 
@@ -68,15 +68,15 @@ public final class Shadow implements AutoCloseable {
     this.plan = plan;
     this.out = out;
     codec = plan.present().newCodec();
-    figures = new Figures(codec);
+    stats = new OperationStats(codec);
     begin();
   }
 
   private void begin() {
     long committed = plan.committed().getAsLong();
     present =
-        new TriedBuild(plan.present().newService(), plan.sessionWindow(), TriedBuild.RECORDED);
-    next = new TriedBuild(plan.next().newService(), plan.sessionWindow(), plan.rules());
+        new ShadowBuild(plan.present().newService(), plan.sessionWindow(), ShadowBuild.RECORDED);
+    next = new ShadowBuild(plan.next().newService(), plan.sessionWindow(), plan.rules());
     SnapshotFile snapshot = newestSnapshot(committed);
     long before = sequence;
     sequence = snapshot == null ? 0 : snapshot.sequence();
@@ -171,7 +171,7 @@ public final class Shadow implements AutoCloseable {
     }
     boolean isDifferent = !present.effects().isSameAs(next.effects());
     if (record.kind() == RecordKind.OPERATION) {
-      figures.add(record, present, next, isDifferent);
+      stats.add(record, present, next, isDifferent);
     }
     if (isDifferent) {
       onDifference(record);
@@ -180,7 +180,7 @@ public final class Shadow implements AutoCloseable {
     }
   }
 
-  private void apply(TriedBuild build, String name, RecordFlyweight record) {
+  private void apply(ShadowBuild build, String name, RecordFlyweight record) {
     try {
       build.apply(record);
     } catch (RuntimeException | LinkageError e) {
@@ -199,7 +199,7 @@ public final class Shadow implements AutoCloseable {
     Effects other = next.effects();
     String[] texts =
         Arrays.equals(one.answer(), other.answer())
-            ? Effects.firstDifferentOutput(one.said(), other.said(), codec)
+            ? Effects.firstDifferentOutput(one.outputs(), other.outputs(), codec)
             : new String[] {describeAnswer(one), describeAnswer(other)};
     out.println("    < " + shortened(texts[0]));
     out.println("    > " + shortened(texts[1]));
@@ -259,7 +259,7 @@ public final class Shadow implements AutoCloseable {
 
   /** Prints the results so far, by kind of operation. */
   public void report() {
-    figures.print(out);
+    stats.print(out);
     out.printf(
         Locale.ROOT,
         "up to record %,d: %s%n",

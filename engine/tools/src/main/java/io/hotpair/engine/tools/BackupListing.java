@@ -53,8 +53,8 @@ final class BackupListing {
             row.first(),
             row.last(),
             Sizes.text(row.bytes()),
-            Moments.text(row.firstNs()),
-            Moments.text(row.lastNs()));
+            Timestamps.text(row.firstNs()),
+            Timestamps.text(row.lastNs()));
       }
     }
     if (!isJson) {
@@ -64,7 +64,7 @@ final class BackupListing {
 
   static String summary(Path backup, BackupManifest manifest) {
     return "backup up to "
-        + Moments.text(manifest.untilNs())
+        + Timestamps.text(manifest.untilNs())
         + "; restorable sequences: "
         + Backup.restorable(backup).stream()
             .map(SequenceRange::toString)

@@ -102,7 +102,7 @@ final class ExportCommand extends RecordTool {
   private static CharSequence csv(RecordFlyweight record, RecordText text) {
     StringBuilder line = new StringBuilder();
     line.append(record.sequence()).append(',').append(record.epoch()).append(',');
-    line.append(record.timestampNs()).append(',').append(Moments.text(record.timestampNs()));
+    line.append(record.timestampNs()).append(',').append(Timestamps.text(record.timestampNs()));
     line.append(',').append(record.kind()).append(',').append(record.sessionId()).append(',');
     line.append(record.clientSequence()).append(',').append(record.payloadLength()).append(',');
     if (record.payloadLength() > 0) {

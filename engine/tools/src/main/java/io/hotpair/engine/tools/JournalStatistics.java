@@ -142,10 +142,10 @@ final class JournalStatistics {
     }
     lines.format(
         "records   %,d (sequences %d to %d)", all.records, all.firstSequence, all.lastSequence);
-    lines.format("time      %s to %s", Moments.text(all.firstNs), Moments.text(all.lastNs));
+    lines.format("time      %s to %s", Timestamps.text(all.firstNs), Timestamps.text(all.lastNs));
     lines.format(
         "rate      %s a second, at most %,d in the second from %s",
-        all.rateText(), peak, Moments.text(peakSecond * NS_PER_S));
+        all.rateText(), peak, Timestamps.text(peakSecond * NS_PER_S));
     lines.format(
         "payload   %s, %d to %d bytes each, %.1f on average",
         Sizes.text(all.payloadBytes),

@@ -76,8 +76,8 @@ final class ListCommand extends Tool.OfNode {
         segment.cutRecords(),
         Sizes.text(DiskUsage.realBytes(segment.path())),
         Sizes.text(DiskUsage.apparentBytes(segment.path())),
-        isEmpty ? "-" : Moments.text(segment.firstTimestampNs()),
-        isEmpty ? "-" : Moments.text(segment.lastTimestampNs()),
+        isEmpty ? "-" : Timestamps.text(segment.firstTimestampNs()),
+        isEmpty ? "-" : Timestamps.text(segment.lastTimestampNs()),
         state(segment));
   }
 

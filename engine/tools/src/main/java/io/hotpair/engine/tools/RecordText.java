@@ -34,7 +34,7 @@ final class RecordText {
   String line(RecordFlyweight record) {
     StringBuilder out = new StringBuilder();
     out.append(record.sequence()).append(" e").append(record.epoch()).append(' ');
-    out.append(Moments.text(record.timestampNs())).append(' ').append(record.kind());
+    out.append(Timestamps.text(record.timestampNs())).append(' ').append(record.kind());
     if (record.sessionId() != 0 && record.kind() != RecordKind.OUTPUT) {
       out.append(" session ").append(record.sessionId());
     }
@@ -53,7 +53,7 @@ final class RecordText {
     json.put("sequence", record.sequence())
         .put("epoch", record.epoch())
         .put("timestampNs", record.timestampNs())
-        .put("time", Moments.text(record.timestampNs()))
+        .put("time", Timestamps.text(record.timestampNs()))
         .put("kind", record.kind().name())
         .put("session", record.sessionId())
         .put("clientSequence", record.clientSequence())

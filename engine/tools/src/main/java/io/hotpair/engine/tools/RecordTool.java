@@ -33,7 +33,7 @@ abstract class RecordTool extends Tool.OfNode {
   @Option(
       names = "--since",
       paramLabel = "T",
-      converter = Moments.class,
+      converter = Timestamps.class,
       description =
           "Only records at or after this time: 2026-01-31T12:00:00Z, or nanoseconds since 1970.")
   private Long since;
@@ -41,7 +41,7 @@ abstract class RecordTool extends Tool.OfNode {
   @Option(
       names = "--until",
       paramLabel = "T",
-      converter = Moments.class,
+      converter = Timestamps.class,
       description = "Only records at or before this time.")
   private Long until;
 
@@ -194,8 +194,8 @@ abstract class RecordTool extends Tool.OfNode {
         && (since == null || record.timestampNs() >= since)
         && (until == null || record.timestampNs() <= until)
         && (session == null || record.sessionId() == session)
-        && isSaidTo(streamId, record)
-        && isSaidTo(owner, record)
+        && isAddressedTo(streamId, record)
+        && isAddressedTo(owner, record)
         && record.clientSequence() >= firstNumber
         && record.clientSequence() <= lastNumber;
   }
@@ -204,7 +204,7 @@ abstract class RecordTool extends Tool.OfNode {
    * Returns whether the record is an output for the given stream or owner. Returns true if {@code
    * to} is null.
    */
-  private static boolean isSaidTo(Long to, RecordFlyweight record) {
+  private static boolean isAddressedTo(Long to, RecordFlyweight record) {
     return to == null || (record.kind() == RecordKind.OUTPUT && record.sessionId() == to);
   }
 

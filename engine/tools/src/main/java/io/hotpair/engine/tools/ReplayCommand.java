@@ -108,7 +108,7 @@ final class ReplayCommand extends Tool.OfNode {
     @Option(
         names = "--to-time",
         paramLabel = "T",
-        converter = Moments.class,
+        converter = Timestamps.class,
         description = "Stop after the last record at or before this time.")
     private Long momentNs;
   }
@@ -257,13 +257,13 @@ final class ReplayCommand extends Tool.OfNode {
           directory
               + (replay.sequence() == 0 ? " has no records" : " ends with " + position(replay))
               + ", so it does not show the state at "
-              + Moments.text(end.momentNs)
+              + Timestamps.text(end.momentNs)
               + ". Leave out --to-time to replay the whole journal");
     }
   }
 
   private static String position(JournalReplay replay) {
-    return "record " + replay.sequence() + " at " + Moments.text(replay.timestampNs());
+    return "record " + replay.sequence() + " at " + Timestamps.text(replay.timestampNs());
   }
 
   private void summaryText(
@@ -274,7 +274,7 @@ final class ReplayCommand extends Tool.OfNode {
         replay.operations(),
         replay.sequence(),
         replay.epoch(),
-        replay.sequence() == 0 ? "" : ", " + Moments.text(replay.timestampNs()),
+        replay.sequence() == 0 ? "" : ", " + Timestamps.text(replay.timestampNs()),
         seconds,
         replay.operations() / seconds);
     if (isDigestAsked) {

@@ -45,7 +45,7 @@ record SessionHistory(long sessionId, ServiceCodec codec, Lines lines, boolean i
       json.member(outcome).append(value);
       lines.print(json);
     } else {
-      String when = operation.sequence() + " " + Moments.text(operation.timestampNs());
+      String when = operation.sequence() + " " + Timestamps.text(operation.timestampNs());
       String result = outcome.equals("answer") ? value : outcome;
       lines.print(when + " #" + operation.clientSequence() + " " + text + " -> " + result);
     }

@@ -22,7 +22,7 @@ public final class StreamNames {
    * Returns whether the service can publish outputs, either on streams or to owners. Pass a new
    * service instance, and discard it afterwards.
    */
-  public static boolean isSpeaking(ReplicatedService service) {
+  public static boolean hasOutputs(ReplicatedService service) {
     return streamsOf(service) != null;
   }
 

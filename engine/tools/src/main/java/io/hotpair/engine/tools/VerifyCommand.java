@@ -38,7 +38,7 @@ final class VerifyCommand extends Tool.OfNode {
   int run(Lines lines) throws IOException {
     BackupManifest manifest = BackupManifests.isBackup(directory) ? verifyManifests() : null;
     List<SnapshotFile> snapshots = readSnapshots(manifest);
-    BelongTogether together = new BelongTogether(directory, snapshots);
+    DirectoryConsistency together = new DirectoryConsistency(directory, snapshots);
     together.onJournalEnd(verify(lines, "", directory, together::onRecord));
     Path outputs = Records.outputsIn(directory);
     long lastOutput = 0;

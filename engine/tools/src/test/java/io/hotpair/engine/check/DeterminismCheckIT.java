@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.hotpair.engine.check.PlantedService.Sin;
+import io.hotpair.engine.check.PlantedService.Mistake;
 import io.hotpair.engine.flow.FlowKind;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
@@ -36,18 +36,18 @@ class DeterminismCheckIT {
    * Runs the check and writes its report to {@code text}. Returns what differed for each failing
    * variation.
    */
-  private Map<String, String> check(StringWriter text, Sin... sins)
+  private Map<String, String> check(StringWriter text, Mistake... mistakes)
       throws IOException, InterruptedException {
     Path file = directory.resolve("operations");
     try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(file))) {
-      for (Sin sin : sins) {
+      for (Mistake mistake : mistakes) {
         out.writeInt(1);
-        out.writeByte(sin.ordinal());
+        out.writeByte(mistake.ordinal());
       }
     }
     boolean isSame;
     try (OperationSource source =
-        FlowSources.open(FlowKind.RECORDED, Optional.of(file), 0, sins.length)) {
+        FlowSources.open(FlowKind.RECORDED, Optional.of(file), 0, mistakes.length)) {
       isSame =
           DeterminismCheck.run(
               ServiceKind.of(PlantedService.class.getName(), ""),
@@ -61,7 +61,8 @@ class DeterminismCheckIT {
     while (matcher.find()) {
       assertTrue(!matcher.group(4).equals(matcher.group(5)), text::toString);
       found.put(
-          matcher.group(1), matcher.group(2) + " " + sins[Integer.parseInt(matcher.group(3)) - 1]);
+          matcher.group(1),
+          matcher.group(2) + " " + mistakes[Integer.parseInt(matcher.group(3)) - 1]);
     }
     assertEquals(isSame, found.isEmpty(), text::toString);
     return found;
@@ -73,23 +74,23 @@ class DeterminismCheckIT {
     Map<String, String> found =
         check(
             text,
-            Sin.IDENTITY_ORDER,
-            Sin.TIME_ZONE,
-            Sin.LOCALE,
-            Sin.CHARSET,
-            Sin.PARALLEL_SUM,
-            Sin.STATIC,
-            Sin.SET_ORDER,
-            Sin.FORGOTTEN_FIELD,
+            Mistake.IDENTITY_ORDER,
+            Mistake.TIME_ZONE,
+            Mistake.LOCALE,
+            Mistake.CHARSET,
+            Mistake.PARALLEL_SUM,
+            Mistake.STATIC,
+            Mistake.SET_ORDER,
+            Mistake.FORGOTTEN_FIELD,
             // The run that resumes from the snapshot starts here.
-            Sin.FORGOTTEN_FIELD,
-            Sin.NONE,
-            Sin.NONE,
-            Sin.NONE,
-            Sin.NONE,
-            Sin.NONE,
-            Sin.NONE,
-            Sin.RANDOM);
+            Mistake.FORGOTTEN_FIELD,
+            Mistake.NONE,
+            Mistake.NONE,
+            Mistake.NONE,
+            Mistake.NONE,
+            Mistake.NONE,
+            Mistake.NONE,
+            Mistake.RANDOM);
     found.keySet().removeIf(name -> name.startsWith("JDK "));
     assertEquals(
         Map.of(
@@ -111,28 +112,30 @@ class DeterminismCheckIT {
   void shouldBlameTheOrderOfAnImmutableMapOnNothingElse() throws Exception {
     assertEquals(
         Map.of("another order of Set.of and Map.of", "answer MAP_ORDER"),
-        check(new StringWriter(), Sin.NONE, Sin.MAP_ORDER));
+        check(new StringWriter(), Mistake.NONE, Mistake.MAP_ORDER));
   }
 
   @Test
   void shouldFindStateThatOnlyTheNextSnapshotShows() throws Exception {
     assertEquals(
         Map.of("from a snapshot half way", "snapshot UNREAD_FIELD"),
-        check(new StringWriter(), Sin.UNREAD_FIELD, Sin.NONE));
+        check(new StringWriter(), Mistake.UNREAD_FIELD, Mistake.NONE));
   }
 
   @Test
   void shouldFindStateThatOnlyTheDigestShows() throws Exception {
-    Map<String, String> found = check(new StringWriter(), Sin.NONE, Sin.CLOCK_IN_STATE);
+    Map<String, String> found = check(new StringWriter(), Mistake.NONE, Mistake.CLOCK_IN_STATE);
     assertEquals("digest CLOCK_IN_STATE", found.get("the same again"));
   }
 
   @Test
-  void shouldSayAtWhichOperationTheServiceFails() {
+  void shouldReportAtWhichOperationTheServiceFails() {
     CommandException error =
         assertThrows(
             CommandException.class,
-            () -> check(new StringWriter(), Sin.NONE, Sin.NONE, Sin.FAILURE, Sin.NONE));
+            () ->
+                check(
+                    new StringWriter(), Mistake.NONE, Mistake.NONE, Mistake.FAILURE, Mistake.NONE));
     assertTrue(
         error.getMessage().startsWith("the service fails at operation 3 {\"hex\":\"0a\"}: "),
         error::getMessage);

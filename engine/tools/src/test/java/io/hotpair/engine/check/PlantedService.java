@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 @SuppressWarnings("StringCaseLocaleUsage") // the check must detect this mistake
 public final class PlantedService implements ReplicatedService {
   /** The mistakes. An operation is a single byte that contains the ordinal. */
-  enum Sin {
+  enum Mistake {
     NONE,
     IDENTITY_ORDER,
     TIME_ZONE,
@@ -54,24 +54,24 @@ public final class PlantedService implements ReplicatedService {
 
   @Override
   public int onOperation(Operation operation, MutableDirectBuffer answer) {
-    Sin sin = Sin.values()[operation.buffer().getByte(operation.offset())];
-    switch (sin) {
+    Mistake mistake = Mistake.values()[operation.buffer().getByte(operation.offset())];
+    switch (mistake) {
       case STATIC -> outputs.buffer().putLong(0, SURVIVOR.incrementAndGet());
       case CLOCK_IN_STATE -> secret = System.nanoTime();
       case UNREAD_FIELD -> unread++;
       default -> outputs.buffer().putLong(0, 0);
     }
     outputs.toStream(1, Long.BYTES);
-    return answer.putStringWithoutLengthAscii(0, commit(sin, operation.timestampNs()));
+    return answer.putStringWithoutLengthAscii(0, commit(mistake, operation.timestampNs()));
   }
 
-  private String commit(Sin sin, long nowNs) {
-    return switch (sin) {
+  private String commit(Mistake mistake, long nowNs) {
+    return switch (mistake) {
       case NONE, STATIC, CLOCK_IN_STATE, UNREAD_FIELD -> "";
       case SET_ORDER -> Set.of(1, 2, 3).toString();
       case MAP_ORDER -> Map.of("buy", 1, "sell", 2).toString();
       case IDENTITY_ORDER -> {
-        Set<Sin> all = new HashSet<>(List.of(Sin.values()));
+        Set<Mistake> all = new HashSet<>(List.of(Mistake.values()));
         yield all.toString();
       }
       case TIME_ZONE ->

@@ -23,7 +23,7 @@ class AsciiLocaleTest {
   private final List<Path> links = new ArrayList<>();
 
   @Test
-  void shouldNameTheWayToADirectoryWithOtherLetters() throws Exception {
+  void shouldExplainHowToUseANonAsciiDirectory() throws Exception {
     Path settings = directory.resolve("node.properties");
     Files.writeString(settings, "hotpair.dir = " + directory + "/b\u00f6rse\n");
     for (String locale : new String[] {"C", "C.UTF-8"}) {

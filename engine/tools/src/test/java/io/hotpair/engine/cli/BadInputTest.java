@@ -177,7 +177,7 @@ class BadInputTest {
   }
 
   @Test
-  void shouldSayThatNoProcessRunsThere() {
+  void shouldReportThatNoProcessRunsThere() {
     CommandRun run = CommandRun.of("status", "--set", "hotpair.dir=" + directory);
     assertRefused(1, run, "no process", directory.toString());
   }

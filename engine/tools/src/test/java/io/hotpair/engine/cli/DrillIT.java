@@ -31,7 +31,7 @@ class DrillIT {
   }
 
   @Test
-  void shouldLoseNothingWhenTheHotNodeIsKilledUnderTheKeyValueService() throws IOException {
+  void shouldLoseNothingWhenTheHotStandbyIsKilledUnderTheKeyValueService() throws IOException {
     Path history = directory.resolve("history.jsonl");
     Map<String, Object> verdict =
         drill(
@@ -150,9 +150,9 @@ class DrillIT {
     assertEquals(0L, verdict.get("repeated"));
     assertEquals(0L, verdict.get("mismatched"));
     Map<?, ?> outputs = (Map<?, ?>) verdict.get("outputs");
-    boolean isSpeaking = !List.of(options).contains("--service");
-    assertEquals(isSpeaking, outputs != null, verdict.toString());
-    assertTrue(!isSpeaking || (long) outputs.get("said") > 20_000, verdict.toString());
+    boolean hasOutputs = !List.of(options).contains("--service");
+    assertEquals(hasOutputs, outputs != null, verdict.toString());
+    assertTrue(!hasOutputs || (long) outputs.get("said") > 20_000, verdict.toString());
     Map<?, ?> digests = (Map<?, ?>) verdict.get("digests");
     assertEquals(1, digests.values().stream().distinct().count(), digests.toString());
     return verdict;

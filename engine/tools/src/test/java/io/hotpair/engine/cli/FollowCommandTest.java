@@ -88,7 +88,7 @@ class FollowCommandTest implements AnswerListener {
 
   @Test
   @Tag("slow")
-  void shouldPrintStreamsAndWhatAnOwnerIsTold() {
+  void shouldPrintTheOutputsOfStreamsAndOwners() {
     Settings settings = settings();
     String position = directory.resolve("position").toString();
     try (Watchdog watchdog = Watchdog.launch(settings);

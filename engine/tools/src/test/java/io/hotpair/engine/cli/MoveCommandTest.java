@@ -61,19 +61,19 @@ class MoveCommandTest {
   }
 
   @Test
-  void shouldSayWhoIsPrimaryNow() throws Exception {
+  void shouldReportTheNewPrimary() throws Exception {
     assertEquals(0, runBesideAWatchdog("--from", "0"), err::toString);
     assertEquals("moved: node 1 is primary, in view 7", out.toString().strip());
   }
 
   @Test
-  void shouldSayWhyItCannotBe() throws Exception {
+  void shouldReportWhyASwitchoverIsRefused() throws Exception {
     assertEquals(1, runBesideAWatchdog("--to", "2"));
     assertTrue(err.toString().contains("not moved: node 2 is not hot"), err.toString());
   }
 
   @Test
-  void shouldTakeTheRequestBackWhenNobodyAnswers() throws IOException {
+  void shouldWithdrawTheRequestOnTimeout() throws IOException {
     assertEquals(1, run("--to", "1"));
     assertTrue(err.toString().contains("has no register"), err.toString());
     Files.createFile(directory.resolve("register"));

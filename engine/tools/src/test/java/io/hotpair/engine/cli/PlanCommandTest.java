@@ -100,7 +100,7 @@ class PlanCommandTest {
   }
 
   @Test
-  void shouldRefuseWhatCannotBeMeant() {
+  void shouldRejectInvalidOptions() {
     assertRefused(2, plan("--replicas", "0"), "--replicas 0", "1 to 5");
     assertRefused(2, plan("--components", "0"), "--components 0", "1 to");
     assertRefused(2, plan("--probability", "1"), "--probability 1", "below 1");

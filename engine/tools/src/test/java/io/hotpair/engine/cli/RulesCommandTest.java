@@ -51,7 +51,7 @@ class RulesCommandTest {
   }
 
   @Test
-  void shouldSayWhatCannotBeMeant() {
+  void shouldRejectInvalidArguments() {
     assertTrue(run("6", "--without", "1").err().contains("'6' is not a rules version"));
     assertTrue(run("6.2", "--without", "b").err().contains("'b' is not a node id"));
   }

@@ -21,7 +21,7 @@ class SettingsCommandTest {
   }
 
   @Test
-  void shouldListThoseThatThereAreReasonsToChange() {
+  void shouldListTheCommonlyChangedSettings() {
     String listed = settings();
     long count = Arrays.stream(Setting.values()).filter(one -> !one.reason().isEmpty()).count();
     assertTrue(count <= MOST_OF_A_MANUAL, count + " settings are too many for a manual");
@@ -39,7 +39,7 @@ class SettingsCommandTest {
   }
 
   @Test
-  void shouldSayOnceWhatHasNoEffect() {
+  void shouldReportOnceWhatHasNoEffect() {
     CommandRun run =
         CommandRun.of("status", "--set", "hotpair.slice.us=0", "--set", "hotpair.dir=/none");
     assertEquals(1, run.err().split("hotpair.slice.us has no effect: ", -1).length - 1, run.err());

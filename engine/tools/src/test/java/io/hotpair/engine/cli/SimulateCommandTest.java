@@ -41,7 +41,7 @@ class SimulateCommandTest {
 
   @Test
   @Tag("slow")
-  void shouldSayAllThatMakesAFailedWorldAgain() throws IOException {
+  void shouldPrintAllOptionsThatReproduceAFailedRun() throws IOException {
     Path operations = dir.resolve("my operations");
     try (FrameWriter writer = new FrameWriter(Files.newOutputStream(operations))) {
       writer.write(new UnsafeBuffer(new byte[8]), 0, 8);

@@ -28,13 +28,13 @@ class SnapshotCommandTest {
   }
 
   @Test
-  void shouldSayWhatIsMissingWhenThereIsNoNode() {
+  void shouldReportWhatIsMissingWhenThereIsNoNode() {
     assertEquals(1, run());
     assertTrue(err.toString().contains("snapshots does not exist"), err.toString());
   }
 
   @Test
-  void shouldSayThatTheRequestStaysWhenNobodyTakesIt() throws IOException {
+  void shouldReportThatTheRequestStaysWhenNobodyTakesIt() throws IOException {
     Files.createDirectory(directory.resolve("snapshots"));
     assertEquals(1, run("--wait", "0"));
     assertTrue(Files.exists(directory.resolve("snapshots/REQUEST")));

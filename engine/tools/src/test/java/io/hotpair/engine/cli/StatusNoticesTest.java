@@ -96,7 +96,7 @@ class StatusNoticesTest {
   }
 
   @Test
-  void shouldShowAWatchdogThatWasNeverHeard() {
+  void shouldShowAWatchdogThatWasNeverSeen() {
     assertTrue(status().out().contains("; watchdog never seen\n"), status().toString());
     assertTrue(process().containsKey("watchdogSilentNs"));
     assertEquals(null, process().get("watchdogSilentNs"));
@@ -104,7 +104,7 @@ class StatusNoticesTest {
 
   @Test
   @Tag("slow")
-  void shouldEndWithThreeWhileThePairIsNotWhole() throws Exception {
+  void shouldExitWithThreeWhileNotFullyRedundant() throws Exception {
     List<Member> both = List.of(new Member(0, 1), new Member(1, 2));
     AtomicReference<View> view = new AtomicReference<>(new View(1, 1, 0, both.subList(0, 1)));
     AtomicBoolean isOver = new AtomicBoolean();

@@ -104,7 +104,7 @@ class UpgradeIT {
     Thread.sleep(10);
   }
 
-  private void awaitWhole(String asked) throws InterruptedException {
+  private void awaitFullyRedundant(String asked) throws InterruptedException {
     String[] check = {"status", "--check", "--config", settings(asked).toString()};
     while (run(Writer.nullWriter(), check) != 0) {
       pause();
@@ -120,8 +120,8 @@ class UpgradeIT {
   private void replace(String classPath, String name) throws Exception {
     end(name);
     start(classPath, name, name.equals(WATCHDOG) ? name : "node");
-    awaitWhole(name); // The watchdog may not have noticed the old process's exit yet.
-    awaitWhole(WATCHDOG);
+    awaitFullyRedundant(name); // The watchdog may not have noticed the old process's exit yet.
+    awaitFullyRedundant(WATCHDOG);
   }
 
   private String read(String name) {
@@ -169,7 +169,7 @@ class UpgradeIT {
     start(PRESENT, WATCHDOG, WATCHDOG, "--create");
     start(PRESENT, "node-0", "node");
     start(PRESENT, "node-1", "node");
-    awaitWhole(WATCHDOG);
+    awaitFullyRedundant(WATCHDOG);
     String[] load = {"--rate", "500", "--seconds", "600", "--json"};
     start(PRESENT, "client", "load", load);
     start(next, "client of the next build", "load", load);
@@ -215,7 +215,7 @@ class UpgradeIT {
     awaitStatus(WATCHDOG, "; wire " + VERSION);
     start(next, "node-1", "node");
     start(PRESENT, STANDBY, WATCHDOG);
-    awaitWhole(WATCHDOG);
+    awaitFullyRedundant(WATCHDOG);
     replace(next, "node-0");
     awaitStatus(WATCHDOG, "is waiting for watchdog 1 (older build).");
 
@@ -234,7 +234,7 @@ class UpgradeIT {
     assertEquals(0, run(said, wire), said::toString);
     assertEquals(1, run(said, wire), said::toString);
     assertTrue(said.toString().contains("is " + NEXT + " already"), said::toString);
-    awaitWhole(WATCHDOG);
+    awaitFullyRedundant(WATCHDOG);
 
     end(WATCHDOG);
     start(afterNext, STANDBY, WATCHDOG);

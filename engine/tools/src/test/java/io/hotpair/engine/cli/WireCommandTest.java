@@ -19,7 +19,7 @@ class WireCommandTest {
   }
 
   @Test
-  void shouldSayWhatCannotBeMeant() {
+  void shouldRejectInvalidArguments() {
     assertRefused("1,b", "'b' is not a process");
     assertRefused("32", "'32' is not a process");
     assertRefused("watchdog-10", "'watchdog-10' is not a process");

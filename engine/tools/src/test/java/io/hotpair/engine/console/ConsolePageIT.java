@@ -60,7 +60,7 @@ class ConsolePageIT {
   }
 
   @Test
-  void shouldSayWhatIsSoWhateverHasDied() throws Exception {
+  void shouldShowTheCorrectStateAfterEachFailure() throws Exception {
     String whole = "matching: a is primary, b is a hot standby: either host can fail safely.";
     awaitHeadline(whole, ShownSystem.WATCHDOG);
 

@@ -85,20 +85,20 @@ class ConsoleServerTest {
   }
 
   @Test
-  void shouldNotAnswerANameThatSomebodyHasPointedHere() throws IOException {
+  void shouldRejectAnUnknownHostHeader() throws IOException {
     String answer = ask("GET /status", "evil.example:" + port);
     assertTrue(answer.startsWith("HTTP/1.1 403"), answer);
     assertTrue(answer.contains("use this host's IP address"), answer);
   }
 
   @Test
-  void shouldChangeNothingWhateverIsAsked() throws IOException {
+  void shouldRejectWritesAndUnknownPaths() throws IOException {
     assertTrue(ask("POST /status", "localhost").startsWith("HTTP/1.1 405"));
     assertTrue(ask("GET /../etc/passwd", "localhost").startsWith("HTTP/1.1 404"));
   }
 
   @Test
-  void shouldSayThatItHasFailed() throws IOException {
+  void shouldReportThatItHasFailed() throws IOException {
     Settings noDirectory = Settings.defaults().with(Setting.DIR, "no\0name");
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (ConsoleServer failing = ConsoleServer.start(any, Map.of("", noDirectory), List.of())) {
@@ -110,7 +110,7 @@ class ConsoleServerTest {
   }
 
   @Test
-  void shouldSayWhichPortIsTaken() {
+  void shouldReportWhichPortIsTaken() {
     CommandException refused =
         assertThrows(
             CommandException.class,

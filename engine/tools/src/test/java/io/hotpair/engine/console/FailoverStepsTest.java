@@ -36,7 +36,7 @@ class FailoverStepsTest {
   }
 
   @Test
-  void shouldTellWhatLedToANewPrimaryAndNothingElse() throws IOException {
+  void shouldReportWhatLedToANewPrimaryAndNothingElse() throws IOException {
     FailoverSteps steps = new FailoverSteps(directory.resolve("events"));
     assertEquals(List.of(), steps(steps));
     log("granted", ",\"epoch\":1,\"primary\":0,\"why\":\"FIRST_START\"");
@@ -50,7 +50,7 @@ class FailoverStepsTest {
   }
 
   @Test
-  void shouldSayHowLongThePairHadNoPrimary() throws IOException {
+  void shouldReportHowLongTheClusterHadNoPrimary() throws IOException {
     log("started", ",\"epoch\":4,\"primary\":0");
     log("suspected", ",\"node\":0,\"silentNs\":700");
     log("ended", ",\"node\":0");

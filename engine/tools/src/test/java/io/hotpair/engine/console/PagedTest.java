@@ -21,7 +21,7 @@ class PagedTest {
   private static final Pattern PAGE = Pattern.compile("\n +page: (\\S+)\n");
 
   @Test
-  void shouldHaveAPageForEachAlertThatWakesSomebody() throws IOException {
+  void shouldHaveARunbookForEachPagingAlert() throws IOException {
     String rules = Files.readString(HOME.resolve("engine/dist/src/main/monitoring/alerts.yml"));
     String manual = Files.readString(HOME.resolve("docs/operate.md"));
     Set<String> named = new TreeSet<>();

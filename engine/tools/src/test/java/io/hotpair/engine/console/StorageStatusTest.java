@@ -35,7 +35,7 @@ class StorageStatusTest {
   }
 
   @Test
-  void shouldTellOfTheNewestSnapshotItsSizeAndItsAge() throws IOException {
+  void shouldReportTheNewestSnapshotsSizeAndAge() throws IOException {
     snapshot("s500-e1", 700, 900_000);
     snapshot("s2000-e3", 3_000, 400_000);
     StorageStatus status = status();
@@ -48,7 +48,7 @@ class StorageStatusTest {
   }
 
   @Test
-  void shouldTellThatThereIsNoSnapshot() {
+  void shouldReportThatThereIsNoSnapshot() {
     assertEquals("  snapshots: none", status().text(Map.of()).get(1));
     assertEquals(0L, status().toJson().get("snapshotSequence"));
   }
@@ -76,7 +76,7 @@ class StorageStatusTest {
   }
 
   @Test
-  void shouldTellWhatTheJournalTakesOfTheDisk() throws IOException {
+  void shouldReportTheJournalsDiskUse() throws IOException {
     Path segment = directory.resolve("segments/00000001-e0-s1");
     Files.createDirectories(segment);
     Files.write(segment.resolve("data"), new byte[1 << 20]);
@@ -87,7 +87,7 @@ class StorageStatusTest {
   }
 
   @Test
-  void shouldSayThatTheDiskIsLow() {
+  void shouldReportThatTheDiskIsLow() {
     List<String> fine = status().text(Map.of("disk free bytes", 5L << 30, "disk low", 0L));
     assertEquals("  disk: 5.0 GiB free, intake pauses below 1.0 GiB", fine.get(2));
     List<String> low = status().text(Map.of("disk free bytes", 1L << 29, "disk low", 1L));

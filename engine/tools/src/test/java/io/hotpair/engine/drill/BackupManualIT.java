@@ -153,7 +153,7 @@ class BackupManualIT {
   private void awaitRedundancy() throws IOException {
     pair.await(
         "the new cluster is fully redundant",
-        observer::isWhole,
+        observer::isFullyRedundant,
         () -> {
           observer.poll();
           launched.forEach(ChildProcess::requireAlive);

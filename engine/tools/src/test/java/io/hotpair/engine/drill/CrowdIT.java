@@ -83,7 +83,7 @@ class CrowdIT implements Testbed {
   }
 
   private String killPrimary(Crowd crowd) {
-    crowd.await("the pair is fully redundant", pair.observer()::isWhole);
+    crowd.await("the pair is fully redundant", pair.observer()::isFullyRedundant);
     int nodeId = pair.observer().primary();
     pair.fleet().process(Site.nameOf(nodeId)).kill();
     pair.observer().onGone(nodeId, System.nanoTime());

@@ -30,12 +30,12 @@ class FailoverTest {
   }
 
   @Test
-  void shouldSeeThatThePrimaryCarriesOnWhereTheWatchdogLogsItsViewLater() {
+  void shouldDetectTheNewPrimaryWhenTheViewIsLoggedLater() {
     event(105, "watchdog", "\"suspected\",\"node\":0,\"incarnation\":7,\"silentNs\":5");
     event(106, "node-1", "\"sequencing\",\"epoch\":2");
     event(107, "watchdog", "\"granted\",\"version\":3,\"members\":{\"1\":8}");
     Failover failover = Failover.of(kill("node-0", 7, false), events, NODES);
-    assertTrue(failover.isCarriedOn());
+    assertTrue(failover.isServiceResumed());
     assertEquals(107, failover.settledAtNs());
   }
 
@@ -54,7 +54,7 @@ class FailoverTest {
   }
 
   @Test
-  void shouldTakeTheLastHeartbeatForTheTimeOfADeathByHand() {
+  void shouldDateAnExternalKillByTheLastHeartbeat() {
     event(90, "watchdog", "\"suspected\",\"node\":0,\"incarnation\":7,\"silentNs\":12");
     event(92, "watchdog", "\"granted\",\"version\":3,\"members\":{\"1\":8}");
     Failover failover = Failover.of(kill("node-0", 7, true), events, NODES);
@@ -63,7 +63,7 @@ class FailoverTest {
   }
 
   @Test
-  void shouldFollowTheLastPrimaryToWhereItBeginsAgain() {
+  void shouldTrackTheLastPrimaryThroughItsRestart() {
     event(104, "watchdog", "\"suspected\",\"node\":0,\"incarnation\":7,\"silentNs\":5");
     event(150, "node-0", "\"processStarted\"");
     event(160, "watchdog", "\"granted\",\"version\":4,\"members\":{\"0\":9}");
@@ -85,8 +85,8 @@ class FailoverTest {
     assertEquals(125, failover.hotAtNs());
   }
 
-  private static Kill kill(String process, long incarnation, boolean isByHand) {
-    return new Kill(process, "primary", incarnation, 100, isByHand);
+  private static Kill kill(String process, long incarnation, boolean isExternal) {
+    return new Kill(process, "primary", incarnation, 100, isExternal);
   }
 
   private void event(long atNs, String source, String rest) {

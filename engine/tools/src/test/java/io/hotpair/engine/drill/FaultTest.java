@@ -17,7 +17,7 @@ class FaultTest {
   }
 
   @Test
-  void shouldTellOneWayFromBothWays() {
+  void shouldDistinguishOneWayFromTwoWayFaults() {
     assertTrue(Fault.parse("cut:primary>hot").isOneWay());
     assertTrue(!Fault.parse("cut:primary-hot").isOneWay());
   }

@@ -40,12 +40,13 @@ class LastObserverIT {
   }
 
   @Test
-  void shouldCarryOnWithAllThatItHasOnceItIsForced() throws IOException, InterruptedException {
+  void shouldServeWithItsFullJournalAfterAForcedPromotion()
+      throws IOException, InterruptedException {
     Settings observed = Settings.defaults().with(Setting.OBSERVERS, OBSERVER + "=127.0.0.1");
     pair = new ProcessPair(directory.resolve("pair"), observed);
     pair.startAll();
     load("before");
-    pair.await("the observer has all", new NodeProgress(pair.site().pair())::isLevel, () -> {});
+    pair.await("the observer has all", new NodeProgress(pair.site().pair())::isCaughtUp, () -> {});
     for (ChildProcess process : pair.fleet().all()) {
       process.kill();
       assertTrue(process.awaitEnd(10_000), process.name() + " is dead");

@@ -103,8 +103,7 @@ class LowDiskIT implements AnswerListener {
   }
 
   @Test
-  void shouldTakeNothingMoreWhileThePrimarysDiskIsLowAndGoOnWhereThereIsRoomAgain()
-      throws IOException, InterruptedException {
+  void shouldPauseIntakeWhileThePrimarysDiskIsLow() throws IOException, InterruptedException {
     putAndAwait(500);
     TmpfsDisk disk = disks.get(observer.primary());
     disk.fillUpTo(LOW_FREE_BYTES);
@@ -119,7 +118,7 @@ class LowDiskIT implements AnswerListener {
     assertEquals(500, answered, "nothing is taken");
     await("the client is told why", () -> client.standstill() != null);
     assertTrue(client.standstill().contains("free on the disk"), client.standstill());
-    assertTrue(observer.isWhole(), "nobody leaves the view for that");
+    assertTrue(observer.isFullyRedundant(), "nobody leaves the view for that");
 
     disk.makeRoom();
     await("the primary says that there is room", () -> count("diskEnough") == 1);
@@ -129,14 +128,14 @@ class LowDiskIT implements AnswerListener {
   }
 
   @Test
-  void shouldGoOnWithoutANodeWhoseDiskIsFullAndTakeItBackOnceThereIsRoom()
+  void shouldServeWithoutAStandbyWhoseDiskIsFullAndLetItRejoin()
       throws IOException, InterruptedException {
     putAndAwait(500);
     fillUpAndMakeRoom(observer.otherThan(observer.primary()));
   }
 
   @Test
-  void shouldGoOnWithoutAPrimaryWhoseDiskIsFullAndTakeItBackOnceThereIsRoom()
+  void shouldFailOverFromAPrimaryWhoseDiskIsFullAndLetItRejoin()
       throws IOException, InterruptedException {
     putAndAwait(500);
     fillUpAndMakeRoom(observer.primary());
@@ -162,7 +161,7 @@ class LowDiskIT implements AnswerListener {
 
     disks.get(full).makeRoom();
     fleet.start(process.name());
-    await("it is hot again", observer::isWhole);
+    await("it is hot again", observer::isFullyRedundant);
     putAndAwait(500);
     assertJournalsAreEqual();
   }

@@ -50,12 +50,12 @@ class NodeEvidenceTest {
 
   /** Timers keep adding records while the nodes stop one by one. */
   @Test
-  void shouldLetAJournalEndBehindWhatAllMustHave() {
+  void shouldAllowJournalsToEndAnywhereAfterTheRequiredRecord() {
     assertEquals(Optional.empty(), difference(2, "a", "ab", "a"));
   }
 
   @Test
-  void shouldMissWhatAllMustHaveWhicheverHasItNot() {
+  void shouldDetectAJournalThatEndsBeforeTheRequiredRecord() {
     assertTrue(difference(3, "a", "ab", "ab").orElseThrow().endsWith("node-1 continues"));
   }
 }

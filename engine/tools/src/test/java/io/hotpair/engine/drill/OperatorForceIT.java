@@ -88,7 +88,7 @@ class OperatorForceIT {
 
     fleet.start(LATE);
     await("node 1 gives up what only it had", since("historyGivenUp", event -> true));
-    await("node 1 is hot again", observer::isWhole);
+    await("node 1 is hot again", observer::isFullyRedundant);
     assertEquals(List.of(false, true), areEpochsForced(FORCED), "journal of " + FORCED);
     assertEquals(List.of(false, true), areEpochsForced(LATE), "journal of " + LATE);
   }

@@ -49,7 +49,7 @@ final class ProcessPair implements AutoCloseable {
 
   void startAll() throws IOException {
     site.processes().forEach(fleet::start);
-    await("the pair is whole", observer::isWhole, () -> {});
+    await("the pair is whole", observer::isFullyRedundant, () -> {});
   }
 
   /** Returns the settings, including the chosen ports. */

@@ -76,7 +76,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
   }
 
   @Test
-  void shouldCarryAMillionOperationsAndComeBackWithThem() throws IOException {
+  void shouldServeAMillionOperationsAndRejoinWithinTheMemoryLimit() throws IOException {
     pair = new ProcessPair(directory.resolve("pair"), Settings.defaults(), this);
     for (String process : pair.site().processes()) {
       TmpfsDisk.mount(sharedMemoryOf(process), SHARED_MEMORY_BYTES).ifPresent(sharedMemories::add);
@@ -88,7 +88,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
       offer(orders);
     }
     // A node that was starved of CPU under the load may have been removed, and is rejoining.
-    pair.await("both are hot", pair.observer()::isWhole, client::poll);
+    pair.await("both are hot", pair.observer()::isFullyRedundant, client::poll);
     String primary = Site.nameOf(pair.observer().primary());
     pair.fleet().process(primary).kill();
     pair.observer().onGone(pair.observer().primary(), System.nanoTime());
@@ -100,7 +100,7 @@ class SmallContainerIT implements AnswerListener, Testbed {
         "it is hot again",
         () -> {
           measure();
-          return pair.observer().isWhole();
+          return pair.observer().isFullyRedundant();
         },
         client::poll);
     assertEquals(OPERATIONS + 1_000, answered);

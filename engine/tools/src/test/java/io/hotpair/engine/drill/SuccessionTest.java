@@ -14,7 +14,7 @@ class SuccessionTest {
   private final Set<String> members = new HashSet<>();
 
   @Test
-  void shouldLetNobodyReturnBeforeAllAreDead() {
+  void shouldRestartNoNodeBeforeAllAreDead() {
     assertFalse(succession.isUnderWay());
     succession.onDeath("node-0");
     succession.onDeath("node-1");
@@ -25,7 +25,7 @@ class SuccessionTest {
   }
 
   @Test
-  void shouldBringBackTheLastThatServedFirstAndTheOthersInTurn() {
+  void shouldRestartTheLastPrimaryFirstAndThenTheOthers() {
     killAll();
     assertFalse(succession.isUnderWay());
     assertEquals(Optional.of("node-0"), nextBack());
@@ -52,7 +52,7 @@ class SuccessionTest {
   }
 
   @Test
-  void shouldBringBackWhoDiesAgainOnItsWay() {
+  void shouldRestartANodeThatDiesAgainWhileRejoining() {
     killAll();
     assertEquals(Optional.of("node-0"), nextBack());
     succession.onDeath("node-0");

@@ -27,13 +27,13 @@ class TimelineTest {
   }
 
   @Test
-  void shouldSayThatAProcessHasEnded() {
+  void shouldReportThatAProcessHasEnded() {
     String said = suspected(100_000, 0);
     assertTrue(said.contains("A: its process has exited"), said);
   }
 
   @Test
-  void shouldSayForHowLongANodeWasSilent() {
+  void shouldReportForHowLongANodeWasSilent() {
     String said = suspected(21_500_000, 20_000_000);
     assertTrue(said.contains("A: silent for 21.5 ms (timeout 20.0 ms)"), said);
   }
@@ -46,14 +46,14 @@ class TimelineTest {
   }
 
   @Test
-  void shouldSayWhenAnswersGoOnAfterANodesDeath() {
+  void shouldReportWhenAnswersResumeAfterAKill() {
     String said = gapAfter("node-0", "primary");
 
     assertTrue(said.contains("resume from B, 3.0 ms after the kill; longest gap 3.5 ms"), said);
   }
 
   @Test
-  void shouldSayNothingOfAnswersAfterAWatchdogsDeath() {
+  void shouldNotReportAGapAfterAWatchdogIsKilled() {
     assertEquals("", gapAfter("watchdog", "watchdog"));
   }
 }

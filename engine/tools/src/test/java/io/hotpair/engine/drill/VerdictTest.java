@@ -39,7 +39,7 @@ class VerdictTest {
   private OutputEvidence outputs = new OutputEvidence(10, 0, 0, 0, 0, null);
 
   @Test
-  void shouldHoldWhenEverythingIsAsItShouldBe() {
+  void shouldPassWhenAllChecksPass() {
     Verdict verdict = verdict();
     assertTrue(verdict.isOk(), verdict.problems().toString());
   }
@@ -95,7 +95,7 @@ class VerdictTest {
 
   /** A timer fired after one node had stopped and before the other node stopped. */
   @Test
-  void shouldHoldEachNodeAgainstTheStateAtItsOwnEnd() {
+  void shouldCompareEachNodeAtItsOwnLastRecord() {
     level = SEQUENCE - 2;
     appliedOfB = SEQUENCE - 1;
     digestOfB = "ee";
@@ -145,7 +145,7 @@ class VerdictTest {
   }
 
   @Test
-  void shouldSayThatTheMachineWasTooBusyWhereSomethingIsWrong() {
+  void shouldReportThatTheMachineWasTooBusyWhereSomethingIsWrong() {
     runQueue = new RunQueueLatency(900_000, 17_600_000);
     assertTrue(verdict().isOk());
     answered = 99;
@@ -160,8 +160,8 @@ class VerdictTest {
         verdict.problems().toString());
   }
 
-  private static FailoverGap failover(boolean isByHand, long grantedAtNs, long hotAtNs) {
-    Kill kill = new Kill("node-0", "primary", 1, 10, isByHand);
+  private static FailoverGap failover(boolean isExternal, long grantedAtNs, long hotAtNs) {
+    Kill kill = new Kill("node-0", "primary", 1, 10, isExternal);
     return new FailoverGap(
         new Failover(kill, 10, 15, grantedAtNs, 25, 40, hotAtNs), new AnswerGap(9, 30, 1));
   }

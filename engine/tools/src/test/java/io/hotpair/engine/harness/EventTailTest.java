@@ -28,14 +28,14 @@ class EventTailTest {
   }
 
   @Test
-  void shouldPassOverHalfALineOfAKilledProcess() throws IOException {
+  void shouldSkipAPartialLineOfAKilledProcess() throws IOException {
     Path file = directory.resolve("events.jsonl");
     Files.writeString(file, "{\"atNs\":1,\"sou\n{\"atNs\":2,\"source\":\"a\",\"event\":\"two\"}\n");
     assertEquals(List.of("two"), names(new EventTail(file)));
   }
 
   @Test
-  void shouldGoOnWhereItsThreadIsInterrupted() throws IOException {
+  void shouldKeepReadingWhenItsThreadIsInterrupted() throws IOException {
     Path file = directory.resolve("events.jsonl");
     Files.writeString(file, "{\"atNs\":1,\"source\":\"a\",\"event\":\"one\"}\n");
     Thread.currentThread().interrupt();

@@ -47,9 +47,9 @@ class SignalsTest {
   }
 
   @Test
-  void shouldHaveContinuedAllWhenGoOnReturns() throws IOException {
+  void shouldHaveContinuedAllWhenResumeReturns() throws IOException {
     Signals.stop(List.of(first, second));
-    Signals.goOn(List.of(first, second));
+    Signals.resume(List.of(first, second));
     assertFalse(stateOf(first).equals("T"));
     assertFalse(stateOf(second).equals("T"));
   }

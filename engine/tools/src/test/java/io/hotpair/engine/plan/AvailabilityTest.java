@@ -38,7 +38,7 @@ class AvailabilityTest {
   }
 
   @Test
-  void shouldBeThatOfItsOnlyHost() {
+  void shouldMatchTheAvailabilityOfASingleHost() {
     HotSystem system = new HotSystem(1, HOST, 1, IMMORTAL, 0, 0.02);
     assertEquals(1 / (100 * 24 + 1.0), unavailability(system), 1e-12);
   }
@@ -85,7 +85,7 @@ class AvailabilityTest {
    * An outage then needs a host to fail before the standby takes over, or all watchdogs to be down.
    */
   @Test
-  void shouldHardlyEverStopForWantOfAWatchdogWhereTwoAre() {
+  void shouldRarelyLackAWatchdogWhenThereAreTwo() {
     HotSystem one = new HotSystem(2, HOST, 1, HOST, 0, 0);
     HotSystem two = new HotSystem(2, HOST, 2, HOST, 0, 0);
     double before = share(one, Outage.NO_WATCHDOG).timesAYear();
@@ -93,7 +93,7 @@ class AvailabilityTest {
   }
 
   @Test
-  void shouldNotGainByReplicasWhatTakesAllHosts() {
+  void shouldNotReduceCommonFailuresWithMoreReplicas() {
     HotSystem system = new HotSystem(2, HOST, 1, IMMORTAL, 0.1, 0);
     double common = share(system, Outage.ALL_HOSTS).secondsAYear();
     assertEquals(0.365 * HOUR_S, common, 1);

@@ -9,7 +9,7 @@ class FormulasTest {
   private static final double EXACT = 1e-12;
 
   @Test
-  void shouldGiveWhatTheSimpleModelSays() {
+  void shouldComputeTheSimpleModel() {
     Formulas formulas = new Formulas(2, 0.01, 2);
     assertEquals(0.96059601, formulas.simpleReliability(), EXACT);
     assertEquals(100, formulas.simpleMtbf(), EXACT);
@@ -17,7 +17,7 @@ class FormulasTest {
   }
 
   @Test
-  void shouldGiveWhatTheStandardModelSays() {
+  void shouldComputeTheStandardModel() {
     Formulas formulas = new Formulas(2, 0.01, 2);
     assertEquals(0.9999 * 0.9999, formulas.standardReliability(), EXACT);
     assertEquals(0.9999, formulas.sharedHostsReliability(), EXACT);

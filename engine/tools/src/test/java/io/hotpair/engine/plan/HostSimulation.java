@@ -13,7 +13,7 @@ final class HostSimulation {
   private final Host[] hosts;
   private final boolean[] watchdogs;
   private int deciding;
-  private boolean isDark;
+  private boolean isCommonFailure;
   private double elapsedS;
   private double silentS;
   private long failovers;
@@ -62,15 +62,20 @@ final class HostSimulation {
       }
     }
     double commonS =
-        after(isDark ? system.host().repairS() : system.host().mtbfS() / system.commonShare());
+        after(
+            isCommonFailure
+                ? system.host().repairS()
+                : system.host().mtbfS() / system.commonShare());
     if (commonS < firstS) {
       firstS = commonS;
-      first = () -> setAll(isDark);
+      first = () -> setAll(isCommonFailure);
     }
     for (Host host : hosts) {
       double ownMtbfS = system.host().mtbfS() / (1 - system.commonShare());
       double hostS =
-          isDark ? Double.MAX_VALUE : after(host.isUp ? ownMtbfS : system.host().repairS());
+          isCommonFailure
+              ? Double.MAX_VALUE
+              : after(host.isUp ? ownMtbfS : system.host().repairS());
       if (hostS < firstS) {
         firstS = hostS;
         first = () -> turn(host);
@@ -79,10 +84,10 @@ final class HostSimulation {
     elapsedS += firstS;
     silentS += isAnswering() ? 0 : firstS;
     first.run();
-    if (!isDark) {
+    if (!isCommonFailure) {
       takeOver();
     }
-    if (watchdogs[deciding] && !isDark) {
+    if (watchdogs[deciding] && !isCommonFailure) {
       decide();
     }
   }
@@ -92,7 +97,7 @@ final class HostSimulation {
   }
 
   private void setAll(boolean isUp) {
-    isDark = !isUp;
+    isCommonFailure = !isUp;
     for (Host host : hosts) {
       host.isUp = isUp;
       host.hasServedSinceStart = false;
@@ -100,11 +105,11 @@ final class HostSimulation {
   }
 
   private void turn(Host host) {
-    boolean canOthersGoOn =
+    boolean canFailOver =
         host.hasServedSinceStart
             && watchdogs[deciding]
             && Arrays.stream(hosts).filter(each -> each.hasServedSinceStart).count() > 1;
-    failovers += canOthersGoOn ? 1 : 0;
+    failovers += canFailOver ? 1 : 0;
     host.isUp = !host.isUp;
     host.hasServedSinceStart = false;
   }

@@ -50,7 +50,7 @@ class WordsTest {
 
   @ParameterizedTest
   @CsvSource({"0.96059601, 0.9606", "0.99980001, 0.9998", "0.999999998, 0.999999998", "100, 100"})
-  void shouldWriteDigitsThatSaySomething(double value, String text) {
+  void shouldWriteSignificantDigits(double value, String text) {
     assertEquals(text, Words.decimal(value));
   }
 }

@@ -28,7 +28,7 @@ class LifetimeTest {
 
   @Test
   @Tag("slow")
-  void shouldCollectWhatTheStartLeftBehindBeforeItWaits() throws InterruptedException {
+  void shouldCollectStartupGarbageBeforeWaiting() throws InterruptedException {
     Lifetime lifetime = new Lifetime(false);
     IllegalStateException cause = new IllegalStateException("over");
     lifetime.fail(cause);
@@ -38,7 +38,7 @@ class LifetimeTest {
   }
 
   @Test
-  void shouldSayThatItsEndHasComeAndReturnItAllTheSame() throws InterruptedException {
+  void shouldReportItsEndWithoutConsumingTheOutcome() throws InterruptedException {
     Lifetime lifetime = new Lifetime(false);
     assertFalse(lifetime.endsWithin(0));
     lifetime.fail(new IllegalStateException("over"));

@@ -115,7 +115,7 @@ class ServiceKindTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAClass() throws IOException {
+  void shouldReportWhatIsWrongWithAClass() throws IOException {
     String jar = ServiceJar.tally(directory).toString();
     assertRefused(
         "chess",

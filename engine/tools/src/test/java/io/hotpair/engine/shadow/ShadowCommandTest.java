@@ -129,7 +129,7 @@ class ShadowCommandTest {
   }
 
   @Test
-  void shouldNameTheFirstOperationOfWhichTheNewBuildMakesSomethingElse() throws IOException {
+  void shouldNameTheFirstOperationWhoseResultDiffers() throws IOException {
     recordTally();
     String present = "--against=" + ServiceJar.tally(directory);
     String jar = "--jar=" + changed("tally += ", "tally += tally == 3 ? 1 : ");
@@ -142,7 +142,7 @@ class ShadowCommandTest {
   /** Orders at the same price must match oldest first. The new build matches the newest first. */
   @Test
   @Tag("slow")
-  void shouldNameTheOrderThatATieServesOtherwise() throws IOException {
+  void shouldDetectAChangeOfTimePriority() throws IOException {
     recordOrders(new OrderBookService().rulesVersion());
     String append =
         """
@@ -181,7 +181,7 @@ class ShadowCommandTest {
 
   @Test
   @Tag("slow")
-  void shouldSayWhereTheNewBuildWouldStopTheReplicas() throws IOException {
+  void shouldReportWhereTheNewBuildWouldStopTheReplicas() throws IOException {
     recordTally();
     String present = "--against=" + ServiceJar.tally(directory);
     String jar = "--jar=" + changed("tally += ", "tally += 1 / (tally - 6) * 0 + ");
@@ -191,7 +191,7 @@ class ShadowCommandTest {
   }
 
   @Test
-  void shouldGoOnWhereTheNodeCutWhatWasNotCommitted() throws IOException {
+  void shouldContinueAfterTheNodeTruncatesUncommittedRecords() throws IOException {
     Path journal = directory.resolve("journal");
     ServiceKind tally = ServiceKind.of(ServiceJar.TALLY, ServiceJar.tally(directory).toString());
     UnsafeBuffer number = new UnsafeBuffer(new byte[Long.BYTES]);
@@ -218,7 +218,7 @@ class ShadowCommandTest {
   }
 
   @Test
-  void shouldSayThatNoNodeRuns() {
+  void shouldReportThatNoNodeRuns() {
     CommandRun run = CommandRun.of("shadow", "--set=hotpair.dir=" + directory);
     assertEquals(1, run.exitCode(), run.toString());
     assertTrue(run.err().contains("no node is running with the directory " + directory), run.err());

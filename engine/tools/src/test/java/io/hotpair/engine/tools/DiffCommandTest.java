@@ -64,7 +64,7 @@ class DiffCommandTest {
   }
 
   @Test
-  void shouldSayThatOneGoesOnBehindTheEndOfTheOther() {
+  void shouldReportThatOneJournalIsLonger() {
     Path a = journal("a", 50, 0, 0);
     Path b = journal("b", 40, 0, 0);
     for (Object option : List.of("--service=orderbook", "--replays")) {

@@ -69,7 +69,7 @@ class DumpCommandTest {
   }
 
   @Test
-  void shouldSayThatARangeWasPruned() throws IOException {
+  void shouldReportThatARangeWasPruned() throws IOException {
     Path directory = Journals.generated(temp.resolve("journal"), 1, 500, 100);
     Journals.prune(directory, "00000001-e0-s1");
     List<String> why = List.of("begins with record 101", "pruned");
@@ -114,7 +114,7 @@ class DumpCommandTest {
   }
 
   @Test
-  void shouldShowQuestions() {
+  void shouldShowQueries() {
     Path directory = temp.resolve("journal");
     try (JournalMaker maker = JournalMaker.open(directory, 0)) {
       maker.epoch().session(1).query(1, 9, new byte[] {1, (byte) 0xab});
@@ -148,7 +148,7 @@ class DumpCommandTest {
   }
 
   @Test
-  void shouldRefuseWhatMakesNoSense() {
+  void shouldRejectInvalidArguments() {
     Path directory = Journals.small(temp);
     ToolRun.failing(2, List.of("--to 3", "--from 4"), "dump", directory, "--from", 4, "--to", 3);
     ToolRun.failing(2, List.of("--from 0"), "dump", directory, "--from", 0);
@@ -161,7 +161,7 @@ class DumpCommandTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWhenThereIsNoJournal() throws IOException {
+  void shouldReportWhatIsWrongWhenThereIsNoJournal() throws IOException {
     Path empty = java.nio.file.Files.createDirectory(temp.resolve("empty"));
     for (String command : List.of("ls", "dump", "verify", "replay", "stat")) {
       ToolRun.failing(1, List.of("NODE is missing", command), command, empty);

@@ -78,7 +78,7 @@ class ExportCommandTest {
   }
 
   @Test
-  void shouldLeaveOutWhatOnlyALinkNeedsBehindAnOperation() throws IOException {
+  void shouldOmitTheLinkTrailerOfAnOperation() throws IOException {
     Path directory = temp.resolve("journal");
     try (JournalMaker maker = JournalMaker.open(directory, 0)) {
       UnsafeBuffer bytes = new UnsafeBuffer(new byte[3 + LinkSession.EPOCH_LENGTH]);

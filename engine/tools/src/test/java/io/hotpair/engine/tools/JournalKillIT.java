@@ -28,12 +28,12 @@ class JournalKillIT {
   private static final int MOST_PAUSE_US = 3_000;
   private static final int SIGKILL_EXIT = 137;
 
-  private final ToldRecords told = new ToldRecords();
+  private final ReportedRecords reported = new ReportedRecords();
 
   @TempDir Path directory;
 
   @Test
-  void shouldRecoverToAllThatWasToldHoweverOftenTheProcessIsKilled() throws Exception {
+  void shouldRecoverAllReportedRecordsAfterEveryKill() throws Exception {
     long seed = Long.getLong("hotpair.test.seed", 1);
     Random random = new Random(seed);
     long recovered = 0;
@@ -41,16 +41,16 @@ class JournalKillIT {
     for (int kill = 1; kill <= KILLS; kill++) {
       startAndKill(random);
       try (ChronicleJournal journal = KilledAppender.open(directory)) {
-        long last = told.last();
-        told.requireIn(journal);
-        recovered = told.last();
+        long last = reported.last();
+        reported.requireIn(journal);
+        recovered = reported.last();
         beyond += Math.max(0, recovered - last);
         journal.prune(recovered - KEPT_RECORDS);
       }
       String verified = ToolRun.fine("verify", directory);
       assertTrue(verified.startsWith("intact: ") || recovered == 0, verified);
       assertTrue(recovered == 0 || verified.contains("to " + recovered + ")"), verified);
-      assertEquals(recovered, told.last());
+      assertEquals(recovered, reported.last());
     }
     System.out.printf(
         Locale.ROOT,
@@ -82,7 +82,7 @@ class JournalKillIT {
       for (int i = 0; i < lines; i++) {
         String line = output.readLine();
         assertTrue(line != null, "the process ended by itself");
-        told.onLine(line);
+        reported.onLine(line);
       }
       LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(random.nextInt(MOST_PAUSE_US)));
       // Kill through the handle: Process.destroyForcibly would close the pipe and lose unread
@@ -92,8 +92,8 @@ class JournalKillIT {
       assertEquals(SIGKILL_EXIT, process.exitValue());
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         // The output may end in the middle of a line. Only complete lines count.
-        if (isWhole(line)) {
-          told.onLine(line);
+        if (isComplete(line)) {
+          reported.onLine(line);
         }
       }
     } finally {
@@ -101,7 +101,7 @@ class JournalKillIT {
     }
   }
 
-  private static boolean isWhole(String line) {
-    return line.endsWith(KilledAppender.WHOLE);
+  private static boolean isComplete(String line) {
+    return line.endsWith(KilledAppender.END_MARKER);
   }
 }

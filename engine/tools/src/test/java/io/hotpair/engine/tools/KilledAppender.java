@@ -17,7 +17,7 @@ final class KilledAppender {
   static final long SEGMENT_RECORDS = 3_000;
 
   /** The marker at the end of each line. */
-  static final String WHOLE = " .";
+  static final String END_MARKER = " .";
 
   private static final int BLOCK_BYTES = 1 << 20;
   private static final int MOST_BATCH = 400;
@@ -67,7 +67,7 @@ final class KilledAppender {
 
   /** Prints one report. The end marker lets the reader detect an incomplete line. */
   private static void tell(String line) {
-    System.out.println(line + WHOLE);
+    System.out.println(line + END_MARKER);
     System.out.flush();
   }
 

@@ -27,7 +27,7 @@ class ListCommandTest {
   }
 
   @Test
-  void shouldListSegmentsWithWhatWasCut() {
+  void shouldListSegmentsWithTheirTruncations() {
     List<String> lines = ToolRun.of("ls", cut()).lines();
     assertEquals(3, lines.size());
     assertTrue(lines.get(0).startsWith("segment"), lines.get(0));
@@ -38,7 +38,7 @@ class ListCommandTest {
   }
 
   @Test
-  void shouldGiveMachinesOneObjectForEachSegment() {
+  void shouldPrintOneJsonObjectPerSegment() {
     List<String> lines = ToolRun.of("ls", cut(), "--json").lines();
     assertEquals(2, lines.size());
     assertTrue(

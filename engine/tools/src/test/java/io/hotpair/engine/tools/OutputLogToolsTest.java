@@ -54,7 +54,7 @@ class OutputLogToolsTest {
   }
 
   @Test
-  void shouldShowWhatWasSaidToWhom() {
+  void shouldShowOutputsWithTheirDestinations() {
     List<String> trades = dump("--stream", "trades");
     assertEquals(2, trades.size());
     assertTrue(
@@ -92,7 +92,7 @@ class OutputLogToolsTest {
   }
 
   @Test
-  void shouldFindWhatWasSaidFromTheNodesOwnDirectory() throws IOException {
+  void shouldFindOutputsFromTheNodesDirectory() throws IOException {
     assertEquals(
         String.join("\n", dump("--stream", "trades")) + "\n",
         ToolRun.fine("dump", directory, "--stream", "trades"));
@@ -104,7 +104,7 @@ class OutputLogToolsTest {
   }
 
   @Test
-  void shouldCallNoOtherServicesStreamTradesNorMalformed() {
+  void shouldNotDecodeAnotherServicesOutputsAsTheOrderBooks() {
     Path other = directory.resolve("other");
     UnsafeBuffer record = new UnsafeBuffer(new byte[256]);
     RecordWriter writer = new RecordWriter();
@@ -139,7 +139,7 @@ class OutputLogToolsTest {
   }
 
   @Test
-  void shouldRefuseWhatMakesNoSense() {
+  void shouldRejectInvalidArguments() {
     ToolRun.failing(2, List.of("--stream prices", "trades"), "dump", outputs, "--stream", "prices");
     ToolRun.failing(2, List.of("--number 3-"), "dump", outputs, "--number", "3-");
   }

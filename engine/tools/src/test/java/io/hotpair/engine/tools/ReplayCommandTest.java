@@ -18,7 +18,7 @@ class ReplayCommandTest {
   @TempDir Path temp;
 
   @Test
-  void shouldTellHowFarItCameAndHowFast() {
+  void shouldReportHowFarItCameAndHowFast() {
     String text = ToolRun.fine("replay", Journals.small(temp));
     assertTrue(
         text.matches(
@@ -84,7 +84,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void shouldGiveMachinesOneObject() {
+  void shouldPrintOneJsonObject() {
     String text = ToolRun.fine("replay", Journals.small(temp), "--json", "--book", 4);
     assertTrue(text.startsWith("{\"operations\":4,\"sequence\":10,\"epoch\":2,"), text);
     assertTrue(
@@ -110,7 +110,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void shouldSayWhoseJournalItIsNotUnlessTheServiceIsNamed() {
+  void shouldRequireTheServiceForAnotherServicesJournal() {
     Path directory = temp.resolve("journal");
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[256]);
     UnsafeBuffer key = new UnsafeBuffer(new byte[] {'k'});
@@ -126,7 +126,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void shouldRefuseWhatMakesNoSense() {
+  void shouldRejectInvalidArguments() {
     Path directory = Journals.small(temp);
     ToolRun.failing(1, List.of("ends with record 10"), "replay", directory, "--to-sequence", 11);
     ToolRun.failing(2, List.of("not a speed"), "replay", directory, "--speed", "fast");
@@ -154,7 +154,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void shouldSayWhatIsMissingWhenThereIsNoSnapshotToBeginWith() {
+  void shouldReportWhatIsMissingWhenThereIsNoSnapshotToBeginWith() {
     ToolRun.failing(
         1,
         List.of("no intact snapshot", "--from-snapshot FILE"),
@@ -164,7 +164,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void shouldTakeADirectoryBehindFromSnapshotForTheNodes() throws IOException {
+  void shouldTreatADirectoryAfterFromSnapshotAsTheNodes() throws IOException {
     Path directory = Journals.small(temp);
     for (Object[] arguments :
         new Object[][] {

@@ -144,7 +144,7 @@ class ReplayQueryTest {
   }
 
   @Test
-  void shouldSayWhyItCannotAnswer() {
+  void shouldReportWhyItCannotAnswer() {
     ToolRun.failing(1, List.of("record 61", "--archive"), replay(node, "--query", "n"));
     ToolRun.failing(
         1,

@@ -29,7 +29,7 @@ class StatCommandTest {
   }
 
   @Test
-  void shouldGiveMachinesOneObject() {
+  void shouldPrintOneJsonObject() {
     String text = ToolRun.fine("stat", Journals.small(temp), "--json");
     assertTrue(text.startsWith("{\"records\":10,\"firstSequence\":1,\"lastSequence\":10,"), text);
     assertTrue(text.contains("\"peakPerSecond\":10,"), text);
@@ -38,7 +38,7 @@ class StatCommandTest {
   }
 
   @Test
-  void shouldSayThatThereAreNoRecords() {
+  void shouldReportThatThereAreNoRecords() {
     JournalMaker.open(temp, 0).close();
     assertEquals("no records\n", ToolRun.fine("stat", temp));
     assertTrue(ToolRun.fine("stat", temp, "--json").startsWith("{\"records\":0,"));

@@ -17,7 +17,7 @@ class VerifyCommandTest {
   @TempDir Path temp;
 
   @Test
-  void shouldSayWhatAWholeJournalHolds() {
+  void shouldSummarizeAnIntactJournal() {
     String text = ToolRun.fine("verify", Journals.small(temp));
     assertTrue(
         text.startsWith("intact: 10 records (sequences 1 to 10), 2 epochs, 1 segments"), text);
@@ -25,13 +25,13 @@ class VerifyCommandTest {
   }
 
   @Test
-  void shouldFindAJournalOfManySegmentsWhole() {
+  void shouldFindAJournalOfManySegmentsIntact() {
     Path directory = Journals.generated(temp.resolve("journal"), 1, 500, 100);
     assertTrue(ToolRun.fine("verify", directory).contains("6 segments"));
   }
 
   @Test
-  void shouldFindAnEmptyJournalWhole() {
+  void shouldFindAnEmptyJournalIntact() {
     JournalMaker.open(temp, 0).close();
     assertTrue(ToolRun.fine("verify", temp).startsWith("intact: no records, 0 epochs"));
   }

@@ -35,10 +35,10 @@ class SimulatedVenueTest {
    */
   static Stream<Supplier<ReplicatedService>> sick() {
     return Stream.of(
-        SickVenues.WallClock::new,
-        SickVenues.HashOrder::new,
-        SickVenues.ForgottenField::new,
-        SickVenues.StaticCounter::new);
+        FaultyVenues.WallClock::new,
+        FaultyVenues.HashOrder::new,
+        FaultyVenues.ForgottenField::new,
+        FaultyVenues.StaticCounter::new);
   }
 
   /** Starts at a seed whose run restores a snapshot, so that an incomplete snapshot is detected. */

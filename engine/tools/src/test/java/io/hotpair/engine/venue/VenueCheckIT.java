@@ -44,7 +44,7 @@ class VenueCheckIT {
   })
   void shouldNameWhatIsWrong(String sickness, String change)
       throws IOException, ClassNotFoundException {
-    CommandRun run = check(Class.forName(SickVenues.class.getName() + "$" + sickness));
+    CommandRun run = check(Class.forName(FaultyVenues.class.getName() + "$" + sickness));
     assertEquals(1, run.exitCode(), run.out() + run.err());
     String[] blamed =
         run.out()

@@ -78,9 +78,9 @@ class VenueDrillIT {
   }
 
   @Test
-  void shouldSayThatOutputsAreMadeFromWhatOnlyOneProcessKnows() throws IOException {
+  void shouldReportThatOutputsAreMadeFromWhatOnlyOneProcessKnows() throws IOException {
     CommandRun run =
-        run("drill", SickVenues.LocalOutput.class, "--kill=none", "--rate=2000", "--count=4000");
+        run("drill", FaultyVenues.LocalOutput.class, "--kill=none", "--rate=2000", "--count=4000");
     assertEquals(1, run.exitCode(), run.out() + run.err());
     assertTrue(run.err().contains("the service is not deterministic"), run.out() + run.err());
   }

@@ -27,7 +27,7 @@ class VenuePairTest {
   }
 
   @Test
-  void shouldCarryOnWithoutThePrimaryAndTakeItBack() {
+  void shouldFailOverAndLetTheFormerPrimaryRejoin() {
     try (TestPair pair = TestPair.of(Venue::new).start()) {
       askAll(pair);
       int first = pair.primary();
@@ -40,12 +40,12 @@ class VenuePairTest {
   }
 
   static Stream<Supplier<ReplicatedService>> sick() {
-    return Stream.of(SickVenues.WallClock::new, SickVenues.StaticCounter::new);
+    return Stream.of(FaultyVenues.WallClock::new, FaultyVenues.StaticCounter::new);
   }
 
   @ParameterizedTest
   @MethodSource("sick")
-  void shouldSayThatAnEngineIsNotDeterministic(Supplier<ReplicatedService> services) {
+  void shouldReportThatAnEngineIsNotDeterministic(Supplier<ReplicatedService> services) {
     try (TestPair pair = TestPair.of(services).start()) {
       AssertionError failed =
           assertThrows(

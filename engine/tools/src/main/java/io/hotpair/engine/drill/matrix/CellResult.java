@@ -72,7 +72,7 @@ final class CellResult {
     return Stream.concat(
         verdict.faults().stream().map(AnswerGap::lengthMs),
         verdict.failovers().stream()
-            .filter(each -> !each.failover().kill().isByHand() && each.gap().isKnown())
+            .filter(each -> !each.failover().kill().isExternal() && each.gap().isKnown())
             .map(each -> each.gap().lengthMs()));
   }
 

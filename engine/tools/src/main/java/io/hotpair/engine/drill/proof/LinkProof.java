@@ -23,8 +23,8 @@ public final class LinkProof implements OutputSink {
   private final SystemSettings.Link link;
   private final long streamId;
   private final OutputRecord output = new OutputRecord();
-  private final TakenOutputs.Checksum checksum = new TakenOutputs.Checksum();
-  private final LongArrayList said = new LongArrayList();
+  private final ReceivedOutputs.Checksum checksum = new ReceivedOutputs.Checksum();
+  private final LongArrayList published = new LongArrayList();
   private final List<String> problems = new ArrayList<>();
   private long taken;
 
@@ -42,7 +42,7 @@ public final class LinkProof implements OutputSink {
   public void onOutput(DirectBuffer record, int length) {
     output.wrap(record, 0, length);
     if (output.stream() == streamId) {
-      said.addLong(
+      published.addLong(
           checksum.of(output.epoch(), 0, 0, output.buffer(), output.offset(), output.length()));
     }
   }
@@ -70,9 +70,9 @@ public final class LinkProof implements OutputSink {
     long number = record.clientSequence();
     if (number != expected) {
       problems.add(where + " is output " + number + ", but " + expected + " was expected");
-    } else if (number > said.size()) {
+    } else if (number > published.size()) {
       problems.add(where + " is output " + number + ", which was never published");
-    } else if (checksum(record) != said.getLong((int) number - 1)) {
+    } else if (checksum(record) != published.getLong((int) number - 1)) {
       problems.add(where + " differs from output " + number);
     }
   }
@@ -93,10 +93,10 @@ public final class LinkProof implements OutputSink {
   }
 
   public long count() {
-    return said.size();
+    return published.size();
   }
 
   public String text() {
-    return String.format(Locale.ROOT, "%s %,d", name(), said.size());
+    return String.format(Locale.ROOT, "%s %,d", name(), published.size());
   }
 }

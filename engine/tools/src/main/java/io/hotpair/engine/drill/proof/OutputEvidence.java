@@ -9,13 +9,13 @@ import java.util.Map;
 /**
  * The result of comparing the subscribers' outputs with those of the reference run.
  *
- * @param said the number of outputs that the reference run published
+ * @param published the number of outputs that the reference run published
  * @param different the number of outputs that differ from the reference run's, or that the
  *     reference run did not publish
  * @param first a description of the first missed or different output, or null
  */
 public record OutputEvidence(
-    long said, long missed, long repeated, long outOfOrder, long different, String first) {
+    long published, long missed, long repeated, long outOfOrder, long different, String first) {
 
   public List<String> problems() {
     Map<String, Long> counts = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ public record OutputEvidence(
     return String.format(
         Locale.ROOT,
         "outputs %,d, missed %d, repeated %d, out of order %d",
-        said,
+        published,
         missed + different,
         repeated,
         outOfOrder);
@@ -41,7 +41,7 @@ public record OutputEvidence(
 
   public Json json() {
     return new Json()
-        .put("said", said)
+        .put("said", published)
         .put("missed", missed + different)
         .put("repeated", repeated)
         .put("outOfOrder", outOfOrder);

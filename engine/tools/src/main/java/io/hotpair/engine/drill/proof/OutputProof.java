@@ -11,18 +11,18 @@ import org.agrona.collections.Long2ObjectHashMap;
  * the nodes' output logs.
  */
 public class OutputProof implements OutputSink {
-  private final List<TakenOutputs> all;
-  private final List<KeptOutputs> logs;
-  private final Long2ObjectHashMap<TakenOutputs> taken = new Long2ObjectHashMap<>();
+  private final List<ReceivedOutputs> all;
+  private final List<OutputLogCheck> logs;
+  private final Long2ObjectHashMap<ReceivedOutputs> taken = new Long2ObjectHashMap<>();
   private final OutputRecord output = new OutputRecord();
-  private final TakenOutputs.Checksum checksum = new TakenOutputs.Checksum();
-  private long said;
+  private final ReceivedOutputs.Checksum checksum = new ReceivedOutputs.Checksum();
+  private long published;
   private long missed;
   private long different;
   private String first;
 
   /** Creates a checker for one reference run, from the subscribers' outputs and the nodes' logs. */
-  public OutputProof(List<TakenOutputs> all, List<KeptOutputs> logs) {
+  public OutputProof(List<ReceivedOutputs> all, List<OutputLogCheck> logs) {
     this.all = all;
     this.logs = logs;
     all.forEach(stream -> taken.put(stream.streamId(), stream));
@@ -31,13 +31,13 @@ public class OutputProof implements OutputSink {
   @Override
   public void onOutput(DirectBuffer record, int length) {
     output.wrap(record, 0, length);
-    said++;
-    TakenOutputs stream = taken.get(output.stream());
-    long found = stream == null ? TakenOutputs.NONE : stream.checksum(output.number());
-    if (found == TakenOutputs.NONE && stream != null && stream.isDue(output.number())) {
+    published++;
+    ReceivedOutputs stream = taken.get(output.stream());
+    long found = stream == null ? ReceivedOutputs.NONE : stream.checksum(output.number());
+    if (found == ReceivedOutputs.NONE && stream != null && stream.isDue(output.number())) {
       missed++;
       note(output.number(), stream.name());
-    } else if (found != TakenOutputs.NONE && found != expected()) {
+    } else if (found != ReceivedOutputs.NONE && found != expected()) {
       different++;
       note(output.number(), stream.name());
     } else {
@@ -51,7 +51,7 @@ public class OutputProof implements OutputSink {
    */
   private void compareLogs(DirectBuffer record, int length) {
     boolean isKept = logs.isEmpty();
-    for (KeptOutputs log : logs) {
+    for (OutputLogCheck log : logs) {
       switch (log.find(output, record, length)) {
         case DIFFERENT -> {
           different++;
@@ -91,7 +91,7 @@ public class OutputProof implements OutputSink {
   /** Checks that no subscriber received more outputs than the reference run published. */
   @Override
   public void end(OutputStreams streams) {
-    for (TakenOutputs stream : all) {
+    for (ReceivedOutputs stream : all) {
       long last = streams.lastNumber(stream.streamId());
       if (stream.last() > last) {
         different += stream.last() - last;
@@ -102,10 +102,10 @@ public class OutputProof implements OutputSink {
 
   public OutputEvidence evidence() {
     return new OutputEvidence(
-        said,
+        published,
         missed,
-        all.stream().mapToLong(TakenOutputs::repeated).sum(),
-        all.stream().mapToLong(TakenOutputs::outOfOrder).sum(),
+        all.stream().mapToLong(ReceivedOutputs::repeated).sum(),
+        all.stream().mapToLong(ReceivedOutputs::outOfOrder).sum(),
         different,
         first);
   }

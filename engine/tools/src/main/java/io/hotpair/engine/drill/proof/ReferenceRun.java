@@ -145,7 +145,7 @@ public final class ReferenceRun implements AnswerOutput {
   }
 
   @Override
-  public void onOutput(DirectBuffer said, int length) {
-    outputs.forEach(sink -> sink.onOutput(said, length));
+  public void onOutput(DirectBuffer published, int length) {
+    outputs.forEach(sink -> sink.onOutput(published, length));
   }
 }

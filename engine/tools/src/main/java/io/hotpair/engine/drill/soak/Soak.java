@@ -40,7 +40,7 @@ import org.HdrHistogram.SingleWriterRecorder;
 public final class Soak implements LoadObserver {
   private static final long STEP_MS = 20;
   private static final long WARM_UP_S = 3;
-  private static final long PATIENCE_S = 120;
+  private static final long TIMEOUT_S = 120;
   private static final long SNAPSHOT_TIMEOUT_S = 300;
   private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final long RECORD_BYTES = 256;
@@ -83,9 +83,9 @@ public final class Soak implements LoadObserver {
   private boolean carryOut() throws IOException, InterruptedException {
     screen.line("soak in " + pair.site().directory());
     pair.start();
-    if (!until(observer::isWhole, PATIENCE_S)) {
+    if (!until(observer::isFullyRedundant, TIMEOUT_S)) {
       throw new CommandException(
-          "the cluster was not fully redundant within " + PATIENCE_S + " s of its start");
+          "the cluster was not fully redundant within " + TIMEOUT_S + " s of its start");
     }
     fill();
     if (plan.isOfWindows()) {
@@ -93,7 +93,7 @@ public final class Soak implements LoadObserver {
     } else {
       soak();
     }
-    if (!until(() -> observer.isWhole() && pair.levelling().isLevel(), PATIENCE_S)) {
+    if (!until(() -> observer.isFullyRedundant() && pair.catchUp().isCaughtUp(), TIMEOUT_S)) {
       problems.add("the cluster was not fully redundant and caught up at the end");
     }
     for (LoggedEvent event : observer.events()) {
@@ -132,7 +132,7 @@ public final class Soak implements LoadObserver {
   }
 
   private void untilNs(long atNs) throws InterruptedException {
-    until(() -> System.nanoTime() - atNs >= 0, Polling.FOR_EVER);
+    until(() -> System.nanoTime() - atNs >= 0, Polling.FOREVER);
   }
 
   /** Starts a load on a new thread. */
@@ -145,12 +145,12 @@ public final class Soak implements LoadObserver {
 
   /** Waits until all operations have been offered and answered. */
   private LoadResult await(LoadRunner load, long aboutSeconds) throws InterruptedException {
-    if (!until(load::isDone, aboutSeconds + PATIENCE_S)) {
+    if (!until(load::isDone, aboutSeconds + TIMEOUT_S)) {
       throw new CommandException(
           "only "
               + load.answered()
               + " operations were answered in "
-              + (aboutSeconds + PATIENCE_S)
+              + (aboutSeconds + TIMEOUT_S)
               + " s: choose a lower rate");
     }
     if (load.trouble() != null) {
@@ -195,9 +195,9 @@ public final class Soak implements LoadObserver {
       requireAnswered(await(load, 1));
     }
     result.put("samples", samples.stream().map(SoakSample::json).toList());
-    screen.line(LevelJudge.rule());
+    screen.line(ResourceGrowthCheck.rule());
     long segmentRecords = plan.settings().getLong(Setting.JOURNAL_SEGMENT_RECORDS);
-    problems.addAll(new LevelJudge(samples, segmentRecords * RECORD_BYTES).problems());
+    problems.addAll(new ResourceGrowthCheck(samples, segmentRecords * RECORD_BYTES).problems());
     Map<String, NodeUsage> last = samples.get(samples.size() - 1).nodes();
     last.forEach(
         (letter, usage) -> {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * @param mostCount the maximum number of operations if the load is extended
  * @param mostLagNs how long the load may overrun its planned end before the remaining operations
  *     are dropped
- * @param patienceNs how long to wait for answers after the last operation
+ * @param answerTimeoutNs how long to wait for answers after the last operation
  * @param isSettling whether to wait for all warm-up answers before continuing. This keeps a backlog
  *     caused by uncompiled code out of the measurement.
  */
@@ -20,13 +20,13 @@ public record LoadPlan(
     long count,
     long mostCount,
     long mostLagNs,
-    long patienceNs,
+    long answerTimeoutNs,
     boolean isSettling) {
   private static final long NS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
   private static final long MOST_RATE = 10_000_000;
   private static final long WARM_UP_SECONDS = 3;
-  private static final long ANSWER_PATIENCE_S = 30;
-  private static final long MEASURED_PATIENCE_S = 10;
+  private static final long ANSWER_TIMEOUT_S = 30;
+  private static final long MEASURED_TIMEOUT_S = 10;
 
   public LoadPlan {
     if (ratePerSecond < 1 || ratePerSecond > MOST_RATE || count < 1 || mostCount < count) {
@@ -46,7 +46,7 @@ public record LoadPlan(
         count,
         count,
         Long.MAX_VALUE,
-        TimeUnit.SECONDS.toNanos(ANSWER_PATIENCE_S),
+        TimeUnit.SECONDS.toNanos(ANSWER_TIMEOUT_S),
         false);
   }
 
@@ -54,18 +54,21 @@ public record LoadPlan(
   public static LoadPlan ofSeconds(long ratePerSecond, double warmUpSeconds, double seconds) {
     long warmUp = Math.round(ratePerSecond * warmUpSeconds);
     long count = warmUp + Math.round(ratePerSecond * seconds);
-    long patienceNs = TimeUnit.SECONDS.toNanos(MEASURED_PATIENCE_S);
-    return new LoadPlan(ratePerSecond, warmUp, count, count, patienceNs, patienceNs, true);
+    long answerTimeoutNs = TimeUnit.SECONDS.toNanos(MEASURED_TIMEOUT_S);
+    return new LoadPlan(
+        ratePerSecond, warmUp, count, count, answerTimeoutNs, answerTimeoutNs, true);
   }
 
   /** Returns a copy that ends at the planned time, even if some operations have not been sent. */
   public LoadPlan inTime() {
-    return new LoadPlan(ratePerSecond, warmUpCount, count, mostCount, 0, patienceNs, isSettling);
+    return new LoadPlan(
+        ratePerSecond, warmUpCount, count, mostCount, 0, answerTimeoutNs, isSettling);
   }
 
   /** Returns a copy that can be extended to {@code most} operations. */
   public LoadPlan upTo(long most) {
-    return new LoadPlan(ratePerSecond, warmUpCount, count, most, mostLagNs, patienceNs, isSettling);
+    return new LoadPlan(
+        ratePerSecond, warmUpCount, count, most, mostLagNs, answerTimeoutNs, isSettling);
   }
 
   /**

@@ -81,7 +81,7 @@ public final class LoadRunner extends OpenLoop implements Runnable {
     if (cause == null) {
       return null;
     }
-    boolean isForPeople = cause instanceof RuntimeException && cause.getMessage() != null;
-    return isForPeople ? cause.getMessage() : "the client failed: " + cause;
+    boolean hasUserMessage = cause instanceof RuntimeException && cause.getMessage() != null;
+    return hasUserMessage ? cause.getMessage() : "the client failed: " + cause;
   }
 }

@@ -42,7 +42,7 @@ public class OpenLoop implements AutoCloseable {
   private final AtomicLong answered = new AtomicLong();
   private volatile Phase phase = Phase.IDLE;
   private volatile long startNs;
-  private volatile boolean isGoingOn;
+  private volatile boolean isExtended;
   private volatile boolean isFinishing;
   private volatile boolean isStopping;
   private Histogram latencies = new Histogram(LONGEST_LATENCY_NS, DIGITS);
@@ -145,7 +145,7 @@ public class OpenLoop implements AutoCloseable {
         }
       }
       case COUNTING -> {
-        if (offerDue(isGoingOn ? plan.mostCount() : plan.count())) {
+        if (offerDue(isExtended ? plan.mostCount() : plan.count())) {
           await(Phase.ENDING);
         }
       }
@@ -160,7 +160,7 @@ public class OpenLoop implements AutoCloseable {
   }
 
   private void await(Phase next) {
-    deadlineNs = clock.nanoTime() + plan.patienceNs();
+    deadlineNs = clock.nanoTime() + plan.answerTimeoutNs();
     phase = next;
   }
 
@@ -250,8 +250,8 @@ public class OpenLoop implements AutoCloseable {
   }
 
   /** Sets whether the load continues beyond the planned count, up to {@link LoadPlan#mostCount}. */
-  public void goOn(boolean value) {
-    isGoingOn = value;
+  public void setExtended(boolean value) {
+    isExtended = value;
   }
 
   /**

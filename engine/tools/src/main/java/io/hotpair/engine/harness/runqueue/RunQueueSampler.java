@@ -34,7 +34,7 @@ public final class RunQueueSampler implements AutoCloseable {
   private final BooleanSupplier isMeasured;
   private final Thread thread = new Thread(this::run, "run-queue");
   private final WaitTimes waits = new WaitTimes();
-  private final List<ThreadAccount> accounts = new ArrayList<>();
+  private final List<SchedulerStats> accounts = new ArrayList<>();
   private List<Long> chosenOf = List.of();
   private long chosenAtNs;
   private long measuredNs;
@@ -96,14 +96,15 @@ public final class RunQueueSampler implements AutoCloseable {
     chosenAtNs = nowNs;
     CloseHelper.quietCloseAll(accounts);
     accounts.clear();
-    accounts.addAll(ThreadAccount.ofBusy(proc.resolve("self")));
-    current.forEach(pid -> accounts.addAll(ThreadAccount.ofBusy(proc.resolve(Long.toString(pid)))));
+    accounts.addAll(SchedulerStats.ofBusy(proc.resolve("self")));
+    current.forEach(
+        pid -> accounts.addAll(SchedulerStats.ofBusy(proc.resolve(Long.toString(pid)))));
     isKnown |= !accounts.isEmpty();
   }
 
   private void look(long betweenNs, boolean isCounted) {
     for (int i = accounts.size() - 1; i >= 0; i--) {
-      ThreadAccount account = accounts.get(i);
+      SchedulerStats account = accounts.get(i);
       long waitedNs = account.waitedNs();
       long turns = account.turns();
       try {

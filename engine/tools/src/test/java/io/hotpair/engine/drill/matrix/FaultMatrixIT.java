@@ -59,7 +59,7 @@ class FaultMatrixIT {
   }
 
   @Test
-  void shouldCountASilenceToItsEndWhereNobodyIsReplaced() throws IOException, InterruptedException {
+  void shouldMeasureTheFullGapWhenThereIsNoFailover() throws IOException, InterruptedException {
     String row = run("stop:primary+hot/kv", false);
     Matcher gap = GAP.matcher(row);
     assertTrue(gap.find(), row);

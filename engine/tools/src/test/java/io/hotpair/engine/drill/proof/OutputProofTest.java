@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.client.Output;
-import io.hotpair.engine.drill.Listeners;
+import io.hotpair.engine.drill.Subscriptions;
 import io.hotpair.engine.flow.FlowSources;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.output.OutputRecord;
@@ -30,12 +30,12 @@ class OutputProofTest {
   private static final List<String> STREAMS = List.of("trades", "book", "executions");
 
   @TempDir private Path directory;
-  private final List<Said> said = new ArrayList<>();
-  private final List<TakenOutputs> taken = new ArrayList<>();
+  private final List<Published> published = new ArrayList<>();
+  private final List<ReceivedOutputs> taken = new ArrayList<>();
   private JournalReader journal;
 
   /** An output as a subscriber would receive it. */
-  private record Said(
+  private record Published(
       long stream, long number, long epoch, long sequence, long timestampNs, DirectBuffer buffer)
       implements Output {
     @Override
@@ -53,22 +53,22 @@ class OutputProofTest {
       return buffer.capacity();
     }
 
-    Said with(DirectBuffer other) {
-      return new Said(stream, number, epoch, sequence, timestampNs, other);
+    Published with(DirectBuffer other) {
+      return new Published(stream, number, epoch, sequence, timestampNs, other);
     }
 
-    Said as(long otherNumber) {
-      return new Said(stream, otherNumber, epoch, sequence, timestampNs, buffer);
+    Published as(long otherNumber) {
+      return new Published(stream, otherNumber, epoch, sequence, timestampNs, buffer);
     }
   }
 
   /** Collects the outputs of a reference run. */
   private static final class Listener implements OutputSink {
     private final OutputRecord output = new OutputRecord();
-    private final List<Said> said;
+    private final List<Published> published;
 
-    Listener(List<Said> said) {
-      this.said = said;
+    Listener(List<Published> published) {
+      this.published = published;
     }
 
     @Override
@@ -76,8 +76,8 @@ class OutputProofTest {
       output.wrap(record, 0, length);
       byte[] bytes = new byte[output.length()];
       output.buffer().getBytes(output.offset(), bytes);
-      said.add(
-          new Said(
+      published.add(
+          new Published(
               output.stream(),
               output.number(),
               output.epoch(),
@@ -91,19 +91,19 @@ class OutputProofTest {
   void listen() {
     record(directory, 1, ORDERS);
     journal = JournalReader.open(directory);
-    run(new Listener(said));
+    run(new Listener(published));
     for (int i = 0; i < STREAMS.size(); i++) {
-      taken.add(new TakenOutputs(-1L - i, STREAMS.get(i)));
+      taken.add(new ReceivedOutputs(-1L - i, STREAMS.get(i)));
     }
-    for (int owner = 1; owner <= Listeners.OWNERS; owner++) {
-      taken.add(new TakenOutputs(owner, "owner " + owner));
+    for (int owner = 1; owner <= Subscriptions.OWNERS; owner++) {
+      taken.add(new ReceivedOutputs(owner, "owner " + owner));
     }
   }
 
   private static void record(Path journal, long seed, int count) {
     try (JournalMaker maker = JournalMaker.open(journal, 0);
         OperationSource orders =
-            FlowSources.owned(FlowSources.generatedOrders(seed, count), Listeners.OWNERS)) {
+            FlowSources.owned(FlowSources.generatedOrders(seed, count), Subscriptions.OWNERS)) {
       maker.epoch().rules(ReplicatedState.RULES, new OrderBookService().rulesVersion());
       maker.session(1).operations(1, 1, orders);
     }
@@ -113,18 +113,18 @@ class OutputProofTest {
    * Returns the output log of a node that has applied {@code count} orders. The reference run uses
    * seed 1.
    */
-  private KeptOutputs log(String node, long seed, int count) {
+  private OutputLogCheck log(String node, long seed, int count) {
     Path other = directory.resolve(node);
     record(other, seed, count);
     OutputLogMaker.beside(other);
-    return new KeptOutputs(node, other);
+    return new OutputLogCheck(node, other);
   }
 
   /** Verifies the logs alone, without any subscriber. */
-  private OutputEvidence proveBy(KeptOutputs... logs) {
+  private OutputEvidence proveBy(OutputLogCheck... logs) {
     OutputProof proof = new OutputProof(List.of(), List.of(logs));
     run(proof);
-    List.of(logs).forEach(KeptOutputs::close);
+    List.of(logs).forEach(OutputLogCheck::close);
     return proof.evidence();
   }
 
@@ -140,8 +140,8 @@ class OutputProofTest {
         List.of(proof));
   }
 
-  private OutputEvidence prove(List<Said> heard) {
-    for (Said each : heard) {
+  private OutputEvidence prove(List<Published> heard) {
+    for (Published each : heard) {
       taken.stream()
           .filter(stream -> stream.streamId() == each.stream)
           .forEach(stream -> stream.onOutput(each));
@@ -153,8 +153,8 @@ class OutputProofTest {
 
   /** Returns the index of a stream's third output. */
   private int third(long stream) {
-    for (int i = 0; i < said.size(); i++) {
-      if (said.get(i).stream == stream && said.get(i).number == 3) {
+    for (int i = 0; i < published.size(); i++) {
+      if (published.get(i).stream == stream && published.get(i).number == 3) {
         return i;
       }
     }
@@ -162,72 +162,73 @@ class OutputProofTest {
   }
 
   @Test
-  void shouldFindAllThatWasSaidToStreamsAndOwners() {
-    OutputEvidence evidence = prove(said);
+  void shouldVerifyAllOutputsToStreamsAndOwners() {
+    OutputEvidence evidence = prove(published);
     assertEquals(List.of(), evidence.problems());
-    assertEquals(said.size(), evidence.said());
-    assertTrue(said.stream().anyMatch(each -> each.stream == 2), "owner 2 was told something");
+    assertEquals(published.size(), evidence.published());
+    assertTrue(published.stream().anyMatch(each -> each.stream == 2), "owner 2 was told something");
     assertTrue(
         evidence.text().matches("outputs [0-9,]+, missed 0, repeated 0, out of order 0"),
         evidence.text());
   }
 
   @Test
-  void shouldCountWhatNobodyTook() {
-    said.remove(third(1));
-    OutputEvidence evidence = prove(said);
+  void shouldCountMissedOutputs() {
+    published.remove(third(1));
+    OutputEvidence evidence = prove(published);
     assertEquals(1, evidence.missed());
     assertEquals(List.of("1 outputs were missed, first 3 of owner 1"), evidence.problems());
   }
 
   @Test
   void shouldCountARepeat() {
-    said.add(said.get(third(-1)));
-    assertEquals(List.of("1 outputs came more than once"), prove(said).problems());
+    published.add(published.get(third(-1)));
+    assertEquals(List.of("1 outputs came more than once"), prove(published).problems());
   }
 
   @Test
-  void shouldCountWhatComesBehindALaterOne() {
+  void shouldCountOutputsThatArriveOutOfOrder() {
     int at = third(-2);
-    said.add(said.remove(at));
-    assertEquals(List.of("1 outputs came out of order"), prove(said).problems());
+    published.add(published.remove(at));
+    assertEquals(List.of("1 outputs came out of order"), prove(published).problems());
   }
 
   @Test
-  void shouldCountWhatIsSaidDifferently() {
+  void shouldCountOutputsWithDifferentBytes() {
     int at = third(-3);
-    byte[] bytes = new byte[said.get(at).length()];
-    said.get(at).buffer().getBytes(0, bytes);
+    byte[] bytes = new byte[published.get(at).length()];
+    published.get(at).buffer().getBytes(0, bytes);
     bytes[bytes.length - 1] ^= 1;
-    said.set(at, said.get(at).with(new UnsafeBuffer(bytes)));
-    OutputEvidence evidence = prove(said);
+    published.set(at, published.get(at).with(new UnsafeBuffer(bytes)));
+    OutputEvidence evidence = prove(published);
     assertEquals(1, evidence.different());
     assertTrue(evidence.problems().get(0).endsWith("first 3 of executions"), evidence.first());
   }
 
   @Test
-  void shouldCountWhatTheReferenceRunNeverSays() {
-    Said last = said.stream().filter(each -> each.stream == 1).reduce((a, b) -> b).orElseThrow();
-    said.add(last.as(last.number + 1));
-    assertEquals(1, prove(said).different());
+  void shouldCountOutputsThatTheReferenceRunLacks() {
+    Published last =
+        published.stream().filter(each -> each.stream == 1).reduce((a, b) -> b).orElseThrow();
+    published.add(last.as(last.number + 1));
+    assertEquals(1, prove(published).different());
   }
 
   @Test
-  void shouldFindInTheNodesLogsWhatNobodyFollowed() {
+  void shouldVerifyUnsubscribedOutputsInTheNodesLogs() {
     OutputEvidence evidence = proveBy(log("A", 1, ORDERS), log("B", 1, ORDERS / 2));
     assertEquals(List.of(), evidence.problems());
-    assertEquals(said.size(), evidence.said());
+    assertEquals(published.size(), evidence.published());
   }
 
   @Test
-  void shouldCountWhatNoNodeHasKept() {
+  void shouldCountOutputsMissingFromAllLogs() {
     OutputEvidence evidence = proveBy(log("A", 1, ORDERS / 2), log("B", 1, ORDERS / 4));
-    assertTrue(evidence.missed() > 0 && evidence.missed() < said.size(), evidence::text);
+    assertTrue(evidence.missed() > 0 && evidence.missed() < published.size(), evidence::text);
     assertTrue(evidence.first().endsWith("which no node's log has"), evidence::first);
   }
 
   @Test
-  void shouldCountWhatANodeHasKeptDifferently() {
+  void shouldCountOutputsThatDifferInANodesLog() {
     OutputEvidence evidence = proveBy(log("A", 1, ORDERS), log("B", 2, ORDERS));
     assertTrue(evidence.different() > 0, evidence::text);
     assertTrue(evidence.first().endsWith("in node B's log"), evidence::first);
@@ -235,10 +236,11 @@ class OutputProofTest {
 
   /** An output that a timer publishes during shutdown may reach no subscriber. */
   @Test
-  void shouldNotAskAFollowerForWhatWasSaidBehindTheEnd() {
-    Said last = said.stream().filter(each -> each.stream == 1).reduce((a, b) -> b).orElseThrow();
+  void shouldNotRequireOutputsPublishedDuringShutdown() {
+    Published last =
+        published.stream().filter(each -> each.stream == 1).reduce((a, b) -> b).orElseThrow();
     taken.stream().filter(each -> each.streamId() == 1).forEach(one -> one.due(last.number - 1));
-    said.remove(last);
-    assertEquals(List.of(), prove(said).problems());
+    published.remove(last);
+    assertEquals(List.of(), prove(published).problems());
   }
 }

@@ -29,7 +29,7 @@ class RealTimeOrderTest {
   }
 
   @Test
-  void shouldAllowAnyOrderOfWhatWasUnderWayAtOnce() {
+  void shouldAllowAnyOrderOfConcurrentOperations() {
     offer(one, 1, 12, 100);
     offer(other, 1, 11, 150);
     answer(one, 1, 200);
@@ -39,7 +39,7 @@ class RealTimeOrderTest {
   }
 
   @Test
-  void shouldNameWhatLiesBeforeAnOperationWhoseAnswerWasHeardEarlier() {
+  void shouldReportAViolationOfRealTimeOrder() {
     offer(one, 1, 12, 100);
     answer(one, 1, 200);
     offer(other, 1, 11, 201);
@@ -51,7 +51,7 @@ class RealTimeOrderTest {
   }
 
   @Test
-  void shouldPassOverWhatIsInNoJournal() {
+  void shouldSkipOperationsThatAreInNoJournal() {
     one.answers().onOffered(1, 500);
     offer(other, 1, 11, 100);
     answer(other, 1, 200);

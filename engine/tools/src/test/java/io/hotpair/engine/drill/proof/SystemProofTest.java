@@ -104,7 +104,7 @@ class SystemProofTest {
   }
 
   @Test
-  void shouldHoldWhenClearingBookedWhatMatchingTraded() {
+  void shouldPassWhenClearingBookedWhatMatchingTraded() {
     clear();
     assertEquals(List.of(), link.problems());
     assertEquals(List.of(), accounts.problems());
@@ -114,7 +114,7 @@ class SystemProofTest {
   }
 
   @Test
-  void shouldFindWhatDidNotCome() {
+  void shouldDetectMissingLinkRecords() {
     int last = linked.size();
     linked.remove(last - 1);
     clear();
@@ -124,7 +124,7 @@ class SystemProofTest {
   }
 
   @Test
-  void shouldNotMissWhatATimerSaidBeforeTheEnd() {
+  void shouldNotRequireATimersOutputDuringShutdown() {
     due = linked.size() - 1;
     linked.remove(linked.size() - 1);
     clear();
@@ -132,14 +132,14 @@ class SystemProofTest {
   }
 
   @Test
-  void shouldFindWhatCameInAnotherOrder() {
+  void shouldDetectReorderedLinkRecords() {
     Collections.swap(linked, 4, 5);
     clear();
     assertTrue(link.problems().get(0).contains("is output 6, but 5 was expected"));
   }
 
   @Test
-  void shouldFindWhatCameTwice() {
+  void shouldDetectDuplicateLinkRecords() {
     linked.add(7, linked.get(6));
     clear();
     assertTrue(link.problems().get(0).contains("is output 7, but 8 was expected"));

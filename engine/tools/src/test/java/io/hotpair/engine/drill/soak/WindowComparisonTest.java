@@ -15,7 +15,7 @@ class WindowComparisonTest {
   }
 
   @Test
-  void shouldHoldWhenTheMedianWithSnapshotsIsWithinTheSpreadWithout() {
+  void shouldPassWhenTheMedianWithSnapshotsIsWithinTheSpreadWithout() {
     WindowComparison comparison =
         new WindowComparison(
             List.of(

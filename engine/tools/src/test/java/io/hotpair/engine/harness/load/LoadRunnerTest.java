@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LoadRunnerTest {
   /** A failed load must still report that it is done, because other threads wait for that. */
   @Test
-  void shouldSayWhyItOfferedNothing() {
+  void shouldReportWhyItOfferedNothing() {
     Settings settings = Settings.defaults().with(Setting.IDLE, "sleepily");
     try (OperationSource source = FlowSources.open(FlowKind.KEY_VALUES, Optional.empty(), 1, 10)) {
       LoadRunner load = new LoadRunner(settings, source, LoadPlan.of(10, 10), LoadObserver.NONE);

@@ -132,12 +132,12 @@ final class OpenLoopTest {
   @Test
   void shouldCountAStallForEveryOperationThatWasDueInIt() {
     try (OpenLoop loop = loop(sink -> new StallingTarget(sink, 200, STALL_NS))) {
-      LoadResult figures = run(loop, LoadPlan.ofSeconds(1000, 0, 0.5));
-      assertEquals(500, figures.offered());
-      assertEquals(500, figures.answered());
-      long slow = figures.latencies().getCountBetweenValues(STALL_NS / 2, Long.MAX_VALUE);
+      LoadResult result = run(loop, LoadPlan.ofSeconds(1000, 0, 0.5));
+      assertEquals(500, result.offered());
+      assertEquals(500, result.answered());
+      long slow = result.latencies().getCountBetweenValues(STALL_NS / 2, Long.MAX_VALUE);
       assertTrue(slow >= 39, "operations due in the first half of the stall, slow: " + slow);
-      assertTrue(figures.late() >= 1, "operations that found no room: " + figures.late());
+      assertTrue(result.late() >= 1, "operations that found no room: " + result.late());
     }
   }
 
@@ -147,10 +147,10 @@ final class OpenLoopTest {
     AtomicLong nowNs = new AtomicLong();
     NanoClock clock = () -> nowNs.addAndGet(100);
     try (OpenLoop loop = loop(1, sink -> new AnsweringTarget(sink, clock), clock)) {
-      LoadResult figures =
+      LoadResult result =
           loop.run(LoadPlan.ofSeconds(100_000, 0, 0.1), new LostCore(nowNs, awayNs));
-      assertEquals(10_000, figures.answered());
-      long longestNs = figures.latencies().getMaxValue();
+      assertEquals(10_000, result.answered());
+      long longestNs = result.latencies().getMaxValue();
       assertTrue(longestNs < 2 * awayNs, "behind by at most one absence, ns: " + longestNs);
     }
   }
@@ -160,10 +160,10 @@ final class OpenLoopTest {
   void shouldBeginToCountOnlyWhenTheWarmUpIsAnswered() {
     long longNs = TimeUnit.SECONDS.toNanos(1);
     try (OpenLoop loop = loop(sink -> new StallingTarget(sink, 200, longNs))) {
-      LoadResult figures = run(loop, LoadPlan.ofSeconds(1000, 0.2, 0.3));
-      assertEquals(500, figures.answered());
-      assertEquals(300, figures.latencies().getTotalCount());
-      long slow = figures.latencies().getCountBetweenValues(longNs / 2, Long.MAX_VALUE);
+      LoadResult result = run(loop, LoadPlan.ofSeconds(1000, 0.2, 0.3));
+      assertEquals(500, result.answered());
+      assertEquals(300, result.latencies().getTotalCount());
+      long slow = result.latencies().getCountBetweenValues(longNs / 2, Long.MAX_VALUE);
       assertEquals(0, slow, "operations that waited for the warm-up's");
     }
   }
@@ -172,10 +172,10 @@ final class OpenLoopTest {
   void shouldCountNeitherAnswersNorLateOperationsOfAWarmUpThatLastedLonger() {
     long longNs = TimeUnit.MILLISECONDS.toNanos(300);
     try (OpenLoop loop = loop(sink -> new StallingTarget(sink, 50, longNs))) {
-      LoadResult figures = run(loop, LoadPlan.ofSeconds(1000, 0.2, 0.3));
-      assertEquals(500, figures.answered());
-      assertEquals(0, figures.late());
-      assertTrue(figures.answersPerSecond() <= 1000, "answers/s " + figures.answersPerSecond());
+      LoadResult result = run(loop, LoadPlan.ofSeconds(1000, 0.2, 0.3));
+      assertEquals(500, result.answered());
+      assertEquals(0, result.late());
+      assertTrue(result.answersPerSecond() <= 1000, "answers/s " + result.answersPerSecond());
     }
   }
 
@@ -201,11 +201,11 @@ final class OpenLoopTest {
   }
 
   @Test
-  void shouldGoOnBehindItsCountWhileItIsToldTo() {
+  void shouldContinueBeyondItsCountWhenExtended() {
     try (OpenLoop loop = loop(sink -> new StallingTarget(sink, Long.MAX_VALUE, 0))) {
       LoadPlan plan = LoadPlan.of(100, 1000);
       assertEquals(100, run(loop, plan.upTo(150)).answered());
-      loop.goOn(true);
+      loop.setExtended(true);
       LoadResult all = run(loop, plan.upTo(150));
       assertEquals(150, all.answered());
       assertEquals(125, all.latencies().getTotalCount(), "a quarter of the count warms up");

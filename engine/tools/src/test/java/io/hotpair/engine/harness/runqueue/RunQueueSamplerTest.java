@@ -47,7 +47,7 @@ class RunQueueSamplerTest {
   }
 
   @Test
-  void shouldSayHowLongTheBusyThreadOfAnotherProcessWaited()
+  void shouldReportHowLongTheBusyThreadOfAnotherProcessWaited()
       throws IOException, InterruptedException {
     thread(PID, 1, "duty", "90000000000 1000 5");
     thread(PID, 2, "C2 CompilerThre", "99000000000 1000 5");
@@ -64,7 +64,7 @@ class RunQueueSamplerTest {
   }
 
   @Test
-  void shouldSayUnknownWhereTheSystemDoesNotTell() throws IOException, InterruptedException {
+  void shouldReportUnknownWithoutSchedulerStatistics() throws IOException, InterruptedException {
     RunQueueLatency latency = sample(() -> {});
     assertEquals("unknown", latency.text());
   }

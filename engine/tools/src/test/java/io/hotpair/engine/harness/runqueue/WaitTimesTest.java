@@ -12,7 +12,7 @@ class WaitTimesTest {
   private final WaitTimes waits = new WaitTimes();
 
   @Test
-  void shouldTellWhatOneOfAHundredMomentsMeets() {
+  void shouldComputeTheP99WaitAtARandomTime() {
     // A thread waits for 20 of 1,000 ms. For 10 of those ms, at least 5 ms of the wait remain.
     waits.add(10 * MS, 1, 11 * MS);
     waits.add(10 * MS, 1, 11 * MS);
@@ -22,7 +22,7 @@ class WaitTimesTest {
   }
 
   @Test
-  void shouldTellNothingOfWaitsThatAreTooRareForThePercentile() {
+  void shouldIgnoreWaitsThatAreTooRareForThePercentile() {
     waits.add(9 * MS, 1, 10 * MS);
     assertEquals(0, waits.over(SECOND).p99Micros());
   }

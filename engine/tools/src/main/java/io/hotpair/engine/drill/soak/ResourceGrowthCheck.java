@@ -10,11 +10,11 @@ import java.util.function.ToLongFunction;
  * samples with the maximum in the middle third. The first third is ignored. Disk use may grow by an
  * extra journal segment, because it changes in steps of that size.
  */
-record LevelJudge(List<SoakSample> samples, long segmentBytes) {
+record ResourceGrowthCheck(List<SoakSample> samples, long segmentBytes) {
   private static final int THIRDS = 3;
   private static final long ALLOWED_PERCENT = 110;
   private static final long ALLOWED_MEMORY_BYTES = 16L << 20;
-  private static final int WHOLE = 100;
+  private static final int PERCENT = 100;
 
   static String rule() {
     return "criterion: from the second third of the run to the last, a node's disk use grows by at"
@@ -44,7 +44,7 @@ record LevelJudge(List<SoakSample> samples, long segmentBytes) {
       List<String> problems) {
     long before = most(letter, value, samples.size() / THIRDS, samples.size() * 2 / THIRDS);
     long last = most(letter, value, samples.size() * 2 / THIRDS, samples.size());
-    if (last > before * ALLOWED_PERCENT / WHOLE + allowedBytes) {
+    if (last > before * ALLOWED_PERCENT / PERCENT + allowedBytes) {
       problems.add(
           "node "
               + letter

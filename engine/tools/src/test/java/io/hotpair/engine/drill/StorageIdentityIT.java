@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests duplicated processes, and copied or restored directories, with real processes. */
-class WhoIsWhoIT {
+class StorageIdentityIT {
   private static final String A = Site.nameOf(0);
   private static final String B = Site.nameOf(1);
   private static final String WATCHDOG = Site.WATCHDOG;
@@ -51,9 +51,9 @@ class WhoIsWhoIT {
   }
 
   @Test
-  void shouldLetInOnlyTheDirectoryThatServed() throws IOException, InterruptedException {
+  void shouldRegisterOnlyTheDirectoryThatServed() throws IOException, InterruptedException {
     kill(B);
-    await("A serves alone", () -> observer.primary() == 0 && !observer.isWhole());
+    await("A serves alone", () -> observer.primary() == 0 && !observer.isFullyRedundant());
     ChildProcess empty = startElsewhere(A, directory.resolve("empty"));
     awaitRefusal("Node 0 is already running", pid(A), pid(empty));
     stop(empty);
@@ -71,7 +71,7 @@ class WhoIsWhoIT {
     assertServes();
     stop(clone);
     pair.fleet().start(B);
-    await("the pair is whole again", observer::isWhole);
+    await("the pair is whole again", observer::isFullyRedundant);
 
     kill(B);
     kill(A);
@@ -80,7 +80,8 @@ class WhoIsWhoIT {
   }
 
   @Test
-  void shouldHeedAnOperatorOnceAndNoCopyOfTheRegister() throws IOException, InterruptedException {
+  void shouldIgnoreAnUnneededForceAndDistrustACopiedRegister()
+      throws IOException, InterruptedException {
     final long epoch = lastGrant().number("epoch");
     pair.fleet().end(WATCHDOG);
     ChildProcess forcing = startWith(WATCHDOG, "--force", "1");
@@ -101,13 +102,13 @@ class WhoIsWhoIT {
     stop(doubting);
     startWith(WATCHDOG, "--accept-register", Long.toString(version));
     pair.fleet().start(A);
-    await("the pair is whole again", observer::isWhole);
+    await("the pair is whole again", observer::isFullyRedundant);
     assertServes();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldGoOnByOneCommandWhenTheWholePairIsRestored(boolean hasRegister)
+  void shouldResumeWithOneCommandAfterTheClusterIsRestored(boolean hasRegister)
       throws IOException, InterruptedException {
     assertServes();
     stop(pair.fleet().process(WATCHDOG));

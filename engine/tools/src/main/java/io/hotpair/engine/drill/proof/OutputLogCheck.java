@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Compares a node's output log with the outputs of a reference run. This verifies the streams and
  * owners to which the drill did not subscribe. Not thread-safe.
  */
-public final class KeptOutputs implements AutoCloseable {
+public final class OutputLogCheck implements AutoCloseable {
   /** The result of looking up an output in the log. */
   enum Finding {
     SAME,
@@ -27,11 +27,11 @@ public final class KeptOutputs implements AutoCloseable {
   private final JournalReader log;
   private final long last;
   private final UnsafeBuffer kept = new UnsafeBuffer(0, 0);
-  private final UnsafeBuffer said = new UnsafeBuffer(0, 0);
+  private final UnsafeBuffer published = new UnsafeBuffer(0, 0);
   private JournalCursor cursor;
 
   /** Opens the output log of a stopped node. {@code node} is the node's display name. */
-  public KeptOutputs(String node, Path directory) {
+  public OutputLogCheck(String node, Path directory) {
     this.node = node;
     log = JournalReader.open(Records.outputsIn(directory));
     last = log.lastSequence();
@@ -59,8 +59,8 @@ public final class KeptOutputs implements AutoCloseable {
       return Finding.MISSING;
     }
     kept.wrap(cursor.buffer(), cursor.offset(), cursor.length());
-    said.wrap(record, 0, length);
-    return kept.equals(said) ? Finding.SAME : Finding.DIFFERENT;
+    published.wrap(record, 0, length);
+    return kept.equals(published) ? Finding.SAME : Finding.DIFFERENT;
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
  * Reads a thread's Linux scheduler statistics from {@code /proc/PID/task/TID/schedstat}. Not
  * thread-safe.
  */
-final class ThreadAccount implements AutoCloseable {
+final class SchedulerStats implements AutoCloseable {
   private static final int LONGEST = 80;
 
   /**
@@ -36,7 +36,7 @@ final class ThreadAccount implements AutoCloseable {
   private long waitedNs;
   private long turns;
 
-  private ThreadAccount(Path task) throws IOException {
+  private SchedulerStats(Path task) throws IOException {
     file = FileChannel.open(task.resolve("schedstat"));
   }
 
@@ -46,15 +46,15 @@ final class ThreadAccount implements AutoCloseable {
    *
    * @param process the process's directory in {@code /proc}
    */
-  static List<ThreadAccount> ofBusy(Path process) {
-    List<ThreadAccount> own = new ArrayList<>();
+  static List<SchedulerStats> ofBusy(Path process) {
+    List<SchedulerStats> own = new ArrayList<>();
     String[] tasks = process.resolve("task").toFile().list();
     for (String task : tasks == null ? new String[0] : tasks) {
       Path directory = process.resolve("task").resolve(task);
-      ThreadAccount account = null;
+      SchedulerStats account = null;
       try {
         if (!OF_JVM.matcher(Files.readString(directory.resolve("comm")).strip()).matches()) {
-          account = new ThreadAccount(directory);
+          account = new SchedulerStats(directory);
           account.read();
           own.add(account);
         }

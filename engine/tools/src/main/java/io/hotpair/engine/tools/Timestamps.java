@@ -9,7 +9,7 @@ import picocli.CommandLine.TypeConversionException;
  * Parses and formats timestamps. The input is either an ISO 8601 instant in UTC or a number of
  * nanoseconds since the Unix epoch.
  */
-public final class Moments implements ITypeConverter<Long> {
+public final class Timestamps implements ITypeConverter<Long> {
   private static final long NS_PER_S = 1_000_000_000L;
 
   /** Formats nanoseconds since the Unix epoch as an ISO 8601 instant. */

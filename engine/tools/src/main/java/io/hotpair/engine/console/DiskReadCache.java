@@ -8,7 +8,7 @@ import java.util.function.Supplier;
  * Caches a value that is read from disk. A request for a stale value starts a refresh on a
  * background thread, so a stalled disk never blocks the caller. Thread-safe.
  */
-final class DiskNews<T> {
+final class DiskReadCache<T> {
   private static final long FRESH_NS = TimeUnit.SECONDS.toNanos(5);
 
   private final Supplier<T> question;
@@ -16,7 +16,7 @@ final class DiskNews<T> {
   private boolean isAsking;
   private long nextNs = System.nanoTime();
 
-  DiskNews(Supplier<T> question) {
+  DiskReadCache(Supplier<T> question) {
     this.question = question;
   }
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Variants of {@link Venue}, each with one typical determinism bug. */
-public final class SickVenues {
-  private SickVenues() {}
+public final class FaultyVenues {
+  private FaultyVenues() {}
 
   /** Answers with the host's wall-clock time. */
   public static final class WallClock extends Venue {

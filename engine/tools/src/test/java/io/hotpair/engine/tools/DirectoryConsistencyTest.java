@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * clusters.
  */
 @Tag("slow")
-class BelongTogetherTest {
+class DirectoryConsistencyTest {
   @TempDir private Path temp;
 
   /** Writes a node's journal, outputs and snapshot: three records, then one for each order. */

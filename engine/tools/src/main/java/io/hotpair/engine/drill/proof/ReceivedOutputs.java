@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Records a checksum of each output that a subscriber receives from one stream. Not thread-safe,
  * except where noted.
  */
-public final class TakenOutputs implements OutputListener {
+public final class ReceivedOutputs implements OutputListener {
   /** The checksum value for an output that was not received. */
   static final long NONE = 0;
 
@@ -32,26 +32,31 @@ public final class TakenOutputs implements OutputListener {
    * never {@link #NONE}.
    */
   static final class Checksum {
-    private static final int SAID_OFFSET = 3 * Long.BYTES;
+    private static final int PAYLOAD_OFFSET = 3 * Long.BYTES;
 
-    private final byte[] bytes = new byte[SAID_OFFSET + Outputs.MAX_LENGTH];
+    private final byte[] bytes = new byte[PAYLOAD_OFFSET + Outputs.MAX_LENGTH];
     private final UnsafeBuffer fields = new UnsafeBuffer(bytes);
     private final CRC32C crc = new CRC32C();
 
     long of(
-        long epoch, long sequence, long timestampNs, DirectBuffer said, int offset, int length) {
+        long epoch,
+        long sequence,
+        long timestampNs,
+        DirectBuffer published,
+        int offset,
+        int length) {
       fields.putLong(0, epoch);
       fields.putLong(Long.BYTES, sequence);
       fields.putLong(2 * Long.BYTES, timestampNs);
-      said.getBytes(offset, bytes, SAID_OFFSET, length);
+      published.getBytes(offset, bytes, PAYLOAD_OFFSET, length);
       crc.reset();
-      crc.update(bytes, 0, SAID_OFFSET + length);
+      crc.update(bytes, 0, PAYLOAD_OFFSET + length);
       return crc.getValue() + 1;
     }
   }
 
   /** Creates an empty recorder. {@code streamId} is -n for public stream n, or else an owner id. */
-  public TakenOutputs(long streamId, String name) {
+  public ReceivedOutputs(long streamId, String name) {
     this.streamId = streamId;
     this.name = name;
   }

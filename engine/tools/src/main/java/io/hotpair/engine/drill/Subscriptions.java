@@ -1,6 +1,6 @@
 package io.hotpair.engine.drill;
 
-import io.hotpair.engine.drill.proof.TakenOutputs;
+import io.hotpair.engine.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.flow.OperationSource;
 import io.hotpair.engine.internal.output.OutputRecord;
 import io.hotpair.engine.internal.session.AnswerOutput;
@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and subscribing to all would take CPU time from the nodes. The remaining outputs are verified in
  * the nodes' output logs.
  */
-public final class Listeners {
+public final class Subscriptions {
   /**
    * The number of owners to subscribe to. Orders without an owner are assigned to the owners 1 to
    * this number.
@@ -29,19 +29,19 @@ public final class Listeners {
   private static final int MOST_STREAMS = 8;
   private static final int TRIED_OPERATIONS = 2_000;
 
-  private Listeners() {}
+  private Subscriptions() {}
 
   /**
    * Returns a recorder for each of the service's first streams and first owners. The owners are
    * discovered by running the service over the given operations.
    */
-  static List<TakenOutputs> of(ServiceKind service, OperationSource operations) {
-    List<TakenOutputs> all = new ArrayList<>();
+  static List<ReceivedOutputs> of(ServiceKind service, OperationSource operations) {
+    List<ReceivedOutputs> all = new ArrayList<>();
     List<String> streams = StreamNames.of(service.newService());
     for (int i = 0; i < Math.min(MOST_STREAMS, streams.size()); i++) {
-      all.add(new TakenOutputs(-1L - i, streams.get(i)));
+      all.add(new ReceivedOutputs(-1L - i, streams.get(i)));
     }
-    owners(service, operations).forEach(id -> all.add(new TakenOutputs(id, "owner " + id)));
+    owners(service, operations).forEach(id -> all.add(new ReceivedOutputs(id, "owner " + id)));
     return all;
   }
 
@@ -58,7 +58,8 @@ public final class Listeners {
             }
           }
         };
-    UnsafeBuffer buffer = new UnsafeBuffer(new byte[operations.longest() + ServiceRun.ROOM_BEHIND]);
+    UnsafeBuffer buffer =
+        new UnsafeBuffer(new byte[operations.longest() + ServiceRun.TRAILER_LENGTH]);
     try {
       ServiceRun run =
           new ServiceRun(service.newService(), service.link(), hearing, (what, call) -> call.run());

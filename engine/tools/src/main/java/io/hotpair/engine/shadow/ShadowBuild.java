@@ -15,7 +15,7 @@ import java.lang.management.ManagementFactory;
  * Runs one build of a service in a replica's state machine, and keeps the result of the last
  * record.
  */
-final class TriedBuild {
+final class ShadowBuild {
   /** Selects the service version that is recorded in the journal. */
   static final int RECORDED = -1;
 
@@ -29,7 +29,7 @@ final class TriedBuild {
   private long tookNs;
   private long allocatedBytes;
 
-  TriedBuild(ReplicatedService service, int sessionWindow, int rules) {
+  ShadowBuild(ReplicatedService service, int sessionWindow, int rules) {
     this.rules = rules;
     newestRules = service.rulesVersion();
     state = new ReplicatedState(service, effects, sessionWindow);

@@ -7,7 +7,7 @@ import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.client.StreamFollower;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.drill.proof.TakenOutputs;
+import io.hotpair.engine.drill.proof.ReceivedOutputs;
 import io.hotpair.engine.harness.Site;
 import io.hotpair.engine.harness.Testbed;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
  * session for each owner. These sessions send no operations, so every output that they receive is
  * caused by another session.
  */
-final class OutputFollowers implements AnswerListener {
+final class OutputSubscribers implements AnswerListener {
   /**
    * The idle pause. Subscribers do not need low latency, and sleeping leaves the cores to the
    * nodes.
@@ -32,15 +32,15 @@ final class OutputFollowers implements AnswerListener {
 
   private final Settings settings;
   private final Testbed testbed;
-  private final List<TakenOutputs> taken;
-  private final List<StreamFollower> followers = new ArrayList<>();
+  private final List<ReceivedOutputs> taken;
+  private final List<StreamFollower> subscribers = new ArrayList<>();
   private final List<HotpairClient> clients = new ArrayList<>();
   private final Thread thread;
   private volatile boolean isReady;
   private volatile boolean isStopping;
   private volatile String trouble;
 
-  OutputFollowers(List<TakenOutputs> taken, Site site) {
+  OutputSubscribers(List<ReceivedOutputs> taken, Site site) {
     this.taken = taken;
     settings = site.clientSettings().with(Setting.THREADS, "shared");
     testbed = site.testbed();
@@ -66,16 +66,16 @@ final class OutputFollowers implements AnswerListener {
       trouble = "a subscriber has failed: " + e;
     } finally {
       isReady = true;
-      followers.forEach(CloseHelper::quietClose);
+      subscribers.forEach(CloseHelper::quietClose);
       clients.forEach(CloseHelper::quietClose);
     }
   }
 
-  private void follow(TakenOutputs each) {
+  private void follow(ReceivedOutputs each) {
     if (each.streamId() < 0) {
       FollowerContext context =
           new FollowerContext().settings(settings).streamName(each.name()).listener(each);
-      followers.add(StreamFollower.follow(context));
+      subscribers.add(StreamFollower.follow(context));
     } else {
       ClientContext context =
           new ClientContext().settings(settings).listener(this).owner(each.streamId(), each);
@@ -86,7 +86,7 @@ final class OutputFollowers implements AnswerListener {
   private void poll() {
     int work = 0;
     boolean isAllThere = true;
-    for (StreamFollower follower : followers) {
+    for (StreamFollower follower : subscribers) {
       work += follower.poll();
       isAllThere &= follower.isConnected();
     }
@@ -112,7 +112,7 @@ final class OutputFollowers implements AnswerListener {
    * Thread-safe.
    */
   boolean haveAllDue() {
-    return taken.stream().allMatch(TakenOutputs::hasAllDue);
+    return taken.stream().allMatch(ReceivedOutputs::hasAllDue);
   }
 
   void stop() throws InterruptedException {
@@ -120,13 +120,13 @@ final class OutputFollowers implements AnswerListener {
     thread.join();
   }
 
-  List<TakenOutputs> taken() {
+  List<ReceivedOutputs> taken() {
     return taken;
   }
 
   List<String> troubles() {
     List<String> troubles = new ArrayList<>();
-    taken.stream().map(TakenOutputs::trouble).filter(Objects::nonNull).forEach(troubles::add);
+    taken.stream().map(ReceivedOutputs::trouble).filter(Objects::nonNull).forEach(troubles::add);
     if (trouble != null) {
       troubles.add(trouble);
     }

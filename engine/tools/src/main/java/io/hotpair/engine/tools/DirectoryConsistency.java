@@ -22,7 +22,7 @@ import org.agrona.collections.Long2ObjectHashMap;
  * <p>Supply the snapshots first, then the journal, then the outputs. A running node writes them in
  * the opposite order, so data that it adds during the check is not mistaken for a loss.
  */
-final class BelongTogether {
+final class DirectoryConsistency {
   private final Path directory;
   private final Long2ObjectHashMap<SnapshotFile> snapshots = new Long2ObjectHashMap<>();
   private final OutputRecord output = new OutputRecord();
@@ -39,7 +39,7 @@ final class BelongTogether {
   private long lastMadeBy;
   private long lastOutputNs;
 
-  BelongTogether(Path directory, List<SnapshotFile> found) {
+  DirectoryConsistency(Path directory, List<SnapshotFile> found) {
     this.directory = directory;
     found.forEach(snapshot -> snapshots.put(snapshot.sequence(), snapshot));
     isBackup = BackupManifests.isBackup(directory);

@@ -14,7 +14,7 @@ import org.agrona.collections.LongArrayList;
  * Tracks the records that a {@link KilledAppender} reported, and checks them against the journal
  * after the kill.
  */
-final class ToldRecords {
+final class ReportedRecords {
   private static final long NONE = -1;
 
   private final LongArrayList epochs = new LongArrayList();
@@ -69,7 +69,7 @@ final class ToldRecords {
     assertTrue(
         journal.lastSequence() >= last(),
         () -> "told " + last() + ", but the journal ends at " + journal.lastSequence());
-    long told = last();
+    long reported = last();
     long first = journal.firstSequence();
     RecordFlyweight record = new RecordFlyweight();
     try (JournalCursor cursor = journal.cursor(first)) {
@@ -77,7 +77,7 @@ final class ToldRecords {
         assertTrue(cursor.next(), "record " + sequence + " is missing");
         record.wrap(cursor.buffer(), cursor.offset(), cursor.length());
         assertEquals(sequence, record.sequence());
-        if (sequence <= told) {
+        if (sequence <= reported) {
           assertEquals(epochs.getLong((int) sequence - 1), record.epoch(), "epoch of " + sequence);
         } else {
           epochs.addLong(record.epoch());

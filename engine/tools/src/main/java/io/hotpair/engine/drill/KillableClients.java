@@ -15,7 +15,7 @@ import java.util.List;
  * Runs clients in separate processes, one at a time, so that a drill can kill them. Each client
  * immediately records its operations and answers in a trace file. Not thread-safe.
  */
-final class MortalClients {
+final class KillableClients {
   private static final long END_TIMEOUT_MS = 10_000;
   private static final int MOST_OPERATIONS = 200_000;
   private static final int FIRST_SEED = 1000;
@@ -25,7 +25,7 @@ final class MortalClients {
   private final List<ChildProcess> processes = new ArrayList<>();
   private int lastFlowing = -1;
 
-  MortalClients(DrillPlan plan, DrilledSystem system) {
+  KillableClients(DrillPlan plan, DrilledSystem system) {
     this.plan = plan;
     this.system = system;
   }

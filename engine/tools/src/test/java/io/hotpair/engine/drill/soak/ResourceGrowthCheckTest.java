@@ -10,7 +10,7 @@ import java.util.function.LongUnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
-class LevelJudgeTest {
+class ResourceGrowthCheckTest {
   private static final long MIB = 1L << 20;
   private static final int SAMPLES = 30;
 
@@ -22,16 +22,16 @@ class LevelJudgeTest {
               journalMib.applyAsLong(i) * MIB, 10 * MIB, memoryMib.applyAsLong(i) * MIB, 0, 3, 2);
       samples.add(new SoakSample(i, 100, new Histogram(3), Map.of("A", usage)));
     }
-    return new LevelJudge(samples, 5 * MIB).problems();
+    return new ResourceGrowthCheck(samples, 5 * MIB).problems();
   }
 
   @Test
-  void shouldFindASawtoothLevel() {
+  void shouldAcceptASawtoothAsStable() {
     assertEquals(List.of(), problems(i -> 100 + i % 6 * 20, i -> 300 + i % 4));
   }
 
   @Test
-  void shouldNotMindWhatGrowsInTheFirstThirdOnly() {
+  void shouldIgnoreGrowthInTheFirstThird() {
     assertEquals(List.of(), problems(i -> Math.min(i, 9) * 50, i -> 200 + Math.min(i, 9) * 30));
   }
 
@@ -53,6 +53,6 @@ class LevelJudgeTest {
   void shouldNotJudgeByTooFewSamples() {
     NodeUsage usage = new NodeUsage(1, 1, 1, 1, 1, 1);
     SoakSample sample = new SoakSample(1, 1, new Histogram(3), Map.of("A", usage));
-    assertTrue(new LevelJudge(List.of(sample), 1).problems().get(0).contains("too few"));
+    assertTrue(new ResourceGrowthCheck(List.of(sample), 1).problems().get(0).contains("too few"));
   }
 }

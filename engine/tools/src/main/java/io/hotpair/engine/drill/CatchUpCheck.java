@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * current positions and waits until they are reached. It repeats that step once for each link,
  * because an effect may have to cross every link.
  */
-public final class Levelling {
+public final class CatchUpCheck {
   /** A service that becomes idle at all is expected to do so within this time. */
   private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -29,12 +29,12 @@ public final class Levelling {
   private final DrilledSystem system;
   private final List<SystemSettings.Link> links;
   private final Map<DrilledComponent, Long> held = new HashMap<>();
-  private final Map<SystemSettings.Link, Long> said = new HashMap<>();
+  private final Map<SystemSettings.Link, Long> published = new HashMap<>();
   private int passed;
   private long markedNs;
   private long nextLookNs = System.nanoTime();
 
-  Levelling(DrilledSystem system) {
+  CatchUpCheck(DrilledSystem system) {
     this.system = system;
     links = system.site().links();
   }
@@ -43,11 +43,11 @@ public final class Levelling {
    * Returns whether the system has caught up. Poll this method while every component is fully
    * redundant.
    */
-  public boolean isLevel() {
+  public boolean isCaughtUp() {
     if (System.nanoTime() - nextLookNs < 0) {
       return false;
     }
-    boolean isAtRest = system.components().stream().allMatch(each -> each.progress().isLevel());
+    boolean isAtRest = system.components().stream().allMatch(each -> each.progress().isCaughtUp());
     if (isAtRest || held.isEmpty()) {
       mark();
     }
@@ -65,20 +65,20 @@ public final class Levelling {
   private void mark() {
     markedNs = System.nanoTime();
     system.components().forEach(each -> held.put(each, each.progress().held()));
-    links.forEach(link -> said.put(link, lastSaid(link)));
+    links.forEach(link -> published.put(link, lastPublished(link)));
   }
 
   private boolean isPassed() {
     return system.components().stream().allMatch(it -> it.progress().applied() >= held.get(it))
-        && links.stream().allMatch(link -> lastTaken(link) >= said.get(link));
+        && links.stream().allMatch(link -> lastReceived(link) >= published.get(link));
   }
 
-  private long lastSaid(SystemSettings.Link link) {
+  private long lastPublished(SystemSettings.Link link) {
     Path log = Records.outputsIn(system.component(link.from()).primaryDirectory());
     return Records.lastNumbers(log).get(system.streamOf(link));
   }
 
-  private long lastTaken(SystemSettings.Link link) {
+  private long lastReceived(SystemSettings.Link link) {
     Path journal = system.component(link.to()).primaryDirectory();
     return Records.lastNumbers(journal).get(LinkSession.idOf(link.source()));
   }
@@ -87,12 +87,12 @@ public final class Levelling {
    * Returns the last record that all nodes of a component had applied when the system caught up.
    * Returns 0 if no position was recorded.
    */
-  long levelOf(DrilledComponent component) {
+  long caughtUpSequence(DrilledComponent component) {
     return held.getOrDefault(component, 0L);
   }
 
   /** Returns the number of outputs that had crossed a link when the system caught up. */
-  long saidOver(SystemSettings.Link link) {
-    return said.getOrDefault(link, 0L);
+  long publishedOver(SystemSettings.Link link) {
+    return published.getOrDefault(link, 0L);
   }
 }

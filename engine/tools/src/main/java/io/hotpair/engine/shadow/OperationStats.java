@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /** Collects differences and timings of two builds, for each kind of operation. Not thread-safe. */
-final class Figures {
+final class OperationStats {
   private static final double NS_PER_US = 1_000;
 
   /**
@@ -36,7 +36,7 @@ final class Figures {
     private long nextNs;
     private long nextBytes;
 
-    void add(TriedBuild present, TriedBuild next, boolean isDifferent) {
+    void add(ShadowBuild present, ShadowBuild next, boolean isDifferent) {
       count++;
       different += isDifferent ? 1 : 0;
       if (count > COLD) {
@@ -62,12 +62,12 @@ final class Figures {
     }
   }
 
-  Figures(ServiceCodec codec) {
+  OperationStats(ServiceCodec codec) {
     this.codec = codec;
   }
 
   /** Records an operation that both builds have applied. */
-  void add(RecordFlyweight record, TriedBuild present, TriedBuild next, boolean isDifferent) {
+  void add(RecordFlyweight record, ShadowBuild present, ShadowBuild next, boolean isDifferent) {
     int length = LinkSession.operationLength(record.sessionId(), record.payloadLength());
     String name = nameOf(record.buffer(), record.payloadOffset(), length);
     kinds.computeIfAbsent(name, unknown -> new Kind()).add(present, next, isDifferent);
