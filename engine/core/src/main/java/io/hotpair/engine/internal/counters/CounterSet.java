@@ -6,22 +6,27 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 
-/** Counters that are opened and closed together. One thread opens and closes them. */
+/**
+ * A set of counters that are opened and closed together. Open and close them on a single thread.
+ */
 public final class CounterSet implements AutoCloseable {
   private final Aeron aeron;
   private final String prefix;
   private final List<Counter> counters = new ArrayList<>();
 
   /**
-   * Labels begin with the prefix, such as "hotpair watchdog". The group tells them apart where
-   * Aeron's counters file has those of several, and is empty else.
+   * Creates an empty set.
+   * @param prefix the start of every label, such as "hotpair watchdog"
+   * @param group distinguishes components that share one Aeron counters file; empty otherwise
    */
   public CounterSet(Aeron aeron, String prefix, String group) {
     this.aeron = aeron;
     this.prefix = group.isEmpty() ? prefix : prefix + " of " + group;
   }
 
-  /** Opens a counter, 0 at first; its label has the unit. */
+  /**
+   * Opens a counter with the initial value 0. The label should include the unit.
+   */
   public Counter add(int typeId, String label) {
     Counter counter = aeron.addCounter(typeId, prefix + ": " + label);
     counters.add(counter);

@@ -1,14 +1,22 @@
 package io.hotpair.engine.internal.counters;
 
-/** Type ids of Hotpair's counters; Aeron's own end at 999, and 1000 up is left to users. */
+/**
+ * The type ids of Hotpair's counters. Aeron reserves the ids up to 999, and leaves the rest to applications.
+ */
 public final class CounterTypes {
-  /** First of the watchdog's own counters. */
+  /**
+   * The first type id of the watchdog's own counters.
+   */
   public static final int WATCHDOG = 2_000;
 
-  /** First of the counters that the watchdog has for each node. */
+  /**
+   * The first type id of the watchdog's per-node counters.
+   */
   public static final int WATCHDOG_NODE = 2_100;
 
-  /** First of a node's own counters. */
+  /**
+   * The first type id of a node's own counters.
+   */
   public static final int NODE = 2_200;
 
   private CounterTypes() {}

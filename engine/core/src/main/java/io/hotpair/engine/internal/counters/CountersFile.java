@@ -17,7 +17,9 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
-/** The counters of a running process of Hotpair, read from outside: nothing is written. */
+/**
+ * Read-only access to the counters of another running Hotpair process.
+ */
 public final class CountersFile implements AutoCloseable {
   private static final Pattern LABEL =
       Pattern.compile("hotpair (node \\d+|watchdog)(?: of ([^:]+))?: (.+)");
@@ -32,9 +34,8 @@ public final class CountersFile implements AutoCloseable {
   }
 
   /**
-   * Opens that of a process's media driver.
-   *
-   * @throws IOException if it cannot be read or is not ready.
+   * Opens the counters file in a media driver's directory.
+   * @throws IOException if the file cannot be read or is not initialized yet
    */
   public static CountersFile open(Path driverDirectory) throws IOException {
     Path file = driverDirectory.resolve(CncFileDescriptor.CNC_FILE);
@@ -63,8 +64,8 @@ public final class CountersFile implements AutoCloseable {
   }
 
   /**
-   * Hotpair's counters as they are now, by name, such as "node 0 held": labels without "hotpair",
-   * colons and notes. The group is empty unless the file has those of several.
+   * Returns the current values of Hotpair's counters by name, such as "node 0 held". A name is the label without "hotpair", the colon and any note in parentheses.
+   * @param group selects a component if several share the file; empty otherwise
    */
   public Map<String, Long> read(String group) {
     Map<String, Long> values = new TreeMap<>();
@@ -72,7 +73,9 @@ public final class CountersFile implements AutoCloseable {
     return values;
   }
 
-  /** One of them, to be read often until this is closed; -1 if there is none, or none any more. */
+  /**
+   * Returns a supplier for polling one counter, valid until this file is closed. The supplier returns -1 if the counter does not exist or has been freed.
+   */
   public LongSupplier follow(String group, String name) {
     Integer id = idsOf(group).get(name);
     if (id == null) {

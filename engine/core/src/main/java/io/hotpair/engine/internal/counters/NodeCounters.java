@@ -7,7 +7,9 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** A node's own counters. One thread; allocates nothing once it is open. */
+/**
+ * A node's own counters. Allocates nothing after construction. Not thread-safe.
+ */
 public final class NodeCounters implements AutoCloseable {
   private final CounterSet counters;
   private final Counter role;
@@ -34,7 +36,10 @@ public final class NodeCounters implements AutoCloseable {
   private final Counter snapshotFailing;
   private final Counter failingStorageTasks;
 
-  /** The group is empty unless Aeron's counters file has those of several. */
+  /**
+   * Opens the counters.
+   * @param group distinguishes components that share one Aeron counters file; empty otherwise
+   */
   public NodeCounters(Aeron aeron, int nodeId, String group, int nodes) {
     counters = new CounterSet(aeron, "hotpair node " + nodeId, group);
     int type = CounterTypes.NODE;
@@ -64,7 +69,9 @@ public final class NodeCounters implements AutoCloseable {
     failingStorageTasks = counters.add(type + 23, "failing storage tasks");
   }
 
-  /** Shows the node's role, and its view. */
+  /**
+   * Publishes the node's role and view.
+   */
   public void role(NodeRole as, View in) {
     role.setRelease(as.ordinal() + 1);
     version.setRelease(in.version());
@@ -72,7 +79,9 @@ public final class NodeCounters implements AutoCloseable {
     members.setRelease(in.members().size());
   }
 
-  /** Shows where the node is on its way, by which rules it applies records, and whom it serves. */
+  /**
+   * Publishes the node's state, its rules version, and its numbers of sessions, outputs and subscribers.
+   */
   public void state(Node node) {
     state.setRelease(node.state().ordinal() + 1);
     hotpairRules.setRelease(node.rulesInForce().hotpair());
@@ -82,7 +91,9 @@ public final class NodeCounters implements AutoCloseable {
     followers.setRelease(node.outputs().following());
   }
 
-  /** Shows how far the node has come, and how long ago it last heard the watchdog. */
+  /**
+   * Publishes the node's positions, and the time since the last message from the watchdog.
+   */
   public void progress(long heldTo, long committedTo, long appliedTo, long silentNs) {
     held.setRelease(heldTo);
     committed.setRelease(committedTo);
@@ -92,8 +103,9 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /**
-   * Shows the sequence of its newest snapshot (0 for none), and whether the disk has so little room
-   * that nothing is taken from clients.
+   * Publishes the state of the node's storage.
+   * @param snapshotAt the sequence number of the newest snapshot, or 0 if there is none
+   * @param isLow whether intake is paused because the disk is nearly full
    */
   public void storage(long journalFrom, long snapshotAt, long freeBytes, boolean isLow) {
     firstSequence.setRelease(journalFrom);
@@ -103,8 +115,7 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /**
-   * Shows how many snapshots have failed so far, whether the last one did, and how many other
-   * storage tasks are failing now.
+   * Publishes how many snapshots have failed so far, whether the last attempt failed, and how many other storage tasks are failing now.
    */
   public void storageFailures(long snapshots, boolean isSnapshotFailing, int failingTasks) {
     snapshotFailing.setRelease(isSnapshotFailing ? 1 : 0);
@@ -112,7 +123,9 @@ public final class NodeCounters implements AutoCloseable {
     failingStorageTasks.setRelease(failingTasks);
   }
 
-  /** Shows since when the node waits for its disk. */
+  /**
+   * Returns the counter that shows when the node's current disk wait began.
+   */
   public AtomicCounter diskWaitsSinceNs() {
     return diskWaitsSinceNs;
   }

@@ -11,9 +11,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * How long operations took on a node while it was primary, counted in fixed buckets. They have a
- * small file beside the media driver's counters, of which there are too few. One thread writes, and
- * allocates nothing; other processes read.
+ * A fixed-bucket histogram of operation latencies on a node while it is primary. It is stored in a small file in the media driver's directory, because Aeron has too few counters. One thread writes without allocating, and other processes read.
  */
 public final class WaitTimes implements AutoCloseable {
   private static final long[] BOUNDS_US = {
@@ -36,7 +34,9 @@ public final class WaitTimes implements AutoCloseable {
     10_000_000
   };
 
-  /** The last bucket is for all that took longer. */
+  /**
+   * The number of buckets. The last bucket counts latencies above the highest bound.
+   */
   private static final int BUCKETS = BOUNDS_US.length + 1;
 
   private static final int LENGTH = (BUCKETS + 1) * Long.BYTES;
@@ -52,14 +52,15 @@ public final class WaitTimes implements AutoCloseable {
   }
 
   /**
-   * What was counted.
-   *
-   * @param counts operations by bucket, the last for all that took longer than each bound.
-   * @param sumNs of all their times.
+   * A reading of the histogram.
+   * @param counts the number of operations in each bucket; the last bucket counts those above the highest bound
+   * @param sumNs the sum of all latencies
    */
   public record Counted(long[] counts, long sumNs) {}
 
-  /** The greatest time that a bucket is for, in seconds; infinite for the last one. */
+  /**
+   * Returns a bucket's upper bound in seconds, which is infinite for the last bucket.
+   */
   public static double boundSeconds(int bucket) {
     return bucket < BOUNDS_US.length
         ? BOUNDS_US[bucket] / (double) TimeUnit.SECONDS.toMicros(1)
@@ -67,14 +68,15 @@ public final class WaitTimes implements AutoCloseable {
   }
 
   /**
-   * Where those of a process such as node-0 are, in the directory of its media driver. The group is
-   * empty unless the driver has counters of several.
+   * Returns the histogram file of a process, such as node-0, in its media driver's directory. The group is empty unless several components share the driver.
    */
   private static Path fileOf(Path counters, String name, String group) {
     return counters.resolve("hotpair-waits-" + name + (group.isEmpty() ? "" : "-" + group));
   }
 
-  /** Begins to count, from nothing. */
+  /**
+   * Creates an empty histogram, replacing any existing file.
+   */
   public static WaitTimes create(Path counters, String name, String group) throws IOException {
     Path file = fileOf(counters, name, group);
     Files.deleteIfExists(file);
@@ -88,7 +90,9 @@ public final class WaitTimes implements AutoCloseable {
     }
   }
 
-  /** An operation took so long. */
+  /**
+   * Records the latency of one operation.
+   */
   public void add(long ns) {
     long us = TimeUnit.NANOSECONDS.toMicros(ns);
     int bucket = 0;
@@ -104,7 +108,9 @@ public final class WaitTimes implements AutoCloseable {
     counts.putLongRelease(offset, counts.getLong(offset) + by);
   }
 
-  /** Reads what another process has counted. */
+  /**
+   * Reads another process's histogram.
+   */
   public static Counted read(Path counters, String name, String group) throws IOException {
     UnsafeBuffer buffer = new UnsafeBuffer(Files.readAllBytes(fileOf(counters, name, group)));
     if (buffer.capacity() != LENGTH) {

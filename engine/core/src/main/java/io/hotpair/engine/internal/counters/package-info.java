@@ -1,5 +1,4 @@
 /**
- * Hotpair's counters in Aeron's counters file, so that existing tools read them. They show; nothing
- * may ever be decided from them.
+ * Hotpair's counters, which are stored in Aeron's counters file so that existing tools can read them. They are for monitoring only, and protocol decisions must never depend on them.
  */
 package io.hotpair.engine.internal.counters;

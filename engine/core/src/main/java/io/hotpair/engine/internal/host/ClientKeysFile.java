@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The file with which nodes know clients that have keys of their own. A line for each: name and
- * key, as in the client's own file, and the owners that it may state, such as {@code 1-999,2001},
- * {@code *} for all or nothing for none. While a client changes its key it has two lines.
+ * Parses the file that lists the clients with their own keys. Each line has a client's name and key, as in the client's own key file, followed by the owners that the client may act for. Owners are written like {@code 1-999,2001}, as {@code *} for all owners, or left empty for none. A client has two lines during key rotation.
  */
 final class ClientKeysFile {
   private static final String ALL = "*";
@@ -23,9 +21,8 @@ final class ClientKeysFile {
   private ClientKeysFile() {}
 
   /**
-   * Reads the clients.
-   *
-   * @throws IllegalArgumentException that names the file, what is wrong with it and the way out.
+   * Reads the clients from the file.
+   * @throws IllegalArgumentException if the file is invalid; the message names the file, the problem and the remedy
    */
   static List<KnownClient> read(Path file) {
     Map<String, List<WireKey>> keys = new LinkedHashMap<>();

@@ -9,8 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Tells operators whose host's clock is wrong, and by how much. For the thread that hears the
- * others; allocates only where a clock is wrong.
+ * Raises notices that report which host's clock is wrong, and by how much. Use this class on the thread that receives heartbeats. It allocates only while a clock is wrong.
  */
 public final class ClockNotices {
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -21,7 +20,9 @@ public final class ClockNotices {
   private final Topology topology;
   private final int[] ids;
 
-  /** What is told of each, so that a text does not change with each microsecond. */
+  /**
+   * The skew last reported for each host. Keeping it stops the notice text from changing with every microsecond.
+   */
   private final long[] toldNs = new long[Topology.WATCHDOG_ID + 1];
 
   private long nextNs;
@@ -36,7 +37,9 @@ public final class ClockNotices {
     nextNs = System.nanoTime();
   }
 
-  /** Looks at the clocks now and then. */
+  /**
+   * Checks the clocks, at most once a second.
+   */
   public void onDuty(long nowNs) {
     if (nowNs - nextNs < 0) {
       return;
@@ -58,7 +61,9 @@ public final class ClockNotices {
     }
   }
 
-  /** Where no majority agrees, nobody is accused. */
+  /**
+   * Updates the notices. If no majority of the clocks agrees, no single host is blamed.
+   */
   private void tell(boolean isOpen) {
     List<String> differing = new ArrayList<>();
     for (int id : ids) {

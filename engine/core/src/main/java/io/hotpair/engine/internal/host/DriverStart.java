@@ -15,53 +15,53 @@ import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 
 /**
- * Starts the media driver of a process, or finds an external one, and connects to it. Where threads
- * are shared, whoever invokes it drives all of it. What starts it throws a {@link
- * io.hotpair.transport.TransportException} if the driver cannot be started or found, or has too
- * little memory. Its error handler is told what goes wrong later on, and if memory is scarce.
+ * Starts a process's embedded media driver, or finds an external driver, and connects to it. With shared threading, the thread that invokes the driver runs all of its agents.
+ *
+ * <p>The launch methods throw {@link io.hotpair.transport.TransportException} if the driver cannot be started or found, or has too little memory. The error handler receives later errors and low-memory warnings.
  */
 public record DriverStart(Settings settings, ThreadSettings threads, Topology topology) {
-  /** As many sessions as a pair may have, and as many followers. */
+  /**
+   * The maximum number of sessions in a cluster, plus the same number of subscribers.
+   */
   private static final int CLIENTS = 2 * 1024;
 
   /**
-   * For a node: Aeron's client has a thread of its own, however threads are shared. It takes down
-   * what a peer or a client that is gone has left behind, and that takes longer than a watchdog
-   * waits for a node's heartbeat.
+   * Launches the driver for a node. The Aeron client gets its own thread in every threading mode, because cleaning up after a departed peer or client takes longer than the watchdog's failure-detection timeout.
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
     return launch(
         serving("node-" + nodeId, onError, CLIENTS).bufferNeed(BufferNeed.ofNode(topology)));
   }
 
-  /** For a process with a replica of each of several components. */
+  /**
+   * Launches the driver for a process that hosts replicas of several components.
+   */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);
     return launch(serving("host", onError, components * CLIENTS).bufferNeed(need));
   }
 
-  /** For a process that watches several components. */
+  /**
+   * Launches the driver for a process that hosts the watchdogs of several components.
+   */
   public MediaDriverLauncher forWatchdogs(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofWatchdog(topology).forGroups(components);
     return launch(context("watchdog", onError).bufferNeed(need));
   }
 
-  /** For a watchdog. */
   public MediaDriverLauncher forWatchdog(ErrorHandler onError) {
     return forWatchdogs(1, onError);
   }
 
   /**
-   * For a client. All clients have one name: what one that was killed left behind, the next one
-   * removes.
+   * Launches the driver for a client. All clients use the same driver name, so the next client removes the files that a killed client left behind.
    */
   public MediaDriverLauncher forClient(ErrorHandler onError) {
     return launch(context("client", onError).bufferNeed(BufferNeed.ofClient(topology)));
   }
 
   /**
-   * For all clients and followers of a program, none of which invokes it. Each hears every node, so
-   * it takes more here than there.
+   * Launches one driver for all clients and subscribers of a program. The driver runs on its own threads. Each client receives from every node, so this driver needs more capacity than a node's driver.
    */
   public MediaDriverLauncher forManyClients(ErrorHandler onError) {
     return launch(
@@ -72,7 +72,9 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
             .bufferNeed(BufferNeed.ofClient(topology)));
   }
 
-  /** For any other process; nobody looks whether there is enough memory. */
+  /**
+   * Launches the driver for any other process, without checking that there is enough memory.
+   */
   public MediaDriverLauncher forOther(String name, ErrorHandler onError) {
     return launch(context(name, onError));
   }
@@ -130,7 +132,9 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
     return MediaDriverLauncher.launch(context);
   }
 
-  /** What cannot be used at the start is refused by the setting's name. */
+  /**
+   * Returns a supplier that rereads the file named by a setting. Reads the file once now, so that an invalid file is reported at startup under the setting's name.
+   */
   private <T> Supplier<T> reader(Setting setting, Function<Path, T> read) {
     Path file = Path.of(settings.get(setting));
     try {

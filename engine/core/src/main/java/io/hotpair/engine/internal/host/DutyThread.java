@@ -15,8 +15,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * One thread for the duties of several components. An agent that fails ends alone: the others go
- * on. They come and go while it runs.
+ * Runs the agents of several components on one thread. If an agent fails, the other agents keep running. Agents can be added and removed while the thread runs.
  */
 final class DutyThread implements Agent, AutoCloseable {
   private static final int TASKS = 64;
@@ -29,7 +28,9 @@ final class DutyThread implements Agent, AutoCloseable {
   private final AgentThread thread;
   private volatile boolean isEnded;
 
-  /** An agent, and who hears of its errors. */
+  /**
+   * An agent and its error handler.
+   */
   private static final class Duty {
     private final Agent agent;
     private final ErrorHandler errorHandler;
@@ -60,7 +61,7 @@ final class DutyThread implements Agent, AutoCloseable {
         try {
           agent.onClose();
         } catch (RuntimeException e) {
-          errorHandler.onError(e); // its own handler, so that the other components keep running
+          errorHandler.onError(e); // Only this component is affected.
         }
       }
     }
@@ -79,7 +80,9 @@ final class DutyThread implements Agent, AutoCloseable {
         });
   }
 
-  /** Once it returns the agent has no turn any more. */
+  /**
+   * Removes an agent. The agent is never called again after this method returns.
+   */
   void remove(Agent agent) {
     call(
         () -> {
@@ -89,8 +92,7 @@ final class DutyThread implements Agent, AutoCloseable {
   }
 
   /**
-   * Has this thread do something between two turns, and waits for it. Once it has ended, whoever
-   * asks does it: nobody else uses the media driver then.
+   * Runs a task on the duty thread between two duty cycles, and waits for the result. If the duty thread has ended, the caller runs the task instead. That is safe because no other thread uses the media driver by then.
    */
   <T> T call(Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);

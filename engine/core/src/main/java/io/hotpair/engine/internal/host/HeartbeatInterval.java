@@ -4,17 +4,20 @@ import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import java.util.concurrent.TimeUnit;
 
-/** How often a node is to say that it is alive: as is set, or as the patience with it needs it. */
+/**
+ * Determines a node's heartbeat interval. An explicit setting is used as is. The default is shortened if the failure-detection timeout requires it.
+ */
 public final class HeartbeatInterval {
-  /** So many heartbeats fit into the least patience. */
+  /**
+   * The number of heartbeats that must fit into the minimum failure-detection timeout.
+   */
   public static final int IN_PATIENCE = 4;
 
   private HeartbeatInterval() {}
 
   /**
-   * Reads it.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if it cannot be used.
+   * Returns the heartbeat interval in nanoseconds.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   public static long ofNs(Settings settings) {
     long intervalUs = settings.getLong(Setting.HEARTBEAT_INTERVAL_US);

@@ -8,17 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads from the system where a process keeps its directory. What a system does not tell is empty
- * or 0 there, and then proves nothing:
+ * Reads a process's storage identity ({@link Home}) from the operating system. A value that the system does not provide is empty or 0, and is not evidence of identity.
  *
  * <ul>
- *   <li>machine id: of systemd or D-Bus, else of the firmware, which often only root may read;
- *       empty on other systems, and in most containers. Machines that were cloned with their disk
- *       share it.
- *   <li>boot id: of Linux. Containers see their host's, except those of LXC, which get one of their
- *       own at each start. Empty on other systems.
- *   <li>file system and inode: of POSIX; 0 on Windows. A volume that is mounted once more within a
- *       boot may get another number of its file system.
+ * <li>The machine id comes from systemd or D-Bus, or else from the firmware, which often only root can read. It is empty on other systems and in most containers. Machines cloned from one disk share it.
+ * <li>The boot id comes from Linux and is empty on other systems. Containers see their host's boot id, except for LXC containers, which get a new one at each start.
+ * <li>The file system and inode numbers come from POSIX and are 0 on Windows. A volume that is remounted without a reboot may get a different file system number.
  * </ul>
  */
 public final class HomeReader {
@@ -27,13 +22,11 @@ public final class HomeReader {
   private HomeReader() {}
 
   /**
-   * Reads the home of this process.
-   *
-   * @param lockFile of the directory: it exists, and this process has locked it.
-   * @param address of this host in the network, as the settings give it.
-   * @param isVolumeSingle whether the platform guarantees that the directory's volume is in one
-   *     place at a time.
-   * @throws UncheckedIOException if the lock file cannot be found.
+   * Reads the storage identity of this process.
+   * @param lockFile the directory's lock file, which must exist and be locked by this process
+   * @param address this host's network address, as configured
+   * @param isVolumeSingle whether the platform guarantees that the directory's volume is attached to one host at a time
+   * @throws UncheckedIOException if the lock file cannot be found
    */
   public static Home read(Path lockFile, String address, long volumeId, boolean isVolumeSingle) {
     return read(SYSTEM, lockFile, address, volumeId, isVolumeSingle);
@@ -55,7 +48,7 @@ public final class HomeReader {
 
   private static String machineId(Path system) {
     String installed = line(system.resolve("etc/machine-id"));
-    // So it stands in images of systems that have never been started.
+    // System images that have never been booted contain "uninitialized".
     boolean isMade = !installed.isEmpty() && !installed.equals("uninitialized");
     return isMade ? installed : line(system.resolve("sys/class/dmi/id/product_uuid"));
   }
@@ -81,7 +74,9 @@ public final class HomeReader {
     }
   }
 
-  /** The text of a file of one line; empty if there is none, or it may not be read. */
+  /**
+   * Returns the text of a one-line file, or an empty string if the file is missing or unreadable.
+   */
   private static String line(Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();

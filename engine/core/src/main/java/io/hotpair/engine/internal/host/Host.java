@@ -6,23 +6,23 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /**
- * What a process of Hotpair runs on, as the settings say.
- *
- * @param topology where frames go.
- * @param threads how many, and what they do while there is nothing to do.
- * @param driver starts the media driver.
+ * The runtime environment of a Hotpair process, derived from the settings.
+ * @param topology the addresses and channels of the cluster
+ * @param threads the threading mode and idle strategy
+ * @param driver the launcher for the media driver
  */
 public record Host(Topology topology, ThreadSettings threads, DriverStart driver) {
   /**
-   * Reads the settings.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if one of them cannot be used.
+   * Creates the environment from the settings.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   public static Host of(Settings settings) {
     return of(settings, 0);
   }
 
-  /** The same of a watchdog. */
+  /**
+   * Creates the environment of a watchdog from the settings.
+   */
   public static Host ofWatchdog(Settings settings) {
     return of(settings, WatchdogHosts.own(settings));
   }
@@ -33,7 +33,9 @@ public record Host(Topology topology, ThreadSettings threads, DriverStart driver
     return new Host(topology, threads, new DriverStart(settings, threads, topology));
   }
 
-  /** Where nodes' lifelines end, at each watchdog; nowhere if all is one process. */
+  /**
+   * Returns the watchdog addresses to which a node opens liveness connections. The list is empty in IPC mode.
+   */
   public List<InetSocketAddress> lifelines() {
     return topology.mode() == Topology.Mode.IPC ? List.of() : topology.watchdogs();
   }

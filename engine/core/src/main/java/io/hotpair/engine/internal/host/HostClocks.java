@@ -7,30 +7,24 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * What time it is, by the clocks of all hosts of a pair, the watchdog's too. It is this host's time
- * as long as that agrees with the median of them all, and else the median. Where their number is
- * even, that is the earlier one of the two in the middle: what is behind can be caught up with, but
- * a record that is ahead of time stays so for good.
+ * A wall clock that is checked against the clocks of all hosts in the cluster, including the watchdog's host. It returns this host's time while that agrees with the median of all clocks, and the median otherwise. With an even number of clocks, the median is the earlier of the two middle values. A slow clock can catch up, but a timestamp in the future stays in the journal forever.
  *
- * <p>Each clock is kept as its difference to this process's monotonic clock. So one that was heard
- * once goes on counting when its host is gone, as in a failover, and a step of this host's own
- * clock is compared before any record has it. What others say is late by its way, which makes them
- * seem behind, and never ahead.
+ * <p>Each clock is stored as an offset from this process's monotonic clock. A remote clock therefore keeps counting after its host fails, and a step in the local clock is compared with the other clocks before it reaches any record. Network delay makes remote clocks appear slightly behind, never ahead.
  *
- * <p>The time is for any thread, and neither allocates nor asks the system for more than its
- * monotonic clock. All else is for the thread that hears the others.
+ * <p>{@link #nanoTime} is thread-safe, does not allocate, and reads only the monotonic clock. Call all other methods on the thread that receives heartbeats.
  */
 public final class HostClocks implements EpochNanoClock {
   /**
-   * Clocks that differ by less agree. No clock that is kept by NTP is ever so far off, not even in
-   * the day of a leap second, which some spread and others do not.
+   * Clocks agree if they differ by no more than this. A clock synchronized by NTP is never this far off, even around a leap second, which only some servers smear.
    */
   public static final long AGREEING_NS = 2_000_000_000;
 
   private static final long LOOK_INTERVAL_NS = 100_000_000;
   private static final int TRIES = 5;
 
-  /** A reading that takes less is exact enough: hosts' clocks differ by more. */
+  /**
+   * A clock reading that takes less than this is accurate enough, because the hosts' clocks differ by more.
+   */
   private static final long READING_NS = 100_000;
 
   private static final long UNKNOWN = Long.MIN_VALUE;
@@ -43,13 +37,16 @@ public final class HostClocks implements EpochNanoClock {
   private volatile long offsetNs;
 
   /**
-   * Knows this host's clock only, at first. The id is a node's, or {@link Topology#WATCHDOG_ID}.
+   * Creates an instance that initially knows only this host's clock.
+   * @param ownId a node id, or {@link Topology#WATCHDOG_ID}
    */
   public HostClocks(int ownId) {
     this(ownId, new SystemClock(), SystemNanoClock.INSTANCE);
   }
 
-  /** The same with a host's clock that may be wrong, and may be set at any time. */
+  /**
+   * Creates an instance with the given clocks. The host clock may be wrong and may be stepped at any time.
+   */
   public HostClocks(int ownId, EpochNanoClock hostClock, NanoClock nanoClock) {
     this.ownId = ownId;
     this.hostClock = hostClock;
@@ -64,10 +61,8 @@ public final class HostClocks implements EpochNanoClock {
   }
 
   /**
-   * This host's own clock, right or wrong, for the others to compare theirs with. To be asked all
-   * the time: it is how a step of that clock is noticed.
-   *
-   * @return nanoseconds since 1970.
+   * Returns this host's uncorrected time, which the other hosts compare with their own. Call this regularly, because the call also detects steps in the local clock.
+   * @return nanoseconds since 1970
    */
   public long hostTimeNs() {
     long nowNs = nanoClock.nanoTime();
@@ -77,16 +72,19 @@ public final class HostClocks implements EpochNanoClock {
     return nowNs + offsetsNs[ownId];
   }
 
-  /** Another host says what its clock shows, in nanoseconds since 1970. */
+  /**
+   * Records the time that another host reported, in nanoseconds since 1970.
+   */
   public void onHeard(int id, long hostTimeNs) {
     if (id == ownId) {
-      return; // another process with this one's id
+      return; // Another process is using this process's id.
     }
     long heardNs = hostTimeNs - nanoClock.nanoTime();
     boolean isNews = !isKnown(id) || Math.abs(heardNs - offsetsNs[id]) > AGREEING_NS;
     offsetsNs[id] = heardNs;
     if (isNews) {
-      look(); // before a record has a time that this one shows to be wrong
+      // Correct the time before a record gets a timestamp that this report shows to be wrong.
+      look();
     }
   }
 
@@ -98,7 +96,9 @@ public final class HostClocks implements EpochNanoClock {
     offsetNs = isAgreeing ? offsetsNs[ownId] : medianNs;
   }
 
-  /** The first try that is exact enough counts, or else the one that was interrupted least. */
+  /**
+   * Measures the local clock's offset. Uses the first reading that is accurate enough, or else the fastest reading.
+   */
   private long ownOffsetNs() {
     long bestNs = Long.MAX_VALUE;
     long bestOffsetNs = 0;
@@ -135,17 +135,23 @@ public final class HostClocks implements EpochNanoClock {
     return count;
   }
 
-  /** Whether a host has ever said what its clock shows. */
+  /**
+   * Returns whether the host has ever reported its time.
+   */
   boolean isKnown(int id) {
     return offsetsNs[id] != UNKNOWN;
   }
 
-  /** How far a host's clock is ahead of the time that records get here; below 0: behind. */
+  /**
+   * Returns how far a host's clock is ahead of the time used for records. The result is negative if the clock is behind.
+   */
   long aheadNs(int id) {
     return offsetsNs[id] - offsetNs;
   }
 
-  /** Whether more than half of all clocks agree with the time that records get here. */
+  /**
+   * Returns whether more than half of the known clocks agree with the time used for records.
+   */
   boolean isMajority() {
     int agreeing = count(offsetNs - AGREEING_NS, offsetNs + AGREEING_NS);
     return 2 * agreeing > count(UNKNOWN + 1, Long.MAX_VALUE);

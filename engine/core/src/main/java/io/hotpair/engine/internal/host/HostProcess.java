@@ -15,8 +15,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * What the replicas, or the watchdogs, of one process share: a media driver and, where threads are
- * shared, the thread that does all duties. Any thread may call it.
+ * The resources shared by the replicas or watchdogs in one process: a media driver and, with shared threading, one duty thread. Thread-safe.
  */
 public final class HostProcess implements AutoCloseable {
   /** The handler of the component whose agent the current thread is running, or null. */
@@ -27,7 +26,9 @@ public final class HostProcess implements AutoCloseable {
   private boolean isClosed;
   private final MediaDriverLauncher driver;
 
-  /** Null where each replica has threads of its own. */
+  /**
+   * The shared duty thread, or null if each replica has its own threads.
+   */
   private final DutyThread duties;
 
   private HostProcess(
@@ -40,10 +41,9 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Starts what replicas share.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if one of them cannot be used.
-   * @throws io.hotpair.transport.TransportException if the media driver cannot be started.
+   * Starts the shared resources for replicas.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
+   * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
   public static HostProcess ofReplicas(Settings settings, int components) {
     Host host = Host.of(settings);
@@ -54,10 +54,9 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Starts what watchdogs share.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if one of them cannot be used.
-   * @throws io.hotpair.transport.TransportException if the media driver cannot be started.
+   * Starts the shared resources for watchdogs.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
+   * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
   public static HostProcess ofWatchdogs(Settings settings, int components) {
     Host host = Host.of(settings);
@@ -67,14 +66,15 @@ public final class HostProcess implements AutoCloseable {
         PinnedAgent.ANY_CORE);
   }
 
-  /** Whether all duties have one thread. */
+  /**
+   * Returns whether all components share one duty thread.
+   */
   public boolean hasDutyThread() {
     return duties != null;
   }
 
   /**
-   * Aeron passes what a message handler throws to the driver's one error handler. Such an
-   * exception, a divergence for example, concerns only the component that was polling.
+   * Routes an error to the affected components. Aeron passes exceptions from message handlers to the driver's single error handler, but such an exception (a divergence, for example) affects only the component that was polling.
    */
   private void onError(Throwable error) {
     ErrorHandler polling = RUNNING.get();
@@ -88,12 +88,16 @@ public final class HostProcess implements AutoCloseable {
     }
   }
 
-  /** Wraps an agent so that what its message handlers throw goes to one component only. */
+  /**
+   * Wraps an agent so that exceptions from its message handlers go only to the given error handler.
+   */
   public static Agent attribute(Agent agent, ErrorHandler errorHandler) {
     return new Attributed(agent, errorHandler);
   }
 
-  /** Open until this is closed. */
+  /**
+   * Returns the media driver, which stays open until this object is closed.
+   */
   public MediaDriverLauncher driver() {
     return driver;
   }
@@ -116,14 +120,15 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Does what uses the media driver's client and waits for it: in the thread that drives it, if
-   * there is one, as two may not.
+   * Runs a task that uses the Aeron client, and waits for the result. The task runs on the shared duty thread if there is one, because two threads must not invoke the driver.
    */
   public <T> T call(Callable<T> work) {
     return duties == null ? inPlace(work) : duties.call(work);
   }
 
-  /** Does work that throws nothing checked, in the calling thread. */
+  /**
+   * Runs a task on the calling thread. The task is not expected to throw checked exceptions.
+   */
   public static <T> T inPlace(Callable<T> work) {
     try {
       return work.call();
@@ -135,11 +140,9 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Gives an agent its turns on the thread that all share.
-   *
-   * @param errorHandler told what it throws; it goes on unless that is an {@link
-   *     org.agrona.concurrent.AgentTerminationException}.
-   * @return ends that; the agent has had its last turn when it returns.
+   * Adds an agent to the shared duty thread.
+   * @param errorHandler receives the agent's exceptions; the agent keeps running unless it throws {@link org.agrona.concurrent.AgentTerminationException}
+   * @return a handle that removes the agent; the agent is never called again after the handle is closed
    */
   public AutoCloseable start(Agent agent, ErrorHandler errorHandler) {
     Agent attributed = attribute(agent, errorHandler);
@@ -147,7 +150,9 @@ public final class HostProcess implements AutoCloseable {
     return () -> duties.remove(attributed);
   }
 
-  /** Takes effect with the last component, whose threads would otherwise use unmapped buffers. */
+  /**
+   * Releases the resources once the last component has closed. Releasing them earlier would unmap buffers that the component's threads still use.
+   */
   @Override
   public void close() {
     synchronized (this) {

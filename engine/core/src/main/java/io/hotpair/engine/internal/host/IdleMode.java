@@ -10,33 +10,40 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/** What a duty thread does while there is nothing to do. */
+/**
+ * How a duty thread idles when it has no work.
+ */
 public enum IdleMode {
   /**
-   * Waits in the kernel until a datagram comes, for a millisecond at most. A thread that drives no
-   * media driver backs off.
+   * Blocks in the kernel until a datagram arrives, for at most a millisecond. A thread that does not run a media driver backs off instead.
    */
   WAIT,
   /**
-   * Spins for a moment, then parks for up to 100 microseconds, and as long again as the system is
-   * late. It does not yield: many threads that yield keep cores from those that work.
+   * Spins briefly, then parks for up to 100 microseconds. The system's wake-up delay can double that time. This mode never yields, because many yielding threads take cores away from threads that have work.
    */
   BACKOFF,
-  /** Lets another thread run, and comes back at once. */
+  /**
+   * Yields to other threads without sleeping.
+   */
   YIELD,
-  /** Keeps the core: for cores that are set aside. */
+  /**
+   * Busy-spins. Use this with dedicated cores.
+   */
   SPIN;
 
   /**
-   * From here on a node has cores to spare for a thread that never sleeps, beside its own other
-   * threads and its neighbours'.
+   * With at least this many processors, a node can afford a thread that never sleeps, in addition to its other threads and those of other processes.
    */
   private static final int ROOMY_PROCESSORS = 8;
 
-  /** A duty cycle polls every socket, some 10 microseconds, so a few are a long time. */
+  /**
+   * A duty cycle polls every socket and takes about 10 microseconds, so a few spins are enough.
+   */
   private static final long SPINS = 2;
 
-  /** A selector waits for whole milliseconds. */
+  /**
+   * A selector's timeout has a resolution of one millisecond.
+   */
   static final long LONGEST_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final long YIELDS = 0;
@@ -44,9 +51,8 @@ public enum IdleMode {
   private static final long MAX_PARK_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
   /**
-   * What a setting comes to on this machine.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if there is no such mode.
+   * Resolves an idle setting for this machine.
+   * @throws io.hotpair.engine.config.SettingsException if the setting names an unknown mode
    */
   public static IdleMode of(Settings settings, Setting setting) {
     return switch (settings.getEnum(setting, IdlePolicy.class)) {
@@ -58,7 +64,9 @@ public enum IdleMode {
     };
   }
 
-  /** A new strategy, for one thread. */
+  /**
+   * Creates an idle strategy for a single thread.
+   */
   public IdleStrategy newStrategy() {
     return switch (this) {
       case WAIT, BACKOFF -> new BackoffIdleStrategy(SPINS, YIELDS, MIN_PARK_NS, MAX_PARK_NS);
@@ -67,7 +75,9 @@ public enum IdleMode {
     };
   }
 
-  /** A new strategy, for a thread that drives a media driver if any thread of this process does. */
+  /**
+   * Creates an idle strategy for the thread that invokes the media driver, if the driver is in invoker mode. Otherwise returns an ordinary strategy.
+   */
   public IdleStrategy newStrategy(MediaDriverLauncher driver) {
     IdleStrategy waiting = this == WAIT ? driver.idleStrategy() : null;
     return waiting == null ? newStrategy() : waiting;

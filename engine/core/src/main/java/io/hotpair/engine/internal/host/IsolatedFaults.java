@@ -6,9 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reports an exception that does not put the serving state in doubt. Each source raises one notice
- * and logs one stack trace, however often it fails, until it has been quiet for a minute. Any
- * thread.
+ * Reports exceptions that do not affect the serving state. Repeated failures of one source produce a single notice and a single stack trace, until that source has not failed for a minute. Thread-safe.
  */
 public final class IsolatedFaults {
   private static final int LOGGED_FRAMES = 20;
@@ -20,7 +18,10 @@ public final class IsolatedFaults {
     this.log = log;
   }
 
-  /** An application callback threw. The impact is one sentence. */
+  /**
+   * Reports an exception from an application callback.
+   * @param impact one sentence that describes the effect of the failure
+   */
   public void onCallbackFailed(String callback, String impact, Throwable error) {
     String text =
         callback
@@ -34,7 +35,9 @@ public final class IsolatedFaults {
     }
   }
 
-  /** One of Hotpair's background tasks threw. */
+  /**
+   * Reports an exception from one of Hotpair's background tasks.
+   */
   public void onTaskFailed(String task, Throwable error) {
     String text =
         "The background task "

@@ -32,12 +32,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A file with one key or two, a line of 64 hexadecimal digits for each: the first one signs. Lines
- * that begin with # are comments. Only its owner may write it, and only its owner and its group may
- * read it. A client with a key of its own has its name before each key.
+ * Reads and writes key files. A key file contains one or two keys, each as a line of 64 hexadecimal digits. The first key is used for signing. Lines that start with # are comments. In a client's own key file, the client's name precedes each key.
+ *
+ * <p>Only the file's owner may have write access, and only its owner and group may have read access.
  */
 public final class KeyFile {
-  /** One that signs, and one that is accepted while keys change. */
+  /**
+   * The signing key, plus a second key that is accepted during key rotation.
+   */
   private static final int MOST = 2;
 
   private static final Set<PosixFilePermission> FORBIDDEN =
@@ -47,16 +49,17 @@ public final class KeyFile {
 
   private static final String NAME = "[A-Za-z0-9.-]{1,32}";
 
-  /** Of a client that has a key of its own, its name stands before it. */
+  /**
+   * Matches a key, optionally preceded by the name of the client that owns it.
+   */
   private static final Pattern KEY =
       Pattern.compile("(?:(" + NAME + ")\\s+)?([0-9a-fA-F]{" + 2 * WireKey.LENGTH + "})");
 
   private KeyFile() {}
 
   /**
-   * Reads the keys.
-   *
-   * @throws IllegalArgumentException that names the file, what is wrong with it and the way out.
+   * Reads the keys from the file.
+   * @throws IllegalArgumentException if the file is invalid; the message names the file, the problem and the remedy
    */
   public static List<WireKey> read(Path file) {
     List<WireKey> keys = new ArrayList<>();
@@ -78,7 +81,9 @@ public final class KeyFile {
     return keys;
   }
 
-  /** The lines of a file with secrets that are no comments. */
+  /**
+   * Checks the permissions of a secret file, and returns its lines without comments or blank lines.
+   */
   static List<String> secretLines(Path file) {
     try {
       // Follows symbolic links, which is how Kubernetes mounts a secret.
@@ -123,12 +128,16 @@ public final class KeyFile {
         : error.toString();
   }
 
-  /** Whether a client may have this name in a key file. */
+  /**
+   * Returns whether the name is a valid client name in a key file.
+   */
   public static boolean isClientName(String name) {
     return name.matches(NAME);
   }
 
-  /** A key as files have it; what is wrong with one is said without it. */
+  /**
+   * Parses a line of a key file. Error messages never include the line, because it is secret.
+   */
   static WireKey key(Path file, String line) {
     Matcher matcher = KEY.matcher(line);
     if (!matcher.matches()) {
@@ -143,20 +152,26 @@ public final class KeyFile {
     return new WireKey(owner, HexFormat.of().parseHex(matcher.group(2)));
   }
 
-  /** As many digits as no one can guess. */
+  /**
+   * Generates a secure random key, in hexadecimal.
+   */
   public static String newKey() {
     byte[] secret = new byte[WireKey.LENGTH];
     new SecureRandom().nextBytes(secret);
     return HexFormat.of().formatHex(secret);
   }
 
-  /** The keys of a file as they stand there, the one that signs first. */
+  /**
+   * Validates the file and returns its key lines, starting with the signing key.
+   */
   public static List<String> digits(Path file) {
     read(file);
     return secretLines(file);
   }
 
-  /** Which keys there are, without their secrets. */
+  /**
+   * Describes the keys without revealing their secrets.
+   */
   public static String describe(List<WireKey> keys) {
     return new KeyRing(keys).toString();
   }
@@ -179,7 +194,8 @@ public final class KeyFile {
                     ""));
     boolean exists = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
     Path target = exists ? file.toRealPath() : file.toAbsolutePath();
-    // Has mode 700, so nobody can open the draft before it has its final owner and mode.
+    // The directory has mode 700, so no other user can open the draft before it has its final owner
+    // and mode.
     Path staging = Files.createTempDirectory(target.getParent(), ".hotpair-key-");
     Path draft = staging.resolve("draft");
     try {
@@ -204,7 +220,9 @@ public final class KeyFile {
     DurableFiles.forceDirectory(target.getParent());
   }
 
-  /** {@link Files#copy} tries this too, but ignores a failure. */
+  /**
+   * Copies the owner, group and mode. {@link Files#copy} tries this too, but ignores failures.
+   */
   private static void copyOwnerAndMode(Path from, Path to) throws IOException {
     PosixFileAttributes attributes = Files.readAttributes(from, PosixFileAttributes.class);
     PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);

@@ -10,9 +10,8 @@ public final class NativeAccess {
   private NativeAccess() {}
 
   /**
-   * Loads the library, unless it is loaded.
-   *
-   * @throws UnavailableException if it cannot be loaded.
+   * Loads the library if it is not loaded yet.
+   * @throws UnavailableException if the library cannot be loaded
    */
   public static void require() {
     try {
@@ -22,7 +21,9 @@ public final class NativeAccess {
     }
   }
 
-  /** Names the cause and the remedy. */
+  /**
+   * Thrown when the native library cannot be loaded. The message names the cause and the remedy.
+   */
   public static final class UnavailableException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 

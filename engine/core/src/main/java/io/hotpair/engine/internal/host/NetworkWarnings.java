@@ -8,7 +8,9 @@ import io.hotpair.transport.ClientRoomEvent;
 import io.hotpair.transport.HostNameEvent;
 import io.hotpair.transport.KeyEvent;
 
-/** The network's troubles, which a process goes on with: lines of its event log. Any thread. */
+/**
+ * Writes non-fatal network errors to the event log. Thread-safe.
+ */
 public final class NetworkWarnings {
   private final EventLog log;
   private volatile boolean isMemoryNoted;
@@ -17,7 +19,9 @@ public final class NetworkWarnings {
     this.log = log;
   }
 
-  /** Writes one. */
+  /**
+   * Logs a warning, and raises or clears the matching notice if there is one.
+   */
   public void add(Throwable warning) {
     log.event("warning", "message", warning.getMessage());
     if (StorageSpaceException.isStorageSpaceError(warning)) {
@@ -42,7 +46,9 @@ public final class NetworkWarnings {
     }
   }
 
-  /** The first one only: others differ by how many bytes were missing. */
+  /**
+   * Raises a notice for the first shared-memory error only. Later errors differ only in the number of bytes missing.
+   */
   private void noteMemory(String message) {
     if (!isMemoryNoted) {
       isMemoryNoted = true;

@@ -6,7 +6,7 @@ import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ClusterListener;
 
 /**
- * Says once that another pair is on the same groups and ports: it is not heard, and hears nobody.
+ * Reports, once, that another cluster uses the same multicast group and ports. The two clusters ignore each other's messages.
  */
 public record OtherClusters(EventLog log) implements ClusterListener {
   @Override

@@ -5,7 +5,9 @@ import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.FrameRejections;
 import java.util.function.IntConsumer;
 
-/** Says once that a build is heard whose version of the wire is too far from this one's. */
+/**
+ * Reports, once, that another process uses an incompatible wire protocol version.
+ */
 public record OtherVersions(Notices notices) implements IntConsumer {
   @Override
   public void accept(int version) {

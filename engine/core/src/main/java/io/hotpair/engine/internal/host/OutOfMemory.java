@@ -2,7 +2,9 @@ package io.hotpair.engine.internal.host;
 
 import java.util.Locale;
 
-/** What an {@link OutOfMemoryError} is about. The JVM tells the kinds apart only by message. */
+/**
+ * The kinds of {@link OutOfMemoryError}. The JVM distinguishes them only by the error's message.
+ */
 public enum OutOfMemory {
   HEAP("out of heap", "raise -Xmx"),
   DIRECT("out of direct memory", "raise -XX:MaxDirectMemorySize"),
@@ -32,7 +34,9 @@ public enum OutOfMemory {
     return message.contains("native thread") ? THREADS : OTHER;
   }
 
-  /** The cause and the remedy, in one line. */
+  /**
+   * Describes the cause and the remedy in one line.
+   */
   public static String describe(OutOfMemoryError error) {
     OutOfMemory kind = of(error);
     String limit =

@@ -3,11 +3,15 @@ package io.hotpair.engine.internal.host;
 import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
 
-/** An agent whose thread stays on a core, unless that is {@link #ANY_CORE}. */
+/**
+ * Wraps an agent and pins its thread to a core. {@link #ANY_CORE} disables pinning.
+ */
 public record PinnedAgent(Agent agent, int core) implements Agent {
   public static final int ANY_CORE = -1;
 
-  /** Keeps the calling thread, and those that it starts, on a core; negative for any. */
+  /**
+   * Pins the calling thread, and any threads that it starts later, to a core. Does nothing if {@code core} is negative.
+   */
   public static void pin(int core) {
     if (core >= 0) {
       NativeAccess.require(); // without JNA, Affinity silently does nothing

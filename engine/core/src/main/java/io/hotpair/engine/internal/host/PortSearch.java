@@ -7,8 +7,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds ports for a group that is started for a while, so that several may run on one host, beside
- * a pair that serves.
+ * Finds free ports for temporary clusters, so that several can run on one host alongside a production cluster.
  */
 public final class PortSearch {
   private static final int STEP = 100;
@@ -16,11 +15,9 @@ public final class PortSearch {
   private PortSearch() {}
 
   /**
-   * Finds UDP ports that nobody has. They are not held: whoever starts at the same moment may find
-   * the same.
-   *
-   * @param pairs how many are to be started, each of which takes a hundred.
-   * @return the first of them; empty if there are none.
+   * Finds a block of free UDP ports. The ports are not reserved, so a concurrent search may find the same block.
+   * @param pairs the number of clusters to start; each needs 100 ports
+   * @return the first port of the block, or empty if no block is free
    */
   public static OptionalInt findBase(int pairs) {
     return findBase(pairs, PortRange.ofEnvironment());

@@ -5,8 +5,7 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.SystemEpochNanoClock;
 
 /**
- * The host's clock. An exact reading allocates, so there is one a second, and one whenever the
- * clock was set; in between it goes on with the monotonic clock. One thread.
+ * The host's wall clock. An exact reading allocates, so this class takes one only once a second, and whenever the clock has been stepped. Between readings it extrapolates with the monotonic clock. Not thread-safe.
  */
 final class SystemClock implements EpochNanoClock {
   private static final long EXACT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);

@@ -5,10 +5,9 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.ThreadingMode;
 
 /**
- * What the settings say about threads.
- *
- * @param mode how work is spread over them.
- * @param idle what they do while there is nothing to do.
+ * The threading settings.
+ * @param mode how work is distributed over threads
+ * @param idle how threads idle when they have no work
  */
 public record ThreadSettings(ThreadingMode mode, IdleMode idle) {
   static ThreadSettings of(Settings settings) {
@@ -17,16 +16,15 @@ public record ThreadSettings(ThreadingMode mode, IdleMode idle) {
         IdleMode.of(settings, Setting.IDLE));
   }
 
-  /** Whether one thread does everything. */
+  /**
+   * Returns whether a single thread does all the work.
+   */
   public boolean isShared() {
     return mode == ThreadingMode.SHARED;
   }
 
   /**
-   * How often a node's duty thread speaks while all is well.
-   *
-   * @return ns; a thread that waits in the kernel is woken no sooner by itself, and a heartbeat
-   *     that wakes three processes each time is no better for being sooner.
+   * Returns the effective heartbeat interval of a healthy node, in nanoseconds. In {@link IdleMode#WAIT} mode the interval is at least one millisecond, because a blocked thread cannot time out sooner. More frequent heartbeats would also gain nothing there, since each heartbeat wakes three processes.
    */
   public long heartbeatNs(long askedNs) {
     return idle == IdleMode.WAIT ? Math.max(askedNs, IdleMode.LONGEST_WAIT_NS) : askedNs;

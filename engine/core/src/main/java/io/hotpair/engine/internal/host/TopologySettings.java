@@ -10,17 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the settings say about who is where, and over which channels they talk. */
+/**
+ * Reads the cluster's hosts and channels from the settings.
+ */
 public final class TopologySettings {
-  /** Half of what the loopback interface carries. */
+  /**
+   * Half of the loopback interface's MTU.
+   */
   private static final int LOOPBACK_MTU = 32 << 10;
 
   private TopologySettings() {}
 
   /**
-   * Where frames go.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
+   * Builds the topology from the settings.
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   static Topology topologyOf(Settings settings, int ownWatchdog) {
     Topology.Mode mode = settings.getEnum(Setting.CHANNEL, Topology.Mode.class);
@@ -45,7 +48,9 @@ public final class TopologySettings {
     }
   }
 
-  /** Whether datagrams are signed. */
+  /**
+   * Returns whether datagrams are signed.
+   */
   static boolean hasKeys(Settings settings) {
     return !settings.get(Setting.KEY_FILE).isEmpty();
   }
@@ -57,7 +62,9 @@ public final class TopologySettings {
     return settings.getInt(Setting.MTU);
   }
 
-  /** By addresses only: a name may come to mean another host. */
+  /**
+   * Returns whether all hosts are loopback addresses. Host names do not count, because a name may later resolve to another host.
+   */
   private static boolean isOnLoopback(Settings settings) {
     List<String> hosts = new ArrayList<>(nodesOf(settings).values());
     hosts.addAll(observersOf(settings).values());
@@ -66,12 +73,16 @@ public final class TopologySettings {
     return hosts.stream().allMatch(host -> host.matches("127\\.[0-9./]+"));
   }
 
-  /** The hosts of the nodes by their ids, ascending. */
+  /**
+   * Returns the nodes' hosts by node id, in ascending order.
+   */
   public static Map<Integer, String> nodesOf(Settings settings) {
     return hostsOf(settings, Setting.NODES);
   }
 
-  /** The same of the observers; empty where there are none. */
+  /**
+   * Returns the observers' hosts by node id, or an empty map if there are no observers.
+   */
   public static Map<Integer, String> observersOf(Settings settings) {
     return settings.get(Setting.OBSERVERS).isBlank()
         ? Map.of()

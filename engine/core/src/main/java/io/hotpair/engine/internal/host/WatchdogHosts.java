@@ -13,24 +13,28 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Where the settings have the watchdogs, and which of them a process is. */
+/**
+ * Reads the watchdogs' addresses from the settings, and determines which watchdog this process is.
+ */
 public final class WatchdogHosts {
-  /** As many as there are ports between theirs and the clients'. */
+  /**
+   * The maximum number of watchdogs, limited by the ports between the first watchdog port and the client ports.
+   */
   private static final int MOST = 10;
 
   private static final int MOST_PORT = 65_535;
 
-  /** A colon is in IPv6 addresses, too: with a port they have brackets. */
+  /**
+   * Matches {@code host:port}. An IPv6 address contains colons, so it needs brackets when it has a port.
+   */
   private static final Pattern WITH_PORT =
       Pattern.compile("(\\[[^\\]]*\\]|[^:\\[\\]]+):([0-9]{1,5})");
 
   private WatchdogHosts() {}
 
   /**
-   * The watchdogs, in the order in which they take over. Those that share a host have ports one
-   * behind the other.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if the setting cannot be read.
+   * Returns the watchdogs' addresses in takeover order. Watchdogs on the same host get consecutive ports.
+   * @throws io.hotpair.engine.config.SettingsException if the setting is invalid
    */
   public static List<InetSocketAddress> of(Settings settings) {
     int firstPort = settings.getInt(Setting.PORT_BASE) + Topology.WATCHDOG_ID;
@@ -63,10 +67,8 @@ public final class WatchdogHosts {
   }
 
   /**
-   * Which of the watchdogs a process on this host is.
-   *
-   * @return its place in the list.
-   * @throws io.hotpair.engine.config.SettingsException if that is not known.
+   * Returns this process's index in the list of watchdogs.
+   * @throws io.hotpair.engine.config.SettingsException if the index cannot be determined
    */
   public static int own(Settings settings) {
     List<InetSocketAddress> all = of(settings);

@@ -1,5 +1,4 @@
 /**
- * From settings to what a process of Hotpair runs on: channels, media driver, threads. Shared by
- * replicas, the watchdog and clients; must never know what they do.
+ * Builds the runtime environment of a Hotpair process from its settings: channels, media driver and threads. Replicas, watchdogs and clients all use this package, and it must not depend on any of them.
  */
 package io.hotpair.engine.internal.host;

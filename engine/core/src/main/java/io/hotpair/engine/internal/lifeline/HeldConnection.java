@@ -9,20 +9,28 @@ import java.nio.ByteOrder;
 import javax.crypto.Mac;
 
 /**
- * One connection to the watchdog, and the thread that holds it: it says who it is, and waits for
- * the other end to go. Its files are its own, so they close when it ends, not when the process has
- * ended altogether; and so it does nothing but the calls below, whose code is all loaded before.
+ * One liveness connection to the watchdog, and the thread that holds it open. The thread identifies the node and then waits for the connection to close.
+ *
+ * <p>The thread has a private file descriptor table, so the socket closes as soon as the thread ends, before the rest of the process has been torn down. With that table the thread cannot load classes, so it runs only code that was loaded beforehand.
  */
 final class HeldConnection implements Runnable {
-  /** What became of it. */
+  /**
+   * The state of the connection.
+   */
   enum State {
     CONNECTING,
     HELD,
-    /** The watchdog has ended it, or it was released. */
+    /**
+     * The watchdog closed the connection, or the node released it.
+     */
     ENDED,
-    /** There never was one. */
+    /**
+     * The connection could not be established.
+     */
     FAILED,
-    /** The system gives no thread a table of files of its own. */
+    /**
+     * The operating system does not allow a thread to have a private file descriptor table.
+     */
     REFUSED
   }
 
@@ -30,10 +38,14 @@ final class HeldConnection implements Runnable {
   private static final int FAMILY_6 = 10;
   private static final int NO_SOCKET = -1;
 
-  /** How soon a thread that is to end does so. */
+  /**
+   * The receive timeout, which bounds how long the thread takes to notice a release.
+   */
   private static final long LOOK_US = 100_000;
 
-  /** For a second in all. */
+  /**
+   * The number of retries while waiting for the watchdog's nonce, which makes one second in total.
+   */
   private static final int ASKED_LOOKS = 9;
 
   private static final long CONNECT_US = 1_000_000;
@@ -52,7 +64,9 @@ final class HeldConnection implements Runnable {
   private final ByteBuffer numberBytes = bytes(number);
   private final int family;
 
-  /** Null without keys. */
+  /**
+   * The signing MAC, or null if no keys are configured.
+   */
   private final Mac mac;
 
   private final long keyId;
@@ -85,7 +99,9 @@ final class HeldConnection implements Runnable {
     return time;
   }
 
-  /** As struct sockaddr_in of ip(7), or sockaddr_in6 of ipv6(7). */
+  /**
+   * Encodes an address as {@code struct sockaddr_in} (see ip(7)) or {@code sockaddr_in6} (see ipv6(7)).
+   */
   private static Memory addressOf(InetAddress host, int port) {
     boolean isV6 = host instanceof Inet6Address;
     Memory memory = new Memory(isV6 ? 28 : 16);
@@ -103,14 +119,14 @@ final class HeldConnection implements Runnable {
 
   @Override
   public void run() {
-    // Once in vain, so that nothing is left to load.
+    // Do a dry run to load all classes while that is still possible.
     hold(NO_SOCKET);
     if (!SocketCalls.takeOwnTable()) {
       state = State.REFUSED;
       return;
     }
     hold(SocketCalls.socket(family, SocketCalls.STREAM | SocketCalls.CLOSE_ON_EXEC, 0));
-    // The socket closes with the table, and that with this thread.
+    // The socket closes with the descriptor table when this thread ends.
     state = state == State.HELD ? State.ENDED : State.FAILED;
   }
 
@@ -130,12 +146,14 @@ final class HeldConnection implements Runnable {
     }
     boolean isThere = isSaid;
     do {
-      // The watchdog says nothing: below 0 is a time-out, 0 the end.
+      // The watchdog sends nothing. A negative result is a timeout, and 0 is the end of the stream.
       isThere &= SocketCalls.recv(socket, number, 1, 0) < 0;
     } while (isThere && !isReleased);
   }
 
-  /** Says who holds it; with keys once the watchdog has said for what number to sign that. */
+  /**
+   * Sends the {@link Hello}. With keys, first waits for the watchdog's nonce and signs it.
+   */
   private boolean say(int socket) {
     int length = Hello.LENGTH;
     boolean isAsked = true;
@@ -159,7 +177,9 @@ final class HeldConnection implements Runnable {
     return SocketCalls.setsockopt(socket, level, option, value, (int) value.size()) == 0;
   }
 
-  /** It ends within 0.1 s. Any thread. */
+  /**
+   * Closes the connection within 0.1 s. Thread-safe.
+   */
   void release() {
     isReleased = true;
   }

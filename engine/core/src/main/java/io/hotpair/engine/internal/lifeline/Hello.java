@@ -8,12 +8,9 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 
 /**
- * The one message of a lifeline: who holds it. 32 bytes, big-endian: magic number with version (8),
- * cluster id (8), node id (8), incarnation (8).
+ * The only message that a node sends on a liveness connection, which identifies the node. It has four big-endian fields of 8 bytes each: magic number with version, cluster id, node id and incarnation.
  *
- * <p>With keys the watchdog speaks first: a number that it has never said before (8). The message
- * is then followed by the id of a key (8) and an HMAC-SHA-256 of message, number and id, cut to 128
- * bits. So what somebody recorded says nothing on another connection.
+ * <p>With keys, the watchdog first sends an 8-byte nonce. The node then follows its message with an 8-byte key id and an HMAC-SHA-256 of the message, nonce and key id, truncated to 128 bits. A recorded message therefore cannot be replayed on another connection.
  */
 final class Hello {
   static final int LENGTH = 4 * Long.BYTES;
@@ -27,12 +24,16 @@ final class Hello {
 
   private Hello() {}
 
-  /** Writes it from the buffer's position on. */
+  /**
+   * Writes the message at the buffer's position.
+   */
   static void write(ByteBuffer to, long clusterId, int nodeId, long incarnation) {
     to.putLong(MAGIC).putLong(clusterId).putLong(nodeId).putLong(incarnation);
   }
 
-  /** Whether it is one, of this version, from a node of a cluster. */
+  /**
+   * Returns whether the buffer holds a valid message of this version from a node of the given cluster.
+   */
   static boolean isSound(ByteBuffer from, long clusterId) {
     long nodeId = from.getLong(2 * Long.BYTES);
     return from.getLong(0) == MAGIC
@@ -49,13 +50,18 @@ final class Hello {
     return from.getLong(3 * Long.BYTES);
   }
 
-  /** Writes what follows it with keys; it begins at the buffer's start, and the number is read. */
+  /**
+   * Appends the key id and the signature to the message at the start of the buffer.
+   * @param number the watchdog's nonce
+   */
   static void sign(ByteBuffer hello, ByteBuffer number, long keyId, Mac mac) {
     hello.putLong(LENGTH, keyId);
     hello.put(LENGTH + Long.BYTES, tag(hello, number, mac), 0, TAG_LENGTH);
   }
 
-  /** Whether one of the keys signed it, for the number that was said on this connection. */
+  /**
+   * Returns whether the message and this connection's nonce were signed with one of the keys.
+   */
   static boolean isSigned(ByteBuffer from, ByteBuffer number, KeyRing keys) {
     WireKey key = keys.find(from.getLong(LENGTH));
     if (key == null) {

@@ -1,20 +1,27 @@
 package io.hotpair.engine.internal.lifeline;
 
 /**
- * How both ends of a lifeline find that the other's host is gone without a word: it lost its power,
- * or the link is cut. Left to the system, that takes two hours, and for as long a node has none.
+ * The TCP keepalive settings for liveness connections. They let both ends detect that the other host has lost power or is partitioned. With the system defaults that takes two hours, during which the node has no working liveness connection.
  */
 final class KeepAlive {
-  /** Seconds without anything until the other's system is asked. */
+  /**
+   * The idle time before the first probe, in seconds.
+   */
   static final int IDLE_S = 2;
 
-  /** Seconds until it is asked again. */
+  /**
+   * The interval between probes, in seconds.
+   */
   static final int INTERVAL_S = 1;
 
-  /** How often it is asked in vain. */
+  /**
+   * The number of unanswered probes after which the connection is dropped.
+   */
   static final int COUNT = 4;
 
-  /** For what was said and not confirmed, as during that nobody is asked. */
+  /**
+   * The timeout for unacknowledged data. It is needed because TCP sends no keepalive probes while data is unacknowledged.
+   */
   static final int UNCONFIRMED_MS = (IDLE_S + INTERVAL_S * COUNT) * 1000;
 
   private KeepAlive() {}

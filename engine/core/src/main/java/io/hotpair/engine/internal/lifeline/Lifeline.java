@@ -9,8 +9,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A node's end of its lifeline: sees to it that there is one while the watchdog is there. Runs on a
- * thread that may be slow.
+ * The node's end of the liveness connection. Keeps a connection open whenever the watchdog is reachable. Runs on a background thread.
  */
 public final class Lifeline implements Agent {
   private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -23,12 +22,16 @@ public final class Lifeline implements Agent {
   private final LifelineListener listener;
   private final NanoClock clock;
 
-  /** Null without keys. */
+  /**
+   * The keys, or null if none are configured.
+   */
   private final KeyRing keys;
 
   private HeldConnection connection;
 
-  /** The incarnation that the connection names. */
+  /**
+   * The incarnation sent on the current connection.
+   */
   private long named;
 
   private long nextNs;
@@ -36,8 +39,9 @@ public final class Lifeline implements Agent {
   private boolean isRefused;
 
   /**
-   * Connects nothing yet. The pair's id is known once there is an incarnation; the keys are null if
-   * the host does not sign.
+   * Creates the agent without connecting.
+   * @param clusterId supplies the cluster id, which is known once there is an incarnation
+   * @param keys the keys, or null if messages are not signed
    */
   public Lifeline(
       String host,
@@ -78,7 +82,7 @@ public final class Lifeline implements Agent {
       case HELD -> {
         tellHeld();
         if (named != incarnation.getAsLong()) {
-          connection.release(); // it was let in anew
+          connection.release(); // The process has registered again.
         }
       }
       case ENDED -> connect();

@@ -2,15 +2,18 @@ package io.hotpair.engine.internal.lifeline;
 
 import java.nio.channels.SocketChannel;
 
-/** Hears of nodes' lifelines. Called by the thread that polls; must not block. */
+/**
+ * Receives the watchdog's liveness connection events. Methods are called on the polling thread and must not block.
+ */
 @FunctionalInterface
 public interface LifelineHandler {
-  /** A node holds its lifeline, or its system has closed it: its process has ended. */
+  /**
+   * Called when a node opens its liveness connection, or when its operating system closes the connection because the process has exited.
+   */
   void onLifeline(int nodeId, long incarnation, boolean isHeld);
 
   /**
-   * Somebody has connected. Who waits for datagrams may wait for this, too: the end of a process
-   * shows there first. The channel is closed when he is gone.
+   * Called for each accepted connection. A thread that waits for datagrams can wait on this channel too, because a process's exit shows there first. The channel is closed when the connection ends.
    */
   default void onConnection(SocketChannel channel) {}
 }

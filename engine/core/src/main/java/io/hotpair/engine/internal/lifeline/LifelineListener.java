@@ -1,11 +1,17 @@
 package io.hotpair.engine.internal.lifeline;
 
-/** Hears whether a node has its lifeline. Must not block for long. */
+/**
+ * Receives changes in the state of a node's liveness connection. Methods must not block for long.
+ */
 @FunctionalInterface
 public interface LifelineListener {
-  /** There is none. Told once until there is one. */
+  /**
+   * Called when there is no connection. It is not called again until a connection has been established.
+   */
   void onMissing(String why);
 
-  /** There is one after all. */
+  /**
+   * Called when a connection is established after {@link #onMissing}.
+   */
   default void onHeld() {}
 }

@@ -14,22 +14,32 @@ import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.agrona.CloseHelper;
 
-/** The watchdog's end of all nodes' lifelines. One thread; waits for nothing. */
+/**
+ * The watchdog's end of all nodes' liveness connections. Never blocks. Not thread-safe.
+ */
 public final class Lifelines implements AutoCloseable {
-  /** An end is heard this much late at most; each look costs a system call for each node. */
+  /**
+   * The polling interval, which bounds the delay in detecting a closed connection. Each poll costs one system call per node.
+   */
   private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-  /** Who comes is heard this much late at most. */
+  /**
+   * The interval at which new connections are accepted.
+   */
   static final long ACCEPT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Many more than nodes: who connects and says nothing must not keep nodes out. */
+  /**
+   * The connection limit. It is far above the number of nodes, so that idle connections cannot lock nodes out.
+   */
   private static final int MOST = 128;
 
   private final ServerSocketChannel listener;
   private final long clusterId;
   private final LifelineHandler handler;
 
-  /** Null without keys. */
+  /**
+   * The keys, or null if none are configured.
+   */
   private final KeyRing keys;
 
   private final List<Visitor> visitors = new ArrayList<>();
@@ -45,9 +55,9 @@ public final class Lifelines implements AutoCloseable {
   }
 
   /**
-   * Begins to listen; the keys are null if nodes do not sign.
-   *
-   * @throws IOException if the address cannot be used.
+   * Starts listening.
+   * @param keys the keys, or null if the nodes do not sign their messages
+   * @throws IOException if the address cannot be bound
    */
   public static Lifelines listen(
       InetSocketAddress address, long clusterId, KeyRing keys, LifelineHandler handler)
@@ -63,7 +73,9 @@ public final class Lifelines implements AutoCloseable {
     }
   }
 
-  /** Looks, if it is time to, who has come and who has gone. */
+  /**
+   * Checks for new and closed connections, if the polling interval has passed.
+   */
   public void poll(long nowNs) {
     if (nowNs - lookedAtNs < LOOK_NS) {
       return;
@@ -93,12 +105,15 @@ public final class Lifelines implements AutoCloseable {
       visitors.add(new Visitor(channel));
       handler.onConnection(channel);
     } catch (IOException e) {
-      // It has gone again, or this process has no file left for it: patience does without.
+      // The peer has disconnected, or this process is out of file descriptors. The timeout still
+      // detects failures.
       CloseHelper.quietClose(channel);
     }
   }
 
-  /** The first who has not said who he is: strangers must not cost a node its lifeline. */
+  /**
+   * Closes the oldest unidentified connection, so that unknown peers cannot displace a node's connection.
+   */
   private void leaveOne() {
     int leaving = 0;
     for (int i = visitors.size() - 1; i >= 0; i--) {
@@ -125,7 +140,8 @@ public final class Lifelines implements AutoCloseable {
       visitor.close();
     }
     if (visitor.isLost) {
-      // Its host or the link is gone, which says nothing of the process: its silence does.
+      // The host or the link failed, which proves nothing about the process. Leave it to the
+      // timeout.
       return;
     }
     if (visitor.isKnown && (!wasKnown || !isThere) && isNewest(visitor, index)) {
@@ -133,7 +149,9 @@ public final class Lifelines implements AutoCloseable {
     }
   }
 
-  /** A node that connects again may be heard before its former connection's end is. */
+  /**
+   * Returns whether this is the node's newest connection. A node's new connection may be seen before the close of its previous connection.
+   */
   private boolean isNewest(Visitor visitor, int index) {
     for (int i = index; i < visitors.size(); i++) {
       Visitor other = visitors.get(i);
@@ -151,7 +169,9 @@ public final class Lifelines implements AutoCloseable {
     CloseHelper.quietClose(listener);
   }
 
-  /** Somebody who has connected to the watchdog, and is known once he has said who he is. */
+  /**
+   * An accepted connection. Its peer is known once it has sent a valid {@link Hello}.
+   */
   private final class Visitor implements AutoCloseable {
     private final SocketChannel channel;
     private final ByteBuffer said;
@@ -159,10 +179,14 @@ public final class Lifelines implements AutoCloseable {
     private final int length;
     private boolean isKnown;
 
-    /** Whether the connection broke, instead of being closed by his system. */
+    /**
+     * Whether the connection broke, as opposed to being closed by the peer's operating system.
+     */
     private boolean isLost;
 
-    /** With keys he is told at once for what number to sign. */
+    /**
+     * Wraps the connection and, with keys, immediately sends the nonce.
+     */
     Visitor(SocketChannel channel) throws IOException {
       this.channel = channel;
       length = keys == null ? Hello.LENGTH : Hello.SIGNED_LENGTH;
@@ -173,7 +197,9 @@ public final class Lifelines implements AutoCloseable {
       }
     }
 
-    /** Reads what there is; false once he has gone, or says what no node says. */
+    /**
+     * Reads any available bytes. Returns false if the connection has ended or the peer has sent invalid data.
+     */
     boolean look() {
       try {
         boolean isThere = channel.read(said) >= 0;

@@ -5,15 +5,16 @@ import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 
 /**
- * The system calls of a {@link HeldConnection}: Java's own sockets are in the table of files that
- * all threads share. 64-bit Linux.
+ * The system calls used by {@link HeldConnection}, for 64-bit Linux only. Java's sockets cannot be used, because they are in the file descriptor table that all threads share.
  */
 final class SocketCalls {
   static final int STREAM = 1;
   static final int CLOSE_ON_EXEC = 0x80000;
   static final int NO_SIGNAL = 0x4000;
 
-  /** Until all that was asked for is there. */
+  /**
+   * {@code MSG_WAITALL}: blocks until all requested bytes have arrived.
+   */
   static final int WHOLE = 0x100;
 
   static final int SOCKET_LEVEL = 1;
@@ -28,7 +29,9 @@ final class SocketCalls {
 
   private static final boolean IS_SUPPORTED = Platform.isLinux() && Platform.is64Bit();
 
-  /** close_range(2), Linux 5.9; it has this number on every architecture. */
+  /**
+   * The system call number of close_range(2), added in Linux 5.9. It is the same on every architecture.
+   */
   private static final long CLOSE_RANGE = 436;
 
   private static final long UNSHARE = 2;
@@ -55,15 +58,16 @@ final class SocketCalls {
 
   static native long recv(int socket, Pointer into, long length, int flags);
 
-  /** Whether the system has them at all; it may refuse some all the same. */
+  /**
+   * Returns whether this platform has these calls. The system may still reject some of them.
+   */
   static boolean areSupported() {
     return IS_SUPPORTED;
   }
 
   /**
-   * From now on the calling thread has a table of files of its own, with the standard streams in it
-   * and nothing else. It can load no class any more that is not loaded yet. Returns false if the
-   * system refuses; then nothing has changed.
+   * Gives the calling thread a private file descriptor table that contains only the standard streams. After this call, the thread cannot load any more classes.
+   * @return false if the system rejects the call, in which case nothing has changed
    */
   static boolean takeOwnTable() {
     return syscall(CLOSE_RANGE, FIRST_AFTER_STANDARD_STREAMS, LAST, UNSHARE) == 0;

@@ -1,20 +1,13 @@
 /**
- * Tells the watchdog within a millisecond that a node's process has ended.
+ * Liveness connections, through which the watchdog learns within a millisecond that a node's process has exited.
  *
- * <p>A process that is killed falls silent at once, but so does one that only lost its core. What
- * tells them apart is a TCP connection that the system closes for the dead. An ordinary one closes
- * late: the system takes a process's memory down before it closes its files, 7 to 400 ms. So the
- * connection belongs to a thread with a table of files of its own, which the system closes as soon
- * as that thread ends, and it ends among the first:
+ * <p>A killed process and a descheduled process are equally silent. A TCP connection distinguishes them, because the kernel closes the connections of a dead process. An ordinary connection closes 7 to 400 ms late, because the kernel frees a process's memory before it closes its files. The liveness connection therefore belongs to a thread with a private file descriptor table. That thread is among the first to end, and the kernel closes its table immediately:
  *
  * <pre>
- *   node:     Lifeline ─starts▶ HeldConnection (own table of files) ═══TCP═══▶ Lifelines   :watchdog
- *   killed:                     thread ends, table closes            ───FIN───▶ LifelineHandler ▶ WatchdogProtocol
+ *  node: Lifeline ─starts▶ HeldConnection (private fd table) ═══TCP═══▶ Lifelines :watchdog
+ *  killed: thread ends, table closes ───FIN───▶ LifelineHandler ▶ WatchdogProtocol
  * </pre>
  *
- * <p>It is a hint for P10's judgement and nothing more: where it is missing (another system, a cut
- * cable, a host without power) patience decides alone. Where it is wrong a living node is dropped,
- * which loses nothing (P7), and from then on the ends of its lifelines are believed only once it is
- * silent as well. Nothing here may ever decide who carries on.
+ * <p>The connection is only a hint to the failure detector (P10). Without it (on another operating system, in a partition, or after a power failure), the timeout alone detects failures. If the hint is wrong, a live node is dropped, which loses no data (P7). From then on, a closed connection from that node counts only if the node is also silent. This package must never choose the primary.
  */
 package io.hotpair.engine.internal.lifeline;

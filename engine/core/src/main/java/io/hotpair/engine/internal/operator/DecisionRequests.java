@@ -16,11 +16,10 @@ public final class DecisionRequests extends OperatorRequests {
   private final String done;
 
   /**
-   * What the watchdog would do.
-   *
-   * @param nodes that the decision is about; none if it is about the register.
-   * @param version of the view for which the plan holds.
-   * @param text what the watchdog found, and what would be lost.
+   * The action that the watchdog would take.
+   * @param nodes the affected nodes, or none if the decision concerns the register
+   * @param version the view version for which the plan is valid
+   * @param text what the watchdog found, and what would be lost
    */
   public record Plan(long nodes, long version, String text) {}
 
@@ -38,12 +37,16 @@ public final class DecisionRequests extends OperatorRequests {
     this.done = done;
   }
 
-  /** The requests for a forced promotion. */
+  /**
+   * Returns the request channel for forced promotions.
+   */
   public static DecisionRequests ofPromotions(Path directory) {
     return new DecisionRequests(directory, "PROMOTE", "promoted");
   }
 
-  /** The requests to accept moved directories, or a moved register. */
+  /**
+   * Returns the request channel for accepting moved directories or a moved register.
+   */
   public static DecisionRequests ofAcceptances(Path directory) {
     return new DecisionRequests(directory, "ACCEPT", "accepted");
   }

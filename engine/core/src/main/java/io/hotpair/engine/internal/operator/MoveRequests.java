@@ -6,15 +6,23 @@ import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/** How {@code hotpair move} asks a watchdog on the same host to make another node primary. */
+/**
+ * Passes a switchover request from {@code hotpair move} to a watchdog on the same host.
+ */
 public final class MoveRequests extends OperatorRequests {
-  /** Whoever is primary is meant. */
+  /**
+   * Leaves a node unspecified, such as the source of a switchover when any current primary is meant.
+   */
   public static final int ANY = -1;
 
-  /** Makes another node primary. */
+  /**
+   * Performs a switchover.
+   */
   @FunctionalInterface
   public interface Mover {
-    /** Completes with the new view, or with an exception that says why not. */
+    /**
+     * Starts the switchover. The future completes with the new view, or with an exception that gives the reason.
+     */
     CompletableFuture<View> move(int from, int to);
   }
 
@@ -23,15 +31,16 @@ public final class MoveRequests extends OperatorRequests {
   }
 
   /**
-   * Asks, and waits for the answer: who is primary now, in words.
-   *
-   * @throws NotDoneException if nobody was moved; it says why.
+   * Requests a switchover and waits for the response, which describes the new primary.
+   * @throws NotDoneException if no switchover took place; the message gives the reason
    */
   public String ask(int from, int to, int seconds) {
     return ask("moved", from + " " + to, seconds);
   }
 
-  /** Carries out what was asked, if anything was. */
+  /**
+   * Serves the pending request, if there is one.
+   */
   public void serve(Mover watchdog, EventLog log) {
     serveNumbers(
         "moved",

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.operator;
 
-/** What an operator asked for was not done; the message is for people, and says why. */
+/**
+ * Thrown when an operator's request was not carried out. The message gives the reason and is meant for the operator.
+ */
 public final class NotDoneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -15,12 +15,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * How a command asks a watchdog on the same host for something: by a file in its directory, which
- * it answers with another one. What a request of numbers looks like, a subclass says for both
- * sides.
+ * Passes a request from a command to a process on the same host, usually a watchdog. The command writes a request file in the process's directory, and the process writes a response file. Subclasses define the format of numeric requests for both sides.
  */
 public class OperatorRequests {
-  /** Before a host that is to be drained no more. */
+  /**
+   * The prefix of a request to end a host's drain.
+   */
   public static final String END = "end ";
 
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -28,26 +28,32 @@ public class OperatorRequests {
   private final Path request;
   private final Path answer;
 
-  /** Does what was asked, maybe on another thread, and says what came of it. */
+  /**
+   * Carries out a request, possibly on another thread, and describes the outcome.
+   */
   interface Work {
     String carryOut(long[] numbers) throws ExecutionException, InterruptedException;
   }
 
-  /** With the names of the two files. */
+  /**
+   * Creates a channel that uses the two named files in the directory.
+   */
   OperatorRequests(Path directory, String requestName, String answerName) {
     request = directory.resolve(requestName);
     answer = directory.resolve(answerName);
   }
 
-  /** Those of hosts that are to carry no primary, in the directory of a whole system's watchdog. */
+  /**
+   * Returns the channel for drain requests, in the directory of a system's watchdog.
+   */
   public static OperatorRequests ofDrains(Path directory) {
     return new OperatorRequests(directory, "DRAIN", "DRAINED");
   }
 
   /**
-   * Asks, and waits for the answer. {@code done} is what was done if all is well, as in "moved".
-   *
-   * @throws NotDoneException if it was not done; it says why.
+   * Sends a request and waits for the response.
+   * @param done a word for the successful outcome, such as "moved", for use in error messages
+   * @throws NotDoneException if the request was not carried out; the message gives the reason
    */
   public String ask(String done, String text, int seconds) {
     long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
@@ -83,27 +89,30 @@ public class OperatorRequests {
   }
 
   /**
-   * Takes a request back, or forgets one that nobody has served: it counts for the watchdog that
-   * ran when it was made.
+   * Withdraws a pending request. A request is valid only for the process that was running when it was made, so a new process also calls this to discard leftovers.
    */
   public void takeBack() throws IOException {
     Files.deleteIfExists(request);
   }
 
-  /** Carries out what was asked, if anything was. */
+  /**
+   * Serves the pending request, if there is one.
+   */
   public void serve(UnaryOperator<String> work, EventLog log) {
     try {
       String text = Files.readString(request, StandardCharsets.UTF_8);
       Files.delete(request);
       write(answer, work.apply(text));
     } catch (NoSuchFileException e) {
-      // nobody asks
+      // There is no request.
     } catch (IOException e) {
       log.event("requestNotRead", "file", request, "why", e.toString());
     }
   }
 
-  /** The same for a request of numbers; what is not done is said as "not {@code done}". */
+  /**
+   * Serves the pending numeric request, if there is one. A failure response starts with "not", followed by {@code done}.
+   */
   void serveNumbers(String done, Work work, EventLog log) {
     serve(text -> carryOut(done, work, text), log);
   }

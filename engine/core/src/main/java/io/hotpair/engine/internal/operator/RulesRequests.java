@@ -5,15 +5,18 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import java.nio.file.Path;
 
 /**
- * How {@code hotpair rules} tells a primary on the same host not to wait for nodes that are gone.
+ * Passes a request from {@code hotpair rules} to a primary on the same host, to raise the rules version without waiting for absent nodes.
  */
 public final class RulesRequests extends OperatorRequests {
-  /** Puts newer rules in force. */
+  /**
+   * Raises the rules version.
+   */
   @FunctionalInterface
   public interface Raiser {
     /**
-     * Does it, if only the nodes in {@code without} are waited for, one bit for each id. Returns
-     * what came of it, which begins with "not" where nothing did.
+     * Raises the version, provided that it is waiting only for the nodes in {@code without}.
+     * @param without a bit mask of node ids
+     * @return the outcome, which starts with "not" if the version was not raised
      */
     String raise(RuleVersions next, long without);
   }
@@ -23,15 +26,17 @@ public final class RulesRequests extends OperatorRequests {
   }
 
   /**
-   * Asks, and waits for the answer; {@code without} is as for a {@link Raiser}.
-   *
-   * @throws NotDoneException if they were not raised; it says why.
+   * Sends the request and waits for the response.
+   * @param without a bit mask of the node ids not to wait for
+   * @throws NotDoneException if the version was not raised; the message gives the reason
    */
   public String ask(RuleVersions next, long without, int seconds) {
     return ask("raised", next.hotpair() + " " + next.service() + " " + without, seconds);
   }
 
-  /** Carries out what was asked, if anything was. */
+  /**
+   * Serves the pending request, if there is one.
+   */
   public void serve(Raiser node, EventLog log) {
     serveNumbers(
         "raised",

@@ -5,14 +5,17 @@ import java.nio.file.Path;
 import java.util.concurrent.Future;
 
 /**
- * How {@code hotpair wire} tells a watchdog on the same host not to wait for processes that are
- * gone. Sets of them have one bit for each speaker's id.
+ * Passes a request from {@code hotpair wire} to a watchdog on the same host, to raise the wire version without waiting for absent processes. A set of processes is a bit mask of {@code SpeakerIds}.
  */
 public final class WireRequests extends OperatorRequests {
-  /** Raises the pair's version of the wire. */
+  /**
+   * Raises the cluster's wire version.
+   */
   @FunctionalInterface
   public interface Raiser {
-    /** Completes once that is in the register, or with an exception that says why not. */
+    /**
+     * Starts raising the version. The future completes once the register has the new version, or fails with an exception that gives the reason.
+     */
     Future<?> raise(int next, long without);
   }
 
@@ -21,15 +24,16 @@ public final class WireRequests extends OperatorRequests {
   }
 
   /**
-   * Asks, and waits for the answer.
-   *
-   * @throws NotDoneException if it was not raised; it says why.
+   * Sends the request and waits for the response.
+   * @throws NotDoneException if the version was not raised; the message gives the reason
    */
   public String ask(int next, long without, int seconds) {
     return ask("raised", next + " " + without, seconds);
   }
 
-  /** Carries out what was asked, if anything was. */
+  /**
+   * Serves the pending request, if there is one.
+   */
   public void serve(Raiser watchdog, EventLog log) {
     serveNumbers(
         "raised",

@@ -1,5 +1,4 @@
 /**
- * How commands on a watchdog's host ask it for something, whichever program it runs in. Nothing
- * here decides anything.
+ * File-based requests from operator commands to a watchdog or node on the same host, whichever program it is embedded in. This package makes no decisions.
  */
 package io.hotpair.engine.internal.operator;

@@ -3,17 +3,27 @@ package io.hotpair.engine.internal.protocol;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
-/** The view that a node goes by, and what it is there. */
+/**
+ * The view that a node has installed, and the node's role in that view.
+ */
 public interface AdoptedView {
-  /** This process, as a view names it; incarnation 0 until it is let in. */
+  /**
+   * Returns this process's identity in views. The incarnation is 0 until the process is registered.
+   */
   Member self();
 
-  /** The view that this node has adopted, {@link View#NONE} at first. */
+  /**
+   * Returns the installed view, which is initially {@link View#NONE}.
+   */
   View view();
 
-  /** Whether this node may give out sequences: a primary whose EpochStart record is journaled. */
+  /**
+   * Returns whether this node may assign sequence numbers. That requires it to be the primary and to have journaled its EpochStart record.
+   */
   boolean isSequencing();
 
-  /** Whether this node knows the view and is no member: nobody's commits rest on what it holds. */
+  /**
+   * Returns whether this node knows the view and is not a member. No commit depends on such a node's journal.
+   */
   boolean isOutside();
 }

@@ -2,17 +2,29 @@ package io.hotpair.engine.internal.protocol;
 
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 
-/** A process's place, as it follows from the view that it has adopted. */
+/**
+ * A process's role, which follows from its installed view.
+ */
 public enum NodeRole {
-  /** Not told its role in this incarnation yet. */
+  /**
+   * This incarnation has not received its role yet.
+   */
   RECOVERING(ReplicaRole.RECOVERING),
-  /** Not in the view: being brought level. */
+  /**
+   * A joining replica, which is catching up and is not in the view.
+   */
   CATCHING_UP(ReplicaRole.CATCHING_UP),
-  /** In the view: applies and answers, does not sequence. */
+  /**
+   * A hot standby, which is in the view. It applies records and sends answers, but does not sequence.
+   */
   HOT(ReplicaRole.HOT),
-  /** In the view: sequences. */
+  /**
+   * The primary, which is in the view and sequences operations.
+   */
   PRIMARY(ReplicaRole.PRIMARY),
-  /** Never in the view: follows it, applies what is committed, and answers questions. */
+  /**
+   * An observer, which is never in the view. It tracks the view, applies committed records and answers queries.
+   */
   OBSERVER(ReplicaRole.CATCHING_UP);
 
   private final ReplicaRole told;
@@ -22,7 +34,7 @@ public enum NodeRole {
   }
 
   /**
-   * What embedding programs know it as: some go through all roles that there are, so none is added.
+   * Returns the role reported to applications. {@link ReplicaRole} has no observer constant, because adding one would break applications that handle all its values.
    */
   public ReplicaRole told() {
     return told;

@@ -3,39 +3,39 @@ package io.hotpair.engine.internal.protocol;
 import io.hotpair.engine.protocol.Member;
 
 /**
- * What a replica says to another one, or to the watchdog, now and then. Each message is one object
- * all the way from who says it to who hears it. Records and acks, of which there are many, are
- * calls instead and allocate nothing. A follower and its primary name the epoch of the view that
- * both must have.
+ * An infrequent control message from a replica to another replica or to the watchdog. Each message is represented by one object from sender to receiver. Records and acks are frequent, so they are passed as method calls that allocate nothing. Messages between a standby and its primary carry the epoch of the view that both must have installed.
  */
 public sealed interface PeerMessage {
-  /** In place of a node's id: the watchdog. */
+  /**
+   * The recipient id that denotes the watchdog.
+   */
   int WATCHDOG = -1;
 
-  /** Whom it is for. */
+  /**
+   * Returns the recipient's node id, or {@link #WATCHDOG}.
+   */
   int toId();
 
   /**
-   * Whether it is for this process: an answer is not for one that has started since it was asked.
+   * Returns whether the message is addressed to the given process. A response is valid only for the incarnation that sent the request.
    */
   default boolean isFor(Member node) {
     return toId() == node.nodeId();
   }
 
-  /** A follower asks the primary where their journals part (P6), with its own last record. */
+  /**
+   * A standby's request for the point at which its journal diverges from the primary's journal (P6). It carries the position of the standby's last record.
+   */
   record AlignRequest(Member from, int toId, long epoch, long lastEpoch, long lastSequence)
       implements PeerMessage {}
 
   /**
-   * The primary's answer to it. With nothing asked it only says how far back its journal reaches.
-   *
-   * @param askedEpoch last epoch of the request.
-   * @param askedSequence last sequence of the request.
-   * @param prefixEpoch the primary's greatest epoch that is not above the one asked about; 0 for
-   *     none.
-   * @param prefixEnd last sequence of that epoch in the primary's journal.
-   * @param firstSequence first record of the primary's journal: what is missing before it only a
-   *     snapshot can bring (P8 a).
+   * The primary's response to an {@link AlignRequest}. An unsolicited reply reports only how far back the primary's journal reaches.
+   * @param askedEpoch the last epoch given in the request
+   * @param askedSequence the last sequence number given in the request
+   * @param prefixEpoch the primary's highest epoch that does not exceed {@code askedEpoch}, or 0 if there is none
+   * @param prefixEnd the last sequence number of {@code prefixEpoch} in the primary's journal
+   * @param firstSequence the first record in the primary's journal; a standby that lacks earlier records needs a snapshot (P8 a)
    */
   record AlignReply(
       int fromId,
@@ -59,20 +59,20 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * A follower asks the primary for records out of its journal (P8 a): from the first one wanted to
-   * the last one that there is room for.
+   * A standby's request for records from the primary's journal (P8 a). The range runs from the first record needed to the last record that the standby has room for.
    */
   record CatchUpRequest(Member from, int toId, long epoch, long fromSequence, long toSequence)
       implements PeerMessage {}
 
   /**
-   * A follower that is about to take a snapshot asks for what the service said up to there (O4):
-   * records of the output log, as far as there is room.
+   * A joining replica's request for the outputs that precede the snapshot it is about to install (O4). The range covers as many output log records as the replica has room for.
    */
   record OutputsRequest(Member from, int toId, long epoch, long fromPosition, long toPosition)
       implements PeerMessage {}
 
-  /** The primary's output log begins behind what a follower asked for: nobody has more. */
+  /**
+   * The primary's response when its output log starts after the requested position. The earlier outputs are no longer available from any node.
+   */
   record OutputsReply(int fromId, Member to, long epoch, long firstPosition)
       implements PeerMessage {
     @Override
@@ -87,31 +87,27 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * The member that is to be primary, and to begin an epoch, has heard of it, and waits for the
-   * present one to stop (P11).
+   * Sent by the next primary during a switchover. It has received the new view and is waiting for the current primary to stop (P11).
    */
   record Ready(int fromId, int toId, long epoch) implements PeerMessage {}
 
   /**
-   * The former primary has given out its last sequence, as another member is to begin an epoch
-   * (P11).
+   * Sent by the former primary during a switchover. It has assigned its last sequence number, so the next primary can start its epoch (P11).
    */
   record Stopped(int fromId, int toId, long epoch, long lastSequence) implements PeerMessage {}
 
   /**
-   * A follower asks the primary for a snapshot, or for more of one (P8 a).
-   *
-   * @param snapshotSequence of the snapshot that the follower has a part of; 0 for none.
-   * @param offset first byte wanted.
-   * @param endOffset behind the last byte that there is room for.
+   * A joining replica's request for a snapshot, or for more of a snapshot (P8 a).
+   * @param snapshotSequence identifies the snapshot that the replica has partly received, or 0 if there is none
+   * @param offset the first byte requested
+   * @param endOffset the exclusive end of the range that the replica has room for
    */
   record SnapshotRequest(
       Member from, int toId, long epoch, long snapshotSequence, long offset, long endOffset)
       implements PeerMessage {}
 
   /**
-   * The primary, in the version of the view that it has, asks the watchdog to add a newcomer, which
-   * holds its Admit record (P8 c).
+   * The primary's request to add a joining replica to the view, sent to the watchdog once that replica has appended its Admit record (P8 c). The version is that of the primary's installed view.
    */
   record AdmitRequest(Member from, long version, Member newcomer) implements PeerMessage {
     @Override

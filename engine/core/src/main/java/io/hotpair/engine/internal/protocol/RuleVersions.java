@@ -1,19 +1,24 @@
 package io.hotpair.engine.internal.protocol;
 
 /**
- * By which rules records are applied: Hotpair's own, and those of the service. A node can apply all
- * from 1 to a highest version; those in force are raised by a sequenced record.
+ * The versions of the rules that determine how records are applied: Hotpair's rules version and the service version. A node supports every version from 1 up to its highest. A sequenced record raises the versions in effect.
  */
 public record RuleVersions(int hotpair, int service) {
-  /** What is in force until a record raises it. */
+  /**
+   * The versions in effect until a record raises them.
+   */
   public static final RuleVersions FIRST = new RuleVersions(1, 1);
 
-  /** Whether a node that can apply these can apply others: neither of them is above. */
+  /**
+   * Returns whether a node that supports these versions also supports {@code other}.
+   */
   public boolean covers(RuleVersions other) {
     return hotpair >= other.hotpair && service >= other.service;
   }
 
-  /** What two nodes can both apply. */
+  /**
+   * Returns the highest versions covered by both this object and {@code other}.
+   */
   public RuleVersions common(RuleVersions other) {
     if (other.covers(this)) {
       return this;
@@ -23,7 +28,9 @@ public record RuleVersions(int hotpair, int service) {
         : new RuleVersions(Math.min(hotpair, other.hotpair), Math.min(service, other.service));
   }
 
-  /** As operators say it: Hotpair's version, then the service's. */
+  /**
+   * Returns the form that operators use, such as {@code 6.2}: Hotpair's version, then the service version.
+   */
   @Override
   public String toString() {
     return hotpair + "." + service;

@@ -1,5 +1,4 @@
 /**
- * Rules P1 to P10 as plain code: messages and the time go in, messages and decisions come out. No
- * threads, sockets, files or clocks may ever be used here; a test forbids their imports.
+ * The replication protocol (rules P1 to P10) as pure logic. Its inputs are messages and the time, and its outputs are messages and decisions. This package must not use threads, sockets, files or clocks, and a test checks its imports.
  */
 package io.hotpair.engine.internal.protocol;

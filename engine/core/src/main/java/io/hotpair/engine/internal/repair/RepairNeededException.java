@@ -2,14 +2,17 @@ package io.hotpair.engine.internal.repair;
 
 import io.hotpair.engine.events.NoticeCode;
 
-/** A running node has stopped because its files are corrupt. Its next launch repairs them. */
+/**
+ * Thrown when a running node stops because its files are corrupt. The next launch repairs the files.
+ */
 public final class RepairNeededException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean isFatal;
 
   /**
-   * @param isFatal whether the node cannot run without the corrupt data.
+   * Creates the exception.
+   * @param isFatal whether the node cannot run without the corrupt data
    */
   public RepairNeededException(Throwable corruption, boolean isFatal) {
     super(

@@ -33,8 +33,9 @@ public final class RepairProbe implements ControlHandler {
   private boolean isServed;
 
   /**
-   * @param registerId the register that this node's directory follows.
-   * @param version the last view that its directory has stored. Older views prove nothing.
+   * Creates the probe.
+   * @param registerId the register that this node's directory follows
+   * @param version the version of the last view stored in the directory; older views prove nothing
    */
   public RepairProbe(int nodeId, long registerId, long version) {
     this.nodeId = nodeId;

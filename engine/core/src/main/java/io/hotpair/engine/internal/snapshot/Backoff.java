@@ -2,7 +2,9 @@ package io.hotpair.engine.internal.snapshot;
 
 import java.util.concurrent.TimeUnit;
 
-/** When failed background work may be retried: the delay doubles up to a limit. One thread. */
+/**
+ * Schedules retries of failed background work. The delay doubles up to a limit. Not thread-safe.
+ */
 final class Backoff {
   private static final long FIRST_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long MAX_NS = TimeUnit.MINUTES.toNanos(15);
@@ -19,12 +21,16 @@ final class Backoff {
     delayNs = 0;
   }
 
-  /** Whether the last attempt failed. */
+  /**
+   * Returns whether the last attempt failed.
+   */
   boolean hasFailed() {
     return delayNs > 0;
   }
 
-  /** Whether it is too early for another attempt. */
+  /**
+   * Returns whether it is too early for another attempt.
+   */
   boolean isWaiting(long nowNs) {
     return hasFailed() && nowNs - retryAtNs < 0;
   }

@@ -7,11 +7,12 @@ import java.util.Deque;
 import java.util.function.Supplier;
 
 /**
- * Wraps a user's service factory and rejects an instance that it has returned before. Replaying the
- * journal into an instance that is already in use would corrupt its state. Any thread.
+ * Wraps a user's service factory and rejects any instance that the factory has returned before. Replaying the journal into an instance that is already in use would corrupt its state. Thread-safe.
  */
 public final class CheckedServiceFactory implements Supplier<ReplicatedService> {
-  /** How many instances are remembered, besides the serving one. */
+  /**
+   * The number of instances to remember, in addition to the serving instance.
+   */
   private static final int REMEMBERED = 64;
 
   private final Supplier<ReplicatedService> factory;
@@ -20,7 +21,9 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   private long initialBytes;
   private Throwable probeFailure;
 
-  /** The factory broke its contract, as opposed to having thrown an exception itself. */
+  /**
+   * Signals that the factory broke its contract, as opposed to throwing an exception of its own.
+   */
   private static final class ContractViolation extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
@@ -65,11 +68,9 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   }
 
   /**
-   * Returns the instance that a replica is to serve with, and calls the factory twice in all, so
-   * that a singleton is refused at launch. Call it once, before any other thread uses this factory.
-   *
-   * @param given the instance that the user supplied, or null to take one from the factory.
-   * @throws IllegalStateException if the factory returns null or the same instance twice.
+   * Returns the instance that the replica will serve with. Calls the factory twice in total, so that a singleton is rejected at launch. Call this once, before any other thread uses this factory.
+   * @param given the instance that the user supplied, or null to get one from the factory
+   * @throws IllegalStateException if the factory returns null, or returns the same instance twice
    */
   public ReplicatedService launch(ReplicatedService given) {
     serving = given == null ? getAndMeasure() : given;
@@ -103,12 +104,16 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     return service;
   }
 
-  /** Roughly how much heap a new, empty instance took in {@link #launch}. */
+  /**
+   * Returns the approximate heap size of an empty instance, as measured in {@link #launch}.
+   */
   public long initialBytes() {
     return initialBytes;
   }
 
-  /** What the factory threw when {@link #launch} asked for another instance, or null. */
+  /**
+   * Returns the exception that the factory threw when {@link #launch} requested an extra instance, or null if there was none.
+   */
   public Throwable probeFailure() {
     return probeFailure;
   }

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
-/** A snapshot is not as it was written, or the one that the journal continues is missing. */
+/**
+ * Thrown when a snapshot is corrupt, or when the snapshot that the journal depends on is missing.
+ */
 public final class CorruptSnapshotException extends SnapshotException {
   private static final long serialVersionUID = 1L;
 

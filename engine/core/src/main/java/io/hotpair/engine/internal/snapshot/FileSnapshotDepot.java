@@ -8,9 +8,7 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * The depot over a node's directory of snapshots. The sequencing thread calls what the interface
- * names; another thread calls {@link #work}, which does what takes long: reading a snapshot through
- * before it is served, forcing, verifying and restoring one that has come.
+ * A {@link SnapshotDepot} backed by a node's snapshot directory. The sequencing thread calls the interface methods. A background thread calls {@link #work} for the slow tasks: verifying a snapshot before it is sent, and fsyncing, verifying and restoring a received snapshot.
  */
 public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private static final int REPORTS = 10;
@@ -22,7 +20,9 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private final Pacer pacer;
   private final SnapshotEvents events;
 
-  /** The served snapshot, and earlier ones that transfers are still reading. */
+  /**
+   * The snapshot being served, and earlier snapshots that transfers are still reading.
+   */
   private final List<ServedFile> open = new ArrayList<>();
 
   private volatile long wantedSequence = Long.MIN_VALUE;
@@ -35,9 +35,9 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private long reportedTenths;
 
   /**
-   * Looks for what an earlier process had received. A follower that misses {@code shortcutRecords}
-   * gets a snapshot in their place, though the journal has them; with 0 it gets the records. The
-   * pacer is that of the thread that calls {@link #work}.
+   * Creates the depot and picks up any partial snapshot that an earlier process received.
+   * @param shortcutRecords a joining replica that lacks at least this many records is sent a snapshot even though the journal has the records; 0 to always send the records
+   * @param pacer the pacer of the thread that calls {@link #work}
    */
   public FileSnapshotDepot(
       SnapshotStore store,
@@ -157,9 +157,10 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   }
 
   /**
-   * Does what takes long. One thread, which may be slow. Returns 0 if there was nothing to do.
-   *
-   * @throws SnapshotException if a snapshot from the primary is of another service or pair.
+   * Performs the slow tasks. Call this from a single background thread.
+   * @return 0 if there was nothing to do
+   * @throws IllegalStateException if a snapshot from the primary belongs to another service or cluster
+   * @throws NewerSnapshotException if a snapshot from the primary has a newer format
    */
   public int work() {
     int count = 0;
@@ -183,8 +184,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   }
 
   /**
-   * A deleted file takes up disk space until it is closed. Closing it can be slow, so it is not
-   * left to the sequencing thread.
+   * Closes files that are no longer needed, because a deleted file occupies disk space until it is closed. Closing can be slow, so the sequencing thread does not do it.
    */
   private void closeUnused() {
     for (int i = open.size() - 1; i >= 0; i--) {
@@ -227,7 +227,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
     try {
       file.delete();
     } catch (IOException e) {
-      // it is written over
+      // The next transfer overwrites the file.
     }
   }
 
@@ -246,7 +246,9 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
     }
   }
 
-  /** Opens the snapshot that a follower has a part of, or the newest. */
+  /**
+   * Opens the snapshot that the joining replica has partly received, or else the newest snapshot.
+   */
   private boolean serve(long preferredSequence) {
     ServedFile now = served;
     List<SnapshotStore.Entry> entries;

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
-/** How frames are told apart, and laid out: length, kind, checksum, body. */
+/**
+ * The frame types and the frame layout of a snapshot file: length, kind, checksum, body.
+ */
 final class FrameKind {
   static final int HEADER = 1;
   static final int STATE = 2;
@@ -11,7 +13,9 @@ final class FrameKind {
   static final int CHECKSUM_OFFSET = 8;
   static final int BODY_OFFSET = 12;
 
-  /** Longest body: the longest answer with what is around it fits. */
+  /**
+   * The maximum body length. It fits the longest answer plus its metadata.
+   */
   static final int MAX_BODY_LENGTH = 16 << 20;
 
   private FrameKind() {}

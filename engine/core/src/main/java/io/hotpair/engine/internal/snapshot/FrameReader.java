@@ -10,7 +10,9 @@ import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads frames from a file, each verified before it is given out. One thread. */
+/**
+ * Reads frames from a file, and verifies each frame before exposing it. Not thread-safe.
+ */
 final class FrameReader implements AutoCloseable {
   private static final int INITIAL_CAPACITY = 32 << 10;
 
@@ -33,9 +35,9 @@ final class FrameReader implements AutoCloseable {
   }
 
   /**
-   * Moves to the next frame; returns its kind, 0 if the file ends here.
-   *
-   * @throws SnapshotException if what is there is no whole frame.
+   * Advances to the next frame.
+   * @return the frame's kind, or 0 at the end of the file
+   * @throws SnapshotException if the frame is incomplete or corrupt
    */
   int next() throws IOException {
     int available = load(FrameKind.BODY_OFFSET);
@@ -71,7 +73,7 @@ final class FrameReader implements AutoCloseable {
   }
 
   /**
-   * Makes so many bytes from the next frame on available, if the file has them; how many it has.
+   * Buffers {@code wanted} bytes from the start of the next frame, or fewer if the file ends first. Returns the number of bytes available.
    */
   private int load(int wanted) throws IOException {
     int available = windowLength - next;
@@ -102,22 +104,30 @@ final class FrameReader implements AutoCloseable {
     return window;
   }
 
-  /** Where the body of the frame begins. */
+  /**
+   * Returns the offset of the current frame's body in {@link #buffer}.
+   */
   int offset() {
     return bodyOffset;
   }
 
-  /** How long the body of the frame is. */
+  /**
+   * Returns the length of the current frame's body.
+   */
   int length() {
     return bodyLength;
   }
 
-  /** How many frames come before the one that this is on. */
+  /**
+   * Returns the number of frames before the current frame.
+   */
   long framesBefore() {
     return frames - 1;
   }
 
-  /** CRC-32C over the heads of the frames before the one that this is on. */
+  /**
+   * Returns the CRC-32C of the headers of all frames before the current frame.
+   */
   long headsChecksumBefore() {
     return frameHeads;
   }

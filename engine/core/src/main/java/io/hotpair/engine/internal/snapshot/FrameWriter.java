@@ -9,13 +9,14 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Writes frames to a file. One thread. */
+/**
+ * Writes frames to a file. Not thread-safe.
+ */
 final class FrameWriter {
   private static final int INITIAL_CAPACITY = 32 << 10;
 
   /**
-   * A kernel that does not preempt itself lets nobody onto the core while it forces a file: tens of
-   * megabytes at once would hold up whoever wakes there for milliseconds.
+   * The number of bytes written between fsyncs. A non-preemptible kernel runs no other thread on the core during an fsync, so flushing tens of megabytes at once would delay those threads by milliseconds.
    */
   private static final int FORCE_BYTES = 256 << 10;
 
@@ -64,17 +65,23 @@ final class FrameWriter {
     pacer.onWork();
   }
 
-  /** How many frames were written. */
+  /**
+   * Returns the number of frames written.
+   */
   long frames() {
     return frames;
   }
 
-  /** CRC-32C over the heads of the frames that were written. */
+  /**
+   * Returns the CRC-32C of the headers of all frames written.
+   */
   long headsChecksum() {
     return heads.getValue();
   }
 
-  /** How many bytes the file has. */
+  /**
+   * Returns the file's size in bytes, including bytes that are not flushed yet.
+   */
   long size() {
     return written + length;
   }

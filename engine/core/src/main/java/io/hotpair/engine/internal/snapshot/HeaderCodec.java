@@ -10,7 +10,9 @@ import io.hotpair.journal.EpochTable;
 import java.io.IOException;
 import org.agrona.ExpandableArrayBuffer;
 
-/** The first and the last frame of a snapshot. One thread. */
+/**
+ * Encodes and decodes the first and last frames of a snapshot. Not thread-safe.
+ */
 final class HeaderCodec {
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -42,7 +44,9 @@ final class HeaderCodec {
     writer.frame(FrameKind.END, frame, 0, encoder.limit());
   }
 
-  /** Reads the header; the reader is on the first frame. */
+  /**
+   * Reads the header. The reader must be positioned on the first frame.
+   */
   SnapshotHeader readHeader(FrameReader reader) {
     requireTemplate(reader, SnapshotHeaderDecoder.TEMPLATE_ID);
     SnapshotHeaderDecoder decoder =
@@ -64,7 +68,9 @@ final class HeaderCodec {
     return new SnapshotHeader(cluster, service, sequence, epoch, timestampNs, digest, epochs);
   }
 
-  /** Checks the end against what came before it; the reader is on the last frame. */
+  /**
+   * Checks the end frame against the preceding frames. The reader must be positioned on the last frame.
+   */
   void checkEnd(FrameReader reader) {
     requireTemplate(reader, SnapshotEndDecoder.TEMPLATE_ID);
     SnapshotEndDecoder decoder =
@@ -76,7 +82,9 @@ final class HeaderCodec {
     }
   }
 
-  /** SBE allocates a text of the stated length before it checks any bound. */
+  /**
+   * Checks a string's length, because SBE allocates that many bytes before it checks any bounds.
+   */
   private static void requireText(FrameReader reader, int length) {
     if (length < 0 || length > reader.length()) {
       throw reader.damaged("a name in its header is longer than the header");

@@ -2,12 +2,18 @@ package io.hotpair.engine.internal.snapshot;
 
 /** The size and use of the Java heap. No method triggers a garbage collection. */
 interface Heap {
-  /** The limit that {@code -Xmx} sets. */
+  /**
+   * Returns the limit set by {@code -Xmx}.
+   */
   long maxBytes();
 
-  /** What is in use now, garbage included. Cheap enough to call for every record. */
+  /**
+   * Returns the bytes in use, including garbage. This is cheap enough to call for every record.
+   */
   long usedBytes();
 
-  /** What survived the last collection of the old generation; 0 if there has been none. */
+  /**
+   * Returns the bytes that survived the last old-generation collection, or 0 if there was none.
+   */
   long retainedBytes();
 }

@@ -3,22 +3,31 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.journal.Journal;
 
 /**
- * The journal that a snapshotter replays, and what is known of the live state that it is held
- * against. Snapshotter's thread.
+ * Gives a {@link Snapshotter} the journal to replay and the live digests to compare against. Called on the snapshot thread.
  */
 public interface JournalSource {
-  /** In place of a digest that is not known. */
+  /**
+   * Indicates that a digest is unknown.
+   */
   long NO_DIGEST = 0;
 
-  /** The journal, of which only what any thread may call is used. */
+  /**
+   * Returns the journal. Callers may use only its thread-safe methods.
+   */
   Journal journal();
 
-  /** Up to which record everything is known to be committed; 0 for none. */
+  /**
+   * Returns the sequence number of the last record known to be committed, or 0 if there is none.
+   */
   long committed();
 
-  /** The live node's digest after a record; {@link #NO_DIGEST} if it is not known, or no longer. */
+  /**
+   * Returns the live state's digest after the given record, or {@link #NO_DIGEST} if that digest is unknown or no longer retained.
+   */
   long digest(long sequence);
 
-  /** Forces the journal up to a record. */
+  /**
+   * Fsyncs the journal up to the given record.
+   */
   void forceUpTo(long sequence);
 }

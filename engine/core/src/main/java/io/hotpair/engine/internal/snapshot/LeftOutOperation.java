@@ -6,11 +6,8 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * Has a node that does not run go on behind an operation on which its service throws. It writes the
- * state that all operations but this one make as a snapshot, from which the node starts next. Each
- * node makes the same, so the nodes agree as always. One thread.
- *
- * @param services gives new, empty instances of what the node carries.
+ * Lets a stopped node skip an operation that makes its service throw. Applies every earlier operation, skips the failing operation, and writes the result as a snapshot. The node starts from that snapshot next time. Every node computes the same state, so the nodes stay consistent. Not thread-safe.
+ * @param services supplies new, empty instances of the node's service
  */
 public record LeftOutOperation(
     Journal journal,
@@ -19,10 +16,8 @@ public record LeftOutOperation(
     Supplier<ReplicatedService> services,
     int sessionWindow) {
   /**
-   * Leaves an operation out; returns what the service throws on it.
-   *
-   * @throws SnapshotException if it throws nothing, or the operation is not there, or the disk
-   *     refuses; then nothing has changed.
+   * Skips an operation and returns the exception that the service throws for it.
+   * @throws SnapshotException if the service does not throw, the journal does not contain the operation, or a disk write fails; nothing is changed in these cases
    */
   public RuntimeException leaveOut(long sequence) {
     if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {
@@ -44,7 +39,9 @@ public record LeftOutOperation(
     return failure;
   }
 
-  /** An instance that has thrown may have changed half of its state: it is of no further use. */
+  /**
+   * Reproduces the failure on a throwaway instance, because an instance that has thrown may have partly updated its state.
+   */
   private RuntimeException failureAt(long sequence, SnapshotStore store) {
     ShadowState state = stateBefore(sequence, store);
     try {

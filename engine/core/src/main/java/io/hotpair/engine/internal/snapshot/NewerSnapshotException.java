@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
-/** A snapshot that a newer build wrote, in a format that this one does not know. */
+/**
+ * Thrown when a snapshot was written by a newer build, in a format that this build cannot read.
+ */
 public final class NewerSnapshotException extends SnapshotException {
   private static final long serialVersionUID = 1L;
 

@@ -5,13 +5,14 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Keeps a background thread to a share of one core, in slices of a hundred microseconds, so that it
- * never holds the threads that answer clients up for long. One thread at a time.
+ * Limits a background thread to a share of one core. The thread works in slices of 100 microseconds, so it never delays the threads that serve clients for long. Not thread-safe.
  */
 public final class Pacer {
   private static final long SLICE_NS = 100_000;
 
-  /** What is longer was no work, but a pause or a wait for the disk. */
+  /**
+   * The maximum time counted as work in one slice. Any excess was a pause or a wait for the disk.
+   */
   private static final long LONGEST_SLICE_NS = 5_000_000;
 
   private static final int WHOLE = 100;
@@ -22,7 +23,9 @@ public final class Pacer {
   private final Runnable check;
   private long sliceStartNs;
 
-  /** With a share of one core, 1 to 100. */
+  /**
+   * Creates a pacer that allows the given percentage of one core, from 1 to 100.
+   */
   public Pacer(int percent, NanoClock clock) {
     this(percent, clock, LockSupport::parkNanos);
   }
@@ -39,22 +42,30 @@ public final class Pacer {
     sliceStartNs = clock.nanoTime();
   }
 
-  /** One that never rests. */
+  /**
+   * Returns a pacer that never sleeps.
+   */
   public static Pacer none() {
     return new Pacer(WHOLE, () -> 0);
   }
 
-  /** One with less of a core, for what may take its time. */
+  /**
+   * Returns a pacer with a smaller share of a core, for work that is not urgent.
+   */
   Pacer leisurely() {
     return new Pacer(Math.max(1, percent * 2 / 5), clock, rest, check);
   }
 
-  /** Returns a pacer that also runs a check after each step; the check throws to end the work. */
+  /**
+   * Returns a pacer that also runs a check after each step. The check throws to abort the work.
+   */
   Pacer checking(Runnable check) {
     return new Pacer(percent, clock, rest, check);
   }
 
-  /** Some work was done: rests if it is time. */
+  /**
+   * Records a step of work, and sleeps if the current slice is used up.
+   */
   public void onWork() {
     check.run();
     long restNs = restNs();
@@ -64,7 +75,9 @@ public final class Pacer {
     }
   }
 
-  /** How long it is time to rest for now; 0: go on. */
+  /**
+   * Returns how long to sleep now, or 0 to keep working.
+   */
   long restNs() {
     long workedNs = Math.min(clock.nanoTime() - sliceStartNs, LONGEST_SLICE_NS);
     return workedNs < SLICE_NS ? 0 : workedNs * (WHOLE - percent) / percent;

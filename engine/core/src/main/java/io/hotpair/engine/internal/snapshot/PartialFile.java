@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 
 /**
- * The beginning of a snapshot that is coming; its name says of which, so that a restarted node goes
- * on where it was. One thread at a time.
+ * A partly received snapshot. The file name identifies the snapshot, so a restarted node can resume the transfer. Not thread-safe.
  */
 final class PartialFile implements AutoCloseable {
   private static final Pattern NAME =
@@ -43,7 +42,9 @@ final class PartialFile implements AutoCloseable {
     return new PartialFile(directory.resolve(name), sequence, epoch, totalLength);
   }
 
-  /** The newest that an earlier process left, or null; the others are deleted. */
+  /**
+   * Returns the newest partial file left by an earlier process, or null. Deletes all other partial files.
+   */
   static PartialFile find(Path directory) throws IOException {
     PartialFile newest = null;
     for (Path path : DurableFiles.list(directory)) {
@@ -83,10 +84,8 @@ final class PartialFile implements AutoCloseable {
   }
 
   /**
-   * Forces it.
-   *
-   * @throws SnapshotException if the disk refuses: the file is of no use then. What was refused can
-   *     still be read, and to force it again succeeds, but the disk does not have it.
+   * Fsyncs the file.
+   * @throws SnapshotException if the fsync fails. Discard the file in that case: the data can still be read and a second fsync succeeds, but the data is not on disk.
    */
   void force() {
     try {

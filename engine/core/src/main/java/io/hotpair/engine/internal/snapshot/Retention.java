@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Lets go what nobody needs: snapshots but the newest few, and the journal below the oldest of
- * these, unless a follower that is catching up still reads it. One from the primary that is ahead
- * of the journal does not count: until it is in place, a crash needs what was there before. One
- * thread, which may be slow.
+ * Deletes all but the newest few snapshots, and prunes the journal up to the oldest retained snapshot. Records that a joining replica still needs are kept.
+ *
+ * <p>A snapshot from the primary does not count while it is ahead of the journal. Until that snapshot is installed, crash recovery needs the older files. Use this class from a single background thread.
  */
 public final class Retention {
-  /** First record that is needed where the journal is never pruned. */
+  /**
+   * The value of {@code heldFrom} that disables journal pruning.
+   */
   public static final long KEEP_ALL = 1;
 
   private final SnapshotStore store;
@@ -23,8 +24,9 @@ public final class Retention {
   private long provenSequence;
 
   /**
-   * So many snapshots stay, and the journal is pruned only when there are that many; {@code
-   * heldFrom} gives the first record that a follower still needs.
+   * Creates the retention policy.
+   * @param keep the number of snapshots to keep; the journal is pruned only once that many exist
+   * @param heldFrom supplies the first record that a joining replica still needs
    */
   public Retention(
       SnapshotStore store,
@@ -42,8 +44,8 @@ public final class Retention {
   }
 
   /**
-   * Lets go what can go now. Returns true if a follower holds some of it back: it is to be tried
-   * again later.
+   * Deletes whatever is no longer needed.
+   * @return true if a joining replica still needs some of the records, so the caller should retry later
    */
   public boolean run() {
     long last = journal.lastSequence();
@@ -68,7 +70,9 @@ public final class Retention {
     return needed > KEEP_ALL && needed <= oldest.sequence();
   }
 
-  /** What the journal lets go is in this snapshot alone, so it is read from the disk first. */
+  /**
+   * Verifies the snapshot on disk, because it becomes the only copy of the pruned records' effects.
+   */
   private boolean prove(SnapshotStore.Entry oldest) {
     try {
       provenSequence = SnapshotFile.verify(oldest.path(), pacer).sequence();

@@ -8,7 +8,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.MutableDirectBuffer;
 
-/** A verified snapshot file, open for sending; it can be read even after it was deleted. */
+/**
+ * A verified snapshot file that is open for sending. It stays readable after it has been deleted.
+ */
 final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
   private static final int RETIRED = -1;
 
@@ -22,7 +24,9 @@ final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
     file = FileChannel.open(snapshot.path(), StandardOpenOption.READ);
   }
 
-  /** Registers a transfer that reads the file; false if the file is retired. Any thread. */
+  /**
+   * Registers a transfer that reads the file. Returns false if the file is retired. Thread-safe.
+   */
   boolean tryAcquire() {
     return users.updateAndGet(count -> count == RETIRED ? RETIRED : count + 1) != RETIRED;
   }
@@ -32,7 +36,9 @@ final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
     users.decrementAndGet();
   }
 
-  /** Refuses further transfers, unless one is running; true if the file can be closed now. */
+  /**
+   * Retires the file unless a transfer is running. Returns true if the file can now be closed. A retired file accepts no more transfers.
+   */
   boolean tryRetire() {
     return users.compareAndSet(0, RETIRED);
   }

@@ -12,8 +12,7 @@ import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
 
 /**
- * A second instance of the replicated state, brought on by the same records out of the journal. One
- * thread.
+ * A second instance of the replicated state, which is advanced by replaying the journal. Not thread-safe.
  */
 final class ShadowState {
   private final ReplicatedState state;
@@ -35,8 +34,8 @@ final class ShadowState {
   }
 
   /**
-   * Applies the records up to one; they must be in the journal. The check is told each sequence,
-   * and throws if the live node had another digest there.
+   * Applies the records up to {@code toSequence}, all of which must be in the journal.
+   * @param check called with each sequence number; throws if the live state had a different digest at that record
    */
   void replay(Journal journal, long toSequence, Pacer pacer, LongConsumer check) {
     if (toSequence == sequence) {
@@ -64,7 +63,9 @@ final class ShadowState {
     }
   }
 
-  /** Goes on behind the next record, an operation, as if the service had nothing to do with it. */
+  /**
+   * Advances past the next record without passing it to the service. The record must be an operation.
+   */
   void leaveOut(Journal journal) {
     try (JournalCursor cursor = journal.cursor(sequence + 1)) {
       cursor.next();

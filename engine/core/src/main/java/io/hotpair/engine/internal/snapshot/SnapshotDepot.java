@@ -3,89 +3,102 @@ package io.hotpair.engine.internal.snapshot;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A node's snapshots as its pipeline sees them: one to be sent to a follower, one that is coming
- * from the primary (P8 a). The sequencing thread calls it, so nothing here may block: what takes
- * long is done elsewhere, and asked for again. By default it serves none, and takes none.
+ * The pipeline's access to snapshot transfers: sending a snapshot to a joining replica, and receiving a snapshot from the primary (P8 a).
+ *
+ * <p>The sequencing thread calls these methods, so they must not block. Slow work runs on another thread, and the caller polls for the result. The default methods neither send nor accept snapshots.
  */
 public interface SnapshotDepot {
-  /** That of a node without snapshots. */
+  /**
+   * The depot of a node that has no snapshots.
+   */
   SnapshotDepot NONE = new SnapshotDepot() {};
 
   /** A snapshot that can be sent. */
   interface Served {
-    /** Sequence of the last record that is in it. */
+    /**
+     * Returns the sequence number of the last record in the snapshot.
+     */
     long sequence();
 
-    /** Epoch of that record. */
+    /**
+     * Returns the epoch of the last record in the snapshot.
+     */
     long epoch();
 
-    /** Length of the file in bytes. */
+    /**
+     * Returns the file's length in bytes.
+     */
     long length();
 
     /**
-     * Reads a piece of the file to index 0 of the target; returns its length, -1 if the file can no
-     * longer be read.
+     * Reads part of the file into {@code target} at index 0. Returns the number of bytes read, or -1 if the file can no longer be read.
      */
     int read(long position, MutableDirectBuffer target, int length);
 
-    /** Ends this use of the snapshot. Call it once for each time that the depot returned it. */
+    /**
+     * Releases the snapshot. Call this once for each time the depot returned it.
+     */
     default void release() {}
   }
 
   /**
-   * The last sequence in a snapshot with which a follower is level sooner than with all the records
-   * that it misses; 0 if there is none like that.
+   * Returns the sequence number of a snapshot that would bring a joining replica up to date faster than sending all its missing records, or 0 if there is no such snapshot.
    */
   default long shortcut(long lastSequence) {
     return 0;
   }
 
   /**
-   * The snapshot to be sent to a follower: not older than {@code leastSequence}, so that the
-   * journal goes on behind it; by preference the one that the follower has a part of, 0 for none.
-   * Null if there is none, or none is ready yet.
+   * Returns the snapshot to send to a joining replica, or null if none is ready.
+   * @param leastSequence the oldest acceptable snapshot, chosen so that the journal has all later records
+   * @param preferredSequence the snapshot that the replica has partly received, or 0
    */
   default Served served(long leastSequence, long preferredSequence) {
     return null;
   }
 
-  /** Sequence of the snapshot of which a part has come; 0 if there is none. */
+  /**
+   * Returns the sequence number of the partly received snapshot, or 0 if there is none.
+   */
   default long partialSequence() {
     return 0;
   }
 
-  /** How many bytes of that snapshot have come: the first ones of the file. */
+  /**
+   * Returns how many leading bytes of the partly received snapshot have arrived.
+   */
   default long partialLength() {
     return 0;
   }
 
   /**
-   * Whether pieces are wanted: not while one that came whole is being looked at, or is not used
-   * yet.
+   * Returns whether the depot accepts chunks. It does not while a fully received snapshot is being verified or is waiting to be installed.
    */
   default boolean isTakingPieces() {
     return false;
   }
 
   /**
-   * A piece has come. One that does not continue what is there is ignored, unless it begins another
-   * snapshot.
+   * Handles a received chunk. Ignores the chunk unless it continues the current snapshot or starts a different snapshot.
    */
   default void onPiece(SnapshotPiece piece) {}
 
-  /** The snapshot that has come whole, was verified and is on the disk; null if there is none. */
+  /**
+   * Returns the snapshot that has been fully received, verified and fsynced, or null.
+   */
   default StateSnapshot received() {
     return null;
   }
 
   /**
-   * Puts a snapshot in the place of the service's state, which nobody else uses until that is done:
-   * where it takes long, on another thread than the one that calls this and has heartbeats to send.
+   * Runs a task that replaces the service's state with a snapshot. No other code uses the state until the task ends. If restoring is slow, implementations run the task on another thread, because the calling thread must keep sending heartbeats.
    */
   default void restore(Runnable work) {
     work.run();
   }
 
-  /** That snapshot is in place, or is not wanted any more. */
+  /**
+   * Called when the received snapshot has been installed or is no longer needed.
+   */
   default void onReceivedUsed() {}
 }

@@ -1,6 +1,8 @@
 package io.hotpair.engine.internal.snapshot;
 
-/** Two instances of the service came to different states by the same records on one node. */
+/**
+ * Thrown when two service instances on one node reach different states from the same records.
+ */
 public final class SnapshotDivergenceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -22,17 +24,23 @@ public final class SnapshotDivergenceException extends RuntimeException {
     this.replayedDigest = replayedDigest;
   }
 
-  /** Sequence of the record. */
+  /**
+   * Returns the sequence number of the record at which the digests differ.
+   */
   public long sequence() {
     return sequence;
   }
 
-  /** Digest of the live state. */
+  /**
+   * Returns the digest of the live state.
+   */
   public long liveDigest() {
     return liveDigest;
   }
 
-  /** Digest of the second instance. */
+  /**
+   * Returns the digest of the instance that replayed the journal.
+   */
   public long replayedDigest() {
     return replayedDigest;
   }

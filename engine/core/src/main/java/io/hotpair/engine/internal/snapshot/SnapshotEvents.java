@@ -2,34 +2,54 @@ package io.hotpair.engine.internal.snapshot;
 
 import java.nio.file.Path;
 
-/** What happens to a node's snapshots, rarely: for logs and tests. Any thread; must not block. */
+/**
+ * Receives infrequent snapshot events, for logging and tests. Methods may be called on any thread and must not block.
+ */
 public interface SnapshotEvents {
-  /** That of somebody who does not care. */
+  /**
+   * A listener that ignores all events.
+   */
   SnapshotEvents NONE = new SnapshotEvents() {};
 
   default void onTaken(Snapshotter.Taken taken) {}
 
-  /** No snapshot could be taken, and why; it is retried after a delay. */
+  /**
+   * Called when taking a snapshot fails. The snapshot is retried after a delay.
+   */
   default void onNotTaken(long sequence, String why) {}
 
-  /** The live state and the second instance differ. */
+  /**
+   * Called when the state replayed for a snapshot differs from the live state.
+   */
   default void onDivergence(SnapshotDivergenceException divergence) {}
 
-  /** A snapshot cannot be used, and why. */
+  /**
+   * Called when a snapshot is skipped because it cannot be used.
+   */
   default void onSkipped(Path path, String why) {}
 
-  /** So much of a snapshot has come from the primary. */
+  /**
+   * Reports the progress of a snapshot transfer from the primary.
+   */
   default void onReceiving(long sequence, long bytes, long totalBytes) {}
 
-  /** A snapshot has come whole from the primary, and is on the disk. */
+  /**
+   * Called when a snapshot from the primary has been fully received and fsynced.
+   */
   default void onReceived(long sequence, long totalBytes) {}
 
-  /** The journal was pruned, and now begins there. */
+  /**
+   * Called after the journal has been pruned, with its new first sequence number.
+   */
   default void onPruned(long firstSequence) {}
 
-  /** Old snapshots or segments could not be deleted or archived; it is retried after a delay. */
+  /**
+   * Called when old snapshots or segments cannot be deleted or archived. The work is retried after a delay.
+   */
   default void onRetentionFailed(String why) {}
 
-  /** Deleting and archiving succeeded after a failure. */
+  /**
+   * Called when deleting and archiving succeed after an earlier failure.
+   */
   default void onRetentionRecovered() {}
 }

@@ -2,11 +2,12 @@ package io.hotpair.engine.internal.snapshot;
 
 import io.hotpair.journal.JournalException;
 
-/** A snapshot that cannot be written, read or used. The message names the file and what to do. */
+/**
+ * Thrown when a snapshot cannot be written, read or used. The message names the file and the remedy.
+ */
 public class SnapshotException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** The message names the file, and what to do. */
   public SnapshotException(String message) {
     super(message);
   }
@@ -15,7 +16,9 @@ public class SnapshotException extends RuntimeException {
     super(message, cause);
   }
 
-  /** Describes a failure in one line; an unexpected one with its type and where it was thrown. */
+  /**
+   * Describes a failure in one line. For an unexpected exception, the line includes its type and where it was thrown.
+   */
   public static String describe(Throwable failure) {
     if (failure instanceof SnapshotException || failure instanceof JournalException) {
       return failure.getMessage();

@@ -18,8 +18,7 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * A snapshot whose every frame was verified. Immutable; the file is read again when the state is
- * wanted. Any thread.
+ * A snapshot file whose frames have all been verified. The state is not kept in memory: restoring it reads the file again. Immutable and thread-safe.
  */
 public final class SnapshotFile implements StateSnapshot {
   private final Path path;
@@ -34,17 +33,17 @@ public final class SnapshotFile implements StateSnapshot {
     this.sessions = sessions;
   }
 
-  /** The same under another name. */
+  /**
+   * Returns a copy of this object that refers to the file's new path.
+   */
   SnapshotFile movedTo(Path target) {
     return new SnapshotFile(target, length, header, sessions);
   }
 
   /**
-   * Reads a file from its first to its last byte.
-   *
-   * @throws SnapshotException if it is damaged or of a newer format, naming file and byte.
-   * @throws UncheckedIOException if the disk refuses, or the thread was interrupted; nothing is
-   *     known of the file then.
+   * Reads and verifies an entire snapshot file.
+   * @throws SnapshotException if the file is corrupt or has a newer format; the message names the file and any corrupt offset
+   * @throws UncheckedIOException if reading fails or the thread is interrupted; the file may still be intact
    */
   public static SnapshotFile verify(Path path, Pacer pacer) {
     try (FrameReader reader = new FrameReader(path)) {
@@ -55,10 +54,8 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * The same for who can do without a snapshot that is damaged: he is told of the file, and why,
-   * and gets null.
-   *
-   * @throws NewerSnapshotException if it is of a newer format.
+   * Verifies a snapshot file. If the file is corrupt, passes the path and the reason to {@code onSkipped} and returns null.
+   * @throws NewerSnapshotException if the file has a newer format
    */
   public static SnapshotFile ifWhole(Path path, BiConsumer<Path, String> onSkipped) {
     try {
@@ -99,7 +96,9 @@ public final class SnapshotFile implements StateSnapshot {
     }
   }
 
-  /** Gathers what the sequencing thread needs of the state; not changed once all was read. */
+  /**
+   * Collects the parts of the state that the sequencing thread needs. Not modified after the file has been read.
+   */
   private static final class SessionList {
     private final LongArrayList ids = new LongArrayList();
     private final LongArrayList lasts = new LongArrayList();
@@ -142,9 +141,8 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Refuses it where it is another pair's, or another service's.
-   *
-   * @throws SnapshotException if it is not.
+   * Checks that the snapshot belongs to the given cluster and service.
+   * @throws SnapshotException if it belongs to another cluster or service
    */
   public void requireOf(String cluster, String service) {
     require("cluster", header.cluster(), cluster);
@@ -164,10 +162,8 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Puts the snapshot's state in place of another whole one, which is not to be used if this
-   * throws.
-   *
-   * @throws SnapshotException if the service refuses it, or its digest is another afterwards.
+   * Replaces all of {@code state} with the snapshot's state. If this method throws, {@code state} must not be used.
+   * @throws SnapshotException if the service rejects the snapshot, or the restored state has the wrong digest
    */
   public void restore(ReplicatedState state, Pacer pacer) {
     try (FrameReader reader = new FrameReader(path)) {
@@ -225,7 +221,9 @@ public final class SnapshotFile implements StateSnapshot {
     return header;
   }
 
-  /** Sequence of the last record that is in the state. */
+  /**
+   * Returns the sequence number of the last record in the snapshot.
+   */
   public long sequence() {
     return header.sequence();
   }

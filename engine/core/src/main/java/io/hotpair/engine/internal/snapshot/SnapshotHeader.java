@@ -3,15 +3,12 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.journal.EpochTable;
 
 /**
- * What a snapshot says of itself.
- *
- * @param cluster name of the pair.
- * @param service name of the service.
- * @param sequence of the last record that is in the state; the table of epochs ends with it.
- * @param epoch of that record.
- * @param timestampNs of that record, nanoseconds since 1970-01-01T00:00Z by the primary's clock.
- * @param digest of the state, answers included.
- * @param epochs of all records up to that one.
+ * The metadata of a snapshot.
+ * @param sequence the sequence number of the last record in the snapshot
+ * @param epoch the epoch of the last record
+ * @param timestampNs the timestamp of the last record, in nanoseconds since 1970-01-01T00:00Z on the primary's clock
+ * @param digest the digest of the state, including the answers
+ * @param epochs the epochs of all records, up to and including the last record
  */
 public record SnapshotHeader(
     String cluster,
@@ -21,7 +18,9 @@ public record SnapshotHeader(
     long timestampNs,
     long digest,
     EpochTable epochs) {
-  /** Checks that it is about something. */
+  /**
+   * Checks that the snapshot covers at least one record, and that the epoch table ends at its last record.
+   */
   public SnapshotHeader {
     if (sequence <= 0 || epochs.lastSequence() != sequence || epochs.lastEpoch() != epoch) {
       throw new IllegalArgumentException(

@@ -9,18 +9,22 @@ import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Has snapshots taken when they are due, or when somebody asks by the file {@link #REQUEST_NAME},
- * and lets go what they make superfluous. None of this touches the serving state, so every failure
- * is reported and retried, and none is thrown. One thread, which may be slow.
+ * Takes snapshots when they are due or when a {@link #REQUEST_NAME} file requests one, and then deletes the files that have become obsolete. This work never touches the serving state, so failures are reported and retried instead of thrown. Use this class from a single background thread.
  */
 public final class SnapshotKeeper {
-  /** A file of this name in the directory of snapshots asks for one; it goes when it is done. */
+  /**
+   * Creating a file of this name in the snapshot directory requests a snapshot. The file is deleted when the snapshot is complete.
+   */
   public static final String REQUEST_NAME = "REQUEST";
 
-  /** The request is renamed to this if the snapshot fails; the file then holds the reason. */
+  /**
+   * The request file is renamed to this name if the snapshot fails. The file then contains the reason.
+   */
   public static final String FAILED_REQUEST_NAME = "REQUEST.failed";
 
-  /** A fraction of a second's work; others that wait for this thread have their turn then. */
+  /**
+   * The number of records replayed per call, which takes a fraction of a second. Other tasks on this thread run between calls.
+   */
   private static final long PIECE_RECORDS = 1 << 16;
 
   private final SnapshotStore store;
@@ -41,14 +45,19 @@ public final class SnapshotKeeper {
   private long lastNs;
   private boolean isRetentionDue = true;
 
-  /** The request file could not be removed: it must not cause one snapshot after another. */
+  /**
+   * Whether deleting the request file failed. The leftover file must not trigger snapshots endlessly.
+   */
   private boolean isRequestStuck;
 
-  /** The snapshot that is being taken, and what the live node had come to by then. */
+  /**
+   * The snapshot in progress, with the live state's digest at its last record.
+   */
   private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isPressing) {}
 
   /**
-   * {@code factor} stretches the intervals by the node's role, and with 0 no snapshots are taken.
+   * Creates the keeper.
+   * @param factor supplies a multiplier for the snapshot intervals, which depends on the node's role; 0 disables scheduled snapshots
    */
   public SnapshotKeeper(
       Snapshotter snapshotter,
@@ -73,7 +82,9 @@ public final class SnapshotKeeper {
     lastNs = clock.nanoTime();
   }
 
-  /** Does a part of what is due: to be called again until it returns 0. */
+  /**
+   * Performs part of the work that is due. Call this repeatedly until it returns 0.
+   */
   public int work() {
     int count = 0;
     snapshotter.keepAlive();
@@ -86,7 +97,7 @@ public final class SnapshotKeeper {
     }
     if (isRetentionDue && !retentionBackoff.isWaiting(clock.nanoTime())) {
       isRetentionDue = letGo();
-      count += isRetentionDue ? 0 : 1; // to wait for a follower is no work
+      count += isRetentionDue ? 0 : 1; // Waiting for a joining replica does not count as work.
     }
     return count;
   }
@@ -116,8 +127,7 @@ public final class SnapshotKeeper {
   }
 
   /**
-   * Whether one is due, and not only for the next start to be quick. Under a load that leaves the
-   * replay behind it comes to this in the end, so the journal stays bounded.
+   * Returns whether a snapshot is due under a configured interval, and not merely to speed up the next start. If the replay falls behind under load, this eventually becomes true, which keeps the journal bounded.
    */
   private boolean isPressing() {
     long bytes = source.journal().appendedBytes() - lastBytes;
@@ -125,7 +135,9 @@ public final class SnapshotKeeper {
     return schedule.isDue(target() - lastSequence, bytes, elapsedNs, factor.getAsInt());
   }
 
-  /** The last record after which the live node has taken a digest, if there is one. */
+  /**
+   * Returns the last committed record at which the live node computed a digest. Before the first digest, returns the last committed record.
+   */
   private long target() {
     long committed = source.committed();
     return committed < digestInterval ? committed : committed / digestInterval * digestInterval;
@@ -163,7 +175,7 @@ public final class SnapshotKeeper {
       onFailure(now, e.getMessage());
       return;
     } catch (Throwable e) { // the service's code runs here, and can throw anything
-      if (!Thread.currentThread().isInterrupted()) { // else the node is shutting down
+      if (!Thread.currentThread().isInterrupted()) { // An interrupt means shutdown.
         String why = SnapshotException.describe(e);
         events.onNotTaken(now.sequence(), why);
         onFailure(now, why);
@@ -204,7 +216,9 @@ public final class SnapshotKeeper {
     }
   }
 
-  /** Another snapshot is there, from the primary: the next one begins from it. */
+  /**
+   * Called after a snapshot from the primary has been installed. The next snapshot is built from it.
+   */
   public void onInstalled(long sequence) {
     lastSequence = Math.max(lastSequence, sequence);
     goal = null;

@@ -3,13 +3,12 @@ package io.hotpair.engine.internal.snapshot;
 import org.agrona.DirectBuffer;
 
 /**
- * A piece of a snapshot's file on its way to a follower (P8 a).
- *
- * @param sequence of the last record that is in the snapshot.
- * @param epoch of that record.
- * @param totalLength of the file in bytes.
- * @param offset where the piece begins in the file.
- * @param bytes of the piece, all of the buffer; not to be kept.
+ * A chunk of a snapshot file that is being sent to a joining replica (P8 a).
+ * @param sequence the sequence number of the last record in the snapshot
+ * @param epoch the epoch of the last record
+ * @param totalLength the file's length in bytes
+ * @param offset the chunk's offset in the file
+ * @param bytes the chunk, which fills the whole buffer; the receiver must not retain the buffer
  */
 public record SnapshotPiece(
     long sequence, long epoch, long totalLength, long offset, DirectBuffer bytes) {}

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** How far each session and each stream has come in a snapshot. Reads only the head of the file. */
+/**
+ * The position of each session and each stream in a snapshot. Only the start of the file is read.
+ */
 public final class SnapshotPositions {
   private final Map<Long, Long> sessions = new HashMap<>();
   private final Map<Long, Long> streams = new HashMap<>();
@@ -51,12 +53,16 @@ public final class SnapshotPositions {
     return header.templateId() != StateEndDecoder.TEMPLATE_ID;
   }
 
-  /** Returns the last client sequence that was applied; 0 if the session does not exist. */
+  /**
+   * Returns the session's last applied client sequence number, or 0 if the session does not exist.
+   */
   public long lastClientSequence(long sessionId) {
     return sessions.getOrDefault(sessionId, 0L);
   }
 
-  /** Returns the number of the last output on a stream; 0 if there is none. */
+  /**
+   * Returns the number of the last output on a stream, or 0 if there is none.
+   */
   public long lastNumber(long streamId) {
     return streams.getOrDefault(streamId, 0L);
   }

@@ -1,22 +1,22 @@
 package io.hotpair.engine.internal.snapshot;
 
 /**
- * When snapshots are due. 0 in place of an interval: not for that reason.
- *
- * @param operations records between two of them.
- * @param bytes of journal between two of them.
- * @param intervalNs between two of them, if there were records.
- * @param replayRecords that a starting node is to replay at most.
+ * Determines when snapshots are due. A value of 0 disables the corresponding trigger.
+ * @param operations the number of records between snapshots
+ * @param bytes the number of journal bytes between snapshots
+ * @param intervalNs the time between snapshots, provided that records were appended
+ * @param replayRecords the maximum number of records that a starting node should have to replay
  */
 public record SnapshotSchedule(long operations, long bytes, long intervalNs, long replayRecords) {
-  /** Checks the ranges. */
   public SnapshotSchedule {
     if (operations < 0 || bytes < 0 || intervalNs < 0 || replayRecords < 0) {
       throw new IllegalArgumentException("a snapshot interval must not be negative");
     }
   }
 
-  /** Whether one is due after so many records and bytes and so much time. */
+  /**
+   * Returns whether a snapshot is due, given the records, bytes and time since the last snapshot.
+   */
   boolean isDue(long records, long journalBytes, long elapsedNs, int factor) {
     return records > 0
         && factor > 0
@@ -25,7 +25,9 @@ public record SnapshotSchedule(long operations, long bytes, long intervalNs, lon
             || isOver(elapsedNs, intervalNs, factor));
   }
 
-  /** Whether a start would take longer than it need, so that another snapshot is worth it. */
+  /**
+   * Returns whether replaying this many records at startup would be slow enough to justify another snapshot.
+   */
   public boolean isReplayLong(long records, SnapshotStore.Newest newest) {
     return replayRecords > 0 && records >= replayRecords && newest.isWorth(records);
   }

@@ -20,52 +20,61 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 
 /**
- * The directory {@code snapshots} of a node: whole snapshots under their names, unfinished ones
- * under names that begin with a dot. One process; one thread at a time.
+ * Manages a node's {@code snapshots} directory. The names of unfinished snapshots start with a dot. Only one process may use the directory. Not thread-safe.
  */
 public final class SnapshotStore {
-  /** Name of the directory, in the node's. */
+  /**
+   * The name of the snapshot directory within the node's directory.
+   */
   public static final String DIRECTORY_NAME = "snapshots";
 
   private static final String ASIDE_PREFIX = ".tmp-";
   private static final Pattern NAME = Pattern.compile("s(\\d{1,18})-e(\\d{1,18})");
 
-  /** A node stops at the journal's minimum of free space, so a snapshot stays well above that. */
+  /**
+   * The free space that a snapshot must leave. It is well above the journal's minimum, at which a node stops.
+   */
   private static final long MIN_FREE_BYTES =
       ChronicleJournal.Context.DEFAULT_MIN_FREE_BYTES + (64 << 20);
 
-  /** How much is written between two checks of the free space. */
+  /**
+   * The number of bytes written between checks of the free space.
+   */
   private static final long CHECK_BYTES = 1 << 20;
 
   private final Path directory;
   private final LongSupplier freeBytes;
   private volatile Newest newest = Newest.NONE;
 
-  /** A snapshot by its name, which says its last record; nothing of its content is known. */
+  /**
+   * A snapshot file, with the last record as parsed from its name. The content has not been read.
+   */
   public record Entry(Path path, long sequence, long epoch) {}
 
   /**
-   * What is known of the newest snapshot without a look at the disk.
-   *
-   * @param sequence of the last record that is in it; 0 if there is none.
-   * @param length of the file in bytes.
+   * Cached information about the newest snapshot.
+   * @param sequence the sequence number of its last record, or 0 if there is no snapshot
+   * @param length the file's length in bytes
    */
   public record Newest(long sequence, long length) {
     private static final Newest NONE = new Newest(0, 0);
 
-    /** Less than half of what a record takes in the journal. */
+    /**
+     * A low estimate of a record's cost, less than half of its size in the journal.
+     */
     private static final int BYTES_PER_RECORD = 64;
 
     /**
-     * Whether a snapshot of this length costs less than records do that need not be sent or
-     * replayed then: restoring a state takes its time as well, and writing it wears the disk.
+     * Returns whether a snapshot of this length is cheaper than sending or replaying the given number of records. A snapshot has costs too: restoring it takes time, and writing it wears the disk.
      */
     boolean isWorth(long records) {
       return records * BYTES_PER_RECORD >= length;
     }
   }
 
-  /** Ties it to the directory that holds a node's journal; touches nothing. */
+  /**
+   * Creates a store for the given node directory. Does not access the disk.
+   */
   public SnapshotStore(Path nodeDirectory) {
     this(nodeDirectory, () -> nodeDirectory.toFile().getUsableSpace());
   }
@@ -75,15 +84,16 @@ public final class SnapshotStore {
     this.freeBytes = freeBytes;
   }
 
-  /** The directory of the snapshots; it need not exist. */
+  /**
+   * Returns the snapshot directory, which may not exist.
+   */
   public Path directory() {
     return directory;
   }
 
   /**
-   * The snapshots that are there.
-   *
-   * @throws SnapshotException if the directory cannot be read.
+   * Lists the snapshots, newest first.
+   * @throws SnapshotException if the directory cannot be read
    */
   public List<Entry> list() {
     List<Entry> entries = new ArrayList<>();
@@ -105,7 +115,9 @@ public final class SnapshotStore {
     return entries;
   }
 
-  /** A file in a backup counts only if the manifest lists it. */
+  /**
+   * Lists the files in the directory. In a backup, only files named in the manifest count.
+   */
   private List<Path> files() throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     return BackupManifests.isBackup(parent)
@@ -116,8 +128,7 @@ public final class SnapshotStore {
   }
 
   /**
-   * The newest snapshot, as known after the last change. Any thread, once the directory was {@link
-   * #prepare prepared}.
+   * Returns the newest snapshot as of the last change. Thread-safe after {@link #prepare} has been called.
    */
   public Newest newest() {
     return newest;
@@ -131,18 +142,18 @@ public final class SnapshotStore {
             .orElse(Newest.NONE);
   }
 
-  /** Gives a whole, forced file the name of a snapshot. */
+  /**
+   * Renames a complete, fsynced file to its final snapshot name.
+   */
   void add(Path file, long sequence, long epoch) throws IOException {
     DurableFiles.rename(file, path(sequence, epoch));
     look();
   }
 
   /**
-   * The newest whole snapshot from which a journal goes on; null if there is none, and none is
-   * needed. {@code onSkipped} is told of each that cannot be used, and why.
-   *
-   * @throws SnapshotException if one is needed and there is none, or if one is of a newer format,
-   *     or of another pair, service or history.
+   * Returns the newest intact snapshot that the journal continues from. Returns null if there is none and the journal starts at the first record.
+   * @param onSkipped receives each unusable snapshot and the reason
+   * @throws SnapshotException if a snapshot is required but missing, has a newer format, or belongs to another cluster, service or history
    */
   public SnapshotFile baseOf(
       long firstSequence,
@@ -186,7 +197,9 @@ public final class SnapshotStore {
     }
   }
 
-  /** Makes the directory, and deletes what a crash left half written. */
+  /**
+   * Creates the directory and deletes any half-written files left by a crash.
+   */
   public void prepare() {
     try {
       DurableFiles.createDirectories(directory);
@@ -202,9 +215,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Checks that so many bytes can be written without bringing the node close to stopping.
-   *
-   * @throws SnapshotException if they cannot.
+   * Checks that the given number of bytes can be written without bringing the node close to its free-space limit.
+   * @throws SnapshotException if there is too little space
    */
   void requireSpace(long bytes) {
     long free = freeBytes.getAsLong();
@@ -220,10 +232,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Writes a state, which must not change meanwhile; returns the file's length. The snapshot is
-   * there, whole and forced, or not at all.
-   *
-   * @throws SnapshotException if the disk refuses, or is nearly full.
+   * Writes a snapshot atomically, fsyncs it, and returns its length. The state must not change during the call.
+   * @throws SnapshotException if a write fails or the disk is nearly full
    */
   public long write(SnapshotHeader header, ReplicatedState state, Pacer pacer) {
     Path target = path(header.sequence(), header.epoch());
@@ -262,7 +272,9 @@ public final class SnapshotStore {
     }
   }
 
-  /** Where the snapshot of a sequence is, or would be. */
+  /**
+   * Returns the path for the snapshot at the given record. The file may not exist.
+   */
   Path path(long sequence, long epoch) {
     return directory.resolve("s" + sequence + "-e" + epoch);
   }

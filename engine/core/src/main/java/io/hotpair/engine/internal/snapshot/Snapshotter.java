@@ -6,10 +6,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Takes snapshots beside the live node: it replays the node's own journal into a second instance of
- * the service, holds its digests against the live ones, and writes what it has come to. So the live
- * state is never touched, and each snapshot is a check of the service's determinism. One thread,
- * which may be slow.
+ * Takes snapshots in the background. Replays the node's own journal into a second service instance, compares its digests with the live digests, and writes the resulting state. The live state is never touched, and each snapshot also checks that the service is deterministic. Use this class from a single background thread.
  */
 public final class Snapshotter {
   final SnapshotStore store;
@@ -24,8 +21,7 @@ public final class Snapshotter {
   private final HeapGuard heap;
 
   /**
-   * The second instance, or null. Between calls the JVM may collect it rather than run out of
-   * memory; it is then rebuilt from the newest snapshot.
+   * The second service instance, or null. Between calls, the JVM may collect the instance to avoid running out of memory. The instance is then rebuilt from the newest snapshot.
    */
   private SoftReference<ShadowState> retained;
 
@@ -34,21 +30,20 @@ public final class Snapshotter {
   private long replayNs;
 
   /**
-   * A snapshot that was taken.
-   *
-   * @param sequence of the last record that is in it.
-   * @param epoch of that record.
-   * @param bytes length of the file.
-   * @param replayed how many records were applied since the one before.
-   * @param replayNs how long that took, with pauses.
-   * @param writeNs how long writing took, with pauses.
+   * Describes a completed snapshot.
+   * @param sequence the sequence number of its last record
+   * @param epoch the epoch of its last record
+   * @param bytes the file's length
+   * @param replayed the number of records applied since the previous snapshot
+   * @param replayNs the time spent replaying, including pauses
+   * @param writeNs the time spent writing, including pauses
    */
   public record Taken(
       long sequence, long epoch, long bytes, long replayed, long replayNs, long writeNs) {}
 
   /**
-   * Nothing is read before the first snapshot. The supplier gives a new, empty instance of the
-   * service.
+   * Creates a snapshotter. Nothing is read until the first snapshot.
+   * @param services supplies new, empty instances of the service
    */
   public Snapshotter(
       SnapshotStore store,
@@ -61,7 +56,9 @@ public final class Snapshotter {
     this(store, source, services, cluster, sessionWindow, pacer, new HeapGuard(0), clock);
   }
 
-  /** The same, with a guard that was created before the serving instance had any state. */
+  /**
+   * Creates a snapshotter with a heap guard. The guard must have been created before the serving instance had any state.
+   */
   public Snapshotter(
       SnapshotStore store,
       JournalSource source,
@@ -84,10 +81,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Checks that the snapshot can be expected to fit on the disk, and the second instance in the
-   * heap.
-   *
-   * @throws SnapshotException if one of them cannot.
+   * Checks that the snapshot is likely to fit on disk, and that the second instance is likely to fit in the heap.
+   * @throws SnapshotException if either is unlikely to fit
    */
   void requireRoom() {
     store.requireSpace(store.newest().length());
@@ -97,12 +92,12 @@ public final class Snapshotter {
   }
 
   /**
-   * Brings the second instance on towards a record; with its whole share of a core if that is
-   * pressing.
-   *
-   * @throws SnapshotDivergenceException if it has come to another state than the live one.
-   * @throws SnapshotException if the journal does not reach so far; the next call begins anew.
-   * @throws io.hotpair.journal.JournalException if the journal cannot be read.
+   * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
+   * @param isPressing whether to use the pacer's full share of a core
+   * @return the sequence number reached
+   * @throws SnapshotDivergenceException if the second instance's state differs from the live state
+   * @throws SnapshotException if the journal ends too early; the next call starts over
+   * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
   public long follow(long sequence, long most, boolean isPressing) {
     try {
@@ -125,20 +120,18 @@ public final class Snapshotter {
   }
 
   /**
-   * Takes a snapshot up to a record, which must be committed.
-   *
-   * @throws SnapshotDivergenceException if the second instance has come to another state than the
-   *     live one.
-   * @throws SnapshotException if it cannot be taken; the next call begins anew.
-   * @throws io.hotpair.journal.JournalException if the journal cannot be read.
+   * Takes a snapshot at the given record, which must be committed.
+   * @throws SnapshotDivergenceException if the second instance's state differs from the live state
+   * @throws SnapshotException if the snapshot cannot be taken; the next call starts over
+   * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
   public Taken take(long sequence) {
     return take(sequence, source.digest(sequence));
   }
 
   /**
-   * Takes a snapshot of a record whose digest may be forgotten meanwhile: with the live node's
-   * after that record, or {@link JournalSource#NO_DIGEST}.
+   * Takes a snapshot using a live digest that the caller saved earlier, because the node may have discarded that digest by now.
+   * @param liveDigest the live digest after the record, or {@link JournalSource#NO_DIGEST}
    */
   Taken take(long sequence, long liveDigest) {
     try {
@@ -186,7 +179,9 @@ public final class Snapshotter {
     return shadow;
   }
 
-  /** Returns the snapshot from which the journal leads to a sequence, or null. */
+  /**
+   * Returns the newest intact snapshot from which a replay can reach {@code sequence}, or null.
+   */
   private SnapshotFile newestUpTo(long sequence) {
     CorruptSnapshotException corrupt = null;
     for (SnapshotStore.Entry entry : store.list()) {
@@ -197,9 +192,9 @@ public final class Snapshotter {
           corruption = null;
           return file;
         } catch (CorruptSnapshotException e) {
-          corrupt = e; // an older snapshot serves as well
+          corrupt = e; // Try an older snapshot.
         } catch (SnapshotException e) {
-          // The failure may be temporary. An older snapshot serves as well.
+          // The failure may be temporary. Try an older snapshot.
         }
       }
     }
@@ -207,7 +202,9 @@ public final class Snapshotter {
     return null;
   }
 
-  /** Returns why the node could not restart from its snapshots, or null. Any thread. */
+  /**
+   * Returns the corruption that would prevent the node from restarting from its snapshots, or null. Thread-safe.
+   */
   public CorruptSnapshotException corruption() {
     return corruption;
   }
@@ -215,7 +212,7 @@ public final class Snapshotter {
   private static void check(ShadowState shadow, long liveDigest) {
     if (liveDigest != JournalSource.NO_DIGEST) {
       long digest = shadow.state().digest();
-      // The live node keeps a digest that looks like none, as that of an empty state may, as 1.
+      // The live node stores 1 for a digest that equals NO_DIGEST, as an empty state's digest may.
       if (digest != liveDigest && !(digest == JournalSource.NO_DIGEST && liveDigest == 1)) {
         throw new SnapshotDivergenceException(shadow.sequence(), liveDigest, digest);
       }
@@ -235,7 +232,9 @@ public final class Snapshotter {
     }
   }
 
-  /** Lets the second instance go; the next snapshot begins from the last one. */
+  /**
+   * Discards the second service instance. The next snapshot is built from the newest snapshot on disk.
+   */
   public void forget() {
     if (retained != null) {
       retained.clear();

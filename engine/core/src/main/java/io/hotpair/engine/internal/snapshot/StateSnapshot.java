@@ -4,38 +4,42 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import java.util.function.LongConsumer;
 
-/** A whole snapshot, wherever it is kept. Any thread. */
+/**
+ * A complete snapshot, independent of how it is stored. Thread-safe.
+ */
 public interface StateSnapshot {
-  /** What it says of itself. */
   SnapshotHeader header();
 
   void forEachSession(SessionVisitor visitor);
 
   /**
-   * Visits the ids of sessions that are over and remembered, the one that ended first before the
-   * others.
+   * Visits the ids of the closed sessions that are still remembered, in the order in which they closed.
    */
   void forEachClosedSession(LongConsumer visitor);
 
-  /** The rules in force behind the last record that is in the state. */
+  /**
+   * Returns the rules version in effect after the snapshot's last record.
+   */
   RuleVersions rules();
 
-  /** Position in the log of the last output that the service had said by then; 0 for none. */
+  /**
+   * Returns the output log position of the last output published before the snapshot, or 0 if there is none.
+   */
   default long outputs() {
     return 0;
   }
 
   /**
-   * Puts the snapshot's state in place of another whole one, at full speed; that is not to be used
-   * if this throws.
-   *
-   * @throws SnapshotException if the service refuses it, or its digest is another afterwards.
+   * Replaces all of {@code state} with the snapshot's state, without throttling. If this method throws, {@code state} must not be used.
+   * @throws SnapshotException if the service rejects the snapshot, or the restored state has the wrong digest
    */
   void restore(ReplicatedState state);
 
   @FunctionalInterface
   interface SessionVisitor {
-    /** A session of the state, with the client sequence of its last operation that was applied. */
+    /**
+     * Visits a session and the client sequence number of its last applied operation.
+     */
     void onSession(long sessionId, long lastClientSequence);
   }
 }

@@ -1,9 +1,6 @@
 /**
- * Snapshots of the replicated state: their file format, the directory that holds them, and the
- * snapshotter that takes them beside the live node, from the node's own journal. A snapshot holds
- * committed state only, so it is never wrong, whoever is primary.
+ * Snapshots of the replicated state: the file format, the snapshot directory, and the snapshotter, which builds snapshots in the background from the node's own journal. A snapshot contains only committed state, so it stays valid whichever node is primary.
  *
- * <p>Nothing here may ever touch the live state, decide who is primary, or run on a thread that
- * sequences or applies.
+ * <p>Code in this package must never touch the live state, choose the primary, or run on a thread that sequences or applies records.
  */
 package io.hotpair.engine.internal.snapshot;

@@ -12,12 +12,12 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Names a disk that hangs. Whoever waits for one cannot say so any more, and while nothing is
- * written nobody would notice: so a thread of its own writes a little now and then, says beforehand
- * that it waits, and takes that back when the disk has answered.
+ * Detects a stalled disk. A thread that is blocked on the disk cannot report it, and an idle process would not notice at all. This agent therefore does a small periodic write on its own thread. It raises a delayed notice before each write, and clears the notice when the write returns.
  */
 public final class DiskProbe implements Agent {
-  /** Between two turns: so that it ends soon when it is told to. */
+  /**
+   * The sleep between duty cycles. It is short so that the agent stops promptly.
+   */
   public static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
@@ -31,8 +31,9 @@ public final class DiskProbe implements Agent {
   private long nextNs = System.nanoTime();
 
   /**
-   * The counter shows since when the disk has not answered, 0 while it need not; notices are told
-   * without a disk. Raises a notice at once if the directory is on a network file system.
+   * Creates the probe. Raises a notice immediately if the directory is on a network file system.
+   * @param waitsSinceNs set to the start time of the current write, and to 0 between writes
+   * @param notices the process's notices, which are published without using the disk
    */
   public DiskProbe(Path directory, AtomicCounter waitsSinceNs, Notices notices) {
     this.directory = directory.toAbsolutePath().normalize();
@@ -72,7 +73,7 @@ public final class DiskProbe implements Agent {
       channel.write(written.clear());
       channel.force(false);
     } catch (IOException e) {
-      // It answers. What it refuses is told by those who need it.
+      // The disk responded. Write errors are reported by the components that they affect.
     }
   }
 

@@ -9,17 +9,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The last successful backup of a node, kept in the file LAST-BACKUP in the node's directory. Only
- * status and the metrics use it.
- *
- * @param time up to which the backup contains every committed record.
- * @param sequence of the last record in the backup.
- * @param target directory of the backup.
+ * A node's last successful backup, as recorded in the file LAST-BACKUP in the node's directory. It is used only for status and metrics.
+ * @param time the time up to which the backup contains every committed record
+ * @param sequence the sequence number of the last record in the backup
+ * @param target the backup's directory
  */
 public record LastBackup(Instant time, long sequence, String target) {
   private static final String FILE_NAME = "LAST-BACKUP";
 
-  /** Returns empty if the node was never backed up, or the file is unreadable. */
+  /**
+   * Reads the record. Returns empty if the node has never been backed up or the file is unreadable.
+   */
   public static Optional<LastBackup> read(Path directory) {
     try {
       String[] fields = Files.readString(directory.resolve(FILE_NAME)).strip().split(" ", 3);

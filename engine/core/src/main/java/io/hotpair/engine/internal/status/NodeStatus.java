@@ -9,17 +9,19 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a node is now, by its own counters or by those that the watchdog has of it.
- *
- * @param role that it has now: primary, hot, catching up, recovering, observer; dropped, if others
- *     go on without it; silent, if nobody knows any more; unknown, if it was never heard.
- * @param counters by name, those of a process without the number of its role.
+ * A node's current status, from its own counters or from the watchdog's counters for that node.
+ * @param role one of primary, hot, catching up, recovering, observer, dropped (removed from the view), silent (no recent activity) or unknown (never seen)
+ * @param counters the counter values by name, excluding the role counter
  */
 public record NodeStatus(String role, Map<String, Long> counters) {
-  /** Nothing is heard of it. */
+  /**
+   * The role of a node that has shown no recent activity.
+   */
   public static final String SILENT = "silent";
 
-  /** More than it takes a busy host to give a thread its turn. */
+  /**
+   * The silence after which a process counts as silent. It exceeds the scheduling delays of a busy host.
+   */
   static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** Marks a counter that has no value yet. It must never be shown: see {@link #known}. */
@@ -36,17 +38,23 @@ public record NodeStatus(String role, Map<String, Long> counters) {
 
   private static final NodeState[] STATES = NodeState.values();
 
-  /** Takes what was read, as it is. */
+  /**
+   * Copies the counters without validating them.
+   */
   public NodeStatus {
     counters = Collections.unmodifiableMap(new TreeMap<>(counters));
   }
 
-  /** By its own counters, which have their age among them. */
+  /**
+   * Creates the status from a node's own counters, which include their age.
+   */
   static NodeStatus ofItself(Map<String, Long> counters) {
     return new NodeStatus(isSilent(counters) ? SILENT : role(counters), without("role", counters));
   }
 
-  /** By what the watchdog has heard of it. */
+  /**
+   * Creates the status from the watchdog's counters for a node.
+   */
   static NodeStatus ofHeard(Map<String, Long> counters) {
     return new NodeStatus(heardRole(counters), without("role", counters));
   }
@@ -79,14 +87,15 @@ public record NodeStatus(String role, Map<String, Long> counters) {
     return rest;
   }
 
-  /** Whether it applies and answers as a member: it is hot or primary, and was heard just now. */
+  /**
+   * Returns whether the node is an active member: it is the primary or a hot standby, and is not silent.
+   */
   public boolean isServing() {
     return role.equals(PRIMARY) || role.equals(HOT);
   }
 
   /**
-   * Where a node is on its way, by its own counters, such as "catching up"; empty where they do not
-   * say it.
+   * Returns the node's state from its own counters, such as "catching up". Returns an empty string if the counters do not include a state.
    */
   public String state() {
     int number = (int) value("state");
@@ -95,17 +104,23 @@ public record NodeStatus(String role, Map<String, Long> counters) {
         : "";
   }
 
-  /** Whether a node that the watchdog knows only watches the others. */
+  /**
+   * Returns whether the node is an observer. This applies only to a status from the watchdog's counters.
+   */
   public boolean isObserver() {
     return role.equals(OBSERVER) || !counters.containsKey("patience ns");
   }
 
-  /** A counter, named without its process; 0 if there is none. */
+  /**
+   * Returns a counter's value, or 0 if there is no such counter. The name excludes the process prefix.
+   */
   public long value(String name) {
     return counters.getOrDefault(name, 0L);
   }
 
-  /** A counter for display; empty if it has no value yet, or the process's build lacks it. */
+  /**
+   * Returns a counter's value for display. The result is empty if the counter has no value yet, or the process's build lacks the counter.
+   */
   public OptionalLong known(String name) {
     long value = counters.getOrDefault(name, NO_VALUE);
     return value == NO_VALUE ? OptionalLong.empty() : OptionalLong.of(value);

@@ -23,11 +23,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A small file that says where a serving process has its counters and its events, and what is
- * refused or degraded there: so whoever knows the process's directory finds it. It lies in the
- * host's memory, so that a disk that is full or hangs keeps nobody from writing or reading it.
- * Deleted when the process ends; one that a killed process leaves behind is told by its pid and
- * start time.
+ * A small file through which tools find a running process from its directory. It lists the locations of the process's counters and event log, and its current notices.
+ *
+ * <p>The file is in shared memory, so a full or stalled disk cannot block writing or reading it. The process deletes the file when it exits. A file left by a killed process is recognized by its pid and start time.
  */
 public final class ProcessFile implements AutoCloseable {
   private static final String PREFIX = "hotpair.process-";
@@ -36,7 +34,9 @@ public final class ProcessFile implements AutoCloseable {
   private static final String OWN_NOTICE = "statusFile";
   private static final Duration LEFT_BEHIND = Duration.ofDays(1);
 
-  /** Of what follows the command's name in a process's stat, which may have blanks itself. */
+  /**
+   * The index of the start time in {@code /proc/PID/stat}, counted after the command name, which may contain spaces.
+   */
   private static final int START_FIELD = 19;
 
   private final Path file;
@@ -49,15 +49,14 @@ public final class ProcessFile implements AutoCloseable {
   }
 
   /**
-   * A process, or the part of it that serves one component.
-   *
-   * @param name node-0, node-1, watchdog and so on.
-   * @param isAlive false if it ended without a word: it was killed, or crashed.
-   * @param directory hotpair.dir.
-   * @param counters directory of its media driver.
-   * @param group that its counters are about, where the process serves several; else empty.
-   * @param events file that its events go to.
-   * @param notices what is refused or degraded there, by key.
+   * Describes a process, or the part of a process that serves one component.
+   * @param name the process's name, such as node-0 or watchdog
+   * @param isAlive false if the process was killed or crashed
+   * @param directory the value of {@code hotpair.dir}
+   * @param counters the directory of the process's media driver
+   * @param group the component that the counters belong to, or empty if the process serves only one
+   * @param events the event log file
+   * @param notices the current notices, by key
    */
   public record Entry(
       String name,
@@ -70,9 +69,7 @@ public final class ProcessFile implements AutoCloseable {
       SortedMap<String, String> notices) {}
 
   /**
-   * Writes it, and keeps the process's notices in it. A process that cannot be shown serves all the
-   * same. To be closed when the process ends. {@code counters} and {@code group} are as in an
-   * {@link Entry}.
+   * Writes the file and keeps its notices up to date. A write failure does not stop the process. Close the result when the process exits. See {@link Entry} for {@code counters} and {@code group}.
    */
   public static ProcessFile write(
       Settings settings, String name, String counters, String group, EventLog log) {
@@ -97,7 +94,9 @@ public final class ProcessFile implements AutoCloseable {
     return file;
   }
 
-  /** Where media drivers have their buffers, whatever the settings say of this process's own. */
+  /**
+   * Returns the default directory for media driver buffers, regardless of this process's settings.
+   */
   private static Path memory() {
     Path shared = Path.of("/dev/shm");
     return Files.isWritable(shared) ? shared : Path.of(System.getProperty("java.io.tmpdir"));
@@ -111,7 +110,9 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
-  /** Ticks from the system's start to that of a process: no step of a clock changes them. */
+  /**
+   * Returns a process's start time in ticks since boot, which is unaffected by clock changes.
+   */
   private static String startOf(String pid) {
     try {
       String stat = Files.readString(Path.of("/proc", pid, "stat"));
@@ -153,7 +154,7 @@ public final class ProcessFile implements AutoCloseable {
     }
     properties.keySet().removeIf(key -> key.toString().startsWith(NOTICE));
     notices.current().forEach(each -> properties.setProperty(NOTICE + each.key(), each.text()));
-    // A reader sees all of it or none: it is written beside, and moved there.
+    // Write a temporary file and rename it, so that readers never see a partial file.
     Path draft = file.resolveSibling(file.getFileName() + ".new");
     try {
       try (Writer writer = Files.newBufferedWriter(draft)) {
@@ -162,20 +163,24 @@ public final class ProcessFile implements AutoCloseable {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
       return true;
     } catch (IOException e) {
-      return false; // standard error and the event log say it, too
+      return false; // The notices also go to standard error and the event log.
     }
   }
 
-  /** The processes that are alive with a {@code hotpair.dir}, by name. */
+  /**
+   * Returns the live processes that use the given {@code hotpair.dir}, sorted by name.
+   */
   public static List<Entry> running(Path directory) {
     return of(directory).stream().filter(Entry::isAlive).toList();
   }
 
-  /** The processes that run with a {@code hotpair.dir}, or did until they were killed, by name. */
+  /**
+   * Returns the live and killed processes that use the given {@code hotpair.dir}, sorted by name.
+   */
   public static List<Entry> of(Path directory) {
     Path absolute = directory.toAbsolutePath().normalize();
     List<Entry> found = of("directory", absolute);
-    // By another name, perhaps: only the disk knows.
+    // The directory may have another path. Resolving links needs the disk, so try that last.
     return found.isEmpty()
         ? DiskAnswer.to(() -> realPath(absolute))
             .map(real -> of("realDirectory", real))
@@ -201,7 +206,9 @@ public final class ProcessFile implements AutoCloseable {
     Files.deleteIfExists(file);
   }
 
-  /** One that is there, whoever has written it. */
+  /**
+   * An existing process file, written by any process.
+   */
   private record Written(Path file, Properties properties) {
     static List<Written> all() {
       List<Written> all = new ArrayList<>();
@@ -213,11 +220,11 @@ public final class ProcessFile implements AutoCloseable {
             properties.load(reader);
             all.add(new Written(file, properties));
           } catch (IOException | IllegalArgumentException e) {
-            // The process ended just now, or it is another user's, or none of ours.
+            // The process has just exited, or the file belongs to another user or program.
           }
         }
       } catch (IOException | DirectoryIteratorException e) {
-        return all; // nobody could write there either
+        return all; // No process could write there either.
       }
       return all;
     }
@@ -238,7 +245,7 @@ public final class ProcessFile implements AutoCloseable {
       try {
         return Files.getLastModifiedTime(file).toInstant().isBefore(time);
       } catch (IOException e) {
-        return false; // it is gone
+        return false; // The file has been deleted.
       }
     }
 
@@ -246,7 +253,7 @@ public final class ProcessFile implements AutoCloseable {
       try {
         Files.deleteIfExists(file);
       } catch (IOException e) {
-        // another user's
+        // The file belongs to another user.
       }
     }
 

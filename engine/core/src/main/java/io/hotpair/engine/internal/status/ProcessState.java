@@ -18,11 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How a process is now: what its counters say, and what it notes as refused or degraded.
- *
- * @param process whose state it is, or the part of a process that serves one component.
- * @param own counters, and the role of a node.
- * @param nodes what the watchdog knows of each node, by id; empty for a node.
+ * A process's current state: its counters and its notices.
+ * @param process the process, or the part of a process that serves one component
+ * @param own the process's own counters and, for a node, its role
+ * @param nodes for a watchdog, the status of each node by id; empty for a node
  */
 public record ProcessState(
     ProcessFile.Entry process, NodeStatus own, SortedMap<Integer, NodeStatus> nodes) {
@@ -37,14 +36,12 @@ public record ProcessState(
       List.of(
           "incarnation", "version", "epoch", "held", "applied", "lag", SILENT_NS, "silence max ns");
 
-  /** Takes what was read, as it is. */
   public ProcessState {
     nodes = Collections.unmodifiableSortedMap(nodes);
   }
 
   /**
-   * Reads how the processes are that run with a {@code hotpair.dir}, or did until they were killed,
-   * by name.
+   * Reads the state of the live and killed processes that use the given {@code hotpair.dir}, sorted by name.
    */
   public static List<ProcessState> of(Path directory) {
     List<ProcessState> states = new ArrayList<>();
@@ -57,7 +54,7 @@ public record ProcessState(
         Map<String, Long> values = counters.read(process.group());
         states.add(of(process, values, System.nanoTime()));
       } catch (IOException e) {
-        // It ended between the look at its file and this one.
+        // The process exited after its process file was read.
       }
     }
     return states;
@@ -83,7 +80,9 @@ public record ProcessState(
     return List.of(process.name(), process.group());
   }
 
-  /** Tells the counters of the process from those of nodes, and says how old they are. */
+  /**
+   * Builds the state from raw counters. Separates the process's own counters from the per-node counters, and computes their age.
+   */
   public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
     Map<String, Long> own = new TreeMap<>();
     SortedMap<Integer, Map<String, Long>> nodes = new TreeMap<>();
@@ -129,13 +128,17 @@ public record ProcessState(
     }
   }
 
-  /** 0 if an earlier build, which has no such counter, is about to be upgraded. */
+  /**
+   * Removes and returns a counter. Returns 0 if the process runs an earlier build that lacks the counter.
+   */
   private static long taken(Map<String, Long> from, String name) {
     Long value = from.remove(name);
     return value == null ? 0 : value;
   }
 
-  /** What a watchdog that stands still has heard is as old as that, too. */
+  /**
+   * Builds the per-node statuses. If the watchdog is stalled, its data is stale, so the stall is added to each node's silence.
+   */
   private static SortedMap<Integer, NodeStatus> heard(
       SortedMap<Integer, Map<String, Long>> nodes, long ageNs) {
     long mostHeld =
@@ -153,20 +156,23 @@ public record ProcessState(
     return states;
   }
 
-  /** Whether it is a node's; else it is the watchdog's. */
+  /**
+   * Returns true for a node and false for a watchdog.
+   */
   public boolean isNode() {
     return !process.name().equals("watchdog");
   }
 
-  /** For how long the process's disk has not answered; 0 if it answers. */
+  /**
+   * Returns how long the process's disk has been stalled, or 0 if the disk is responding.
+   */
   public long diskWaitNs() {
     long waitNs = own.value("disk wait ns");
     return waitNs >= NodeStatus.SILENT_NS ? waitNs : 0;
   }
 
   /**
-   * Why the pair is not whole, as far as this process knows, a sentence for each reason: whole is a
-   * pair whose watchdog and nodes all run, hear each other, and serve.
+   * Returns one sentence for each reason why the cluster is not fully redundant, as far as this process knows. In a fully redundant cluster, the watchdog and all nodes are running, connected and serving.
    */
   public List<String> troubles() {
     List<String> troubles = new ArrayList<>();
@@ -197,7 +203,7 @@ public record ProcessState(
 
   private void addOfNode(List<String> troubles) {
     if (own.role().equals(NodeStatus.SILENT)) {
-      return; // what it knew of others is old
+      return; // Its information about other processes is stale.
     }
     if (own.value(WATCHDOG_SILENT_NS) >= NodeStatus.SILENT_NS) {
       troubles.add("the watchdog is unreachable, so there is no failover");
@@ -235,8 +241,7 @@ public record ProcessState(
   }
 
   /**
-   * The same as {@code status --json} prints it: names in camel case, and numbers, texts or maps of
-   * such; null for what never happened.
+   * Returns the state as printed by {@code status --json}. Keys are in camel case, and values are numbers, strings or collections of them. A counter that has no value yet is null.
    */
   public Map<String, Object> toJson() {
     Map<String, Object> object = new LinkedHashMap<>();
@@ -256,7 +261,9 @@ public record ProcessState(
     return object;
   }
 
-  /** The code of each current notice, by the notice's key. */
+  /**
+   * Returns the code of each current notice, by the notice's key.
+   */
   public SortedMap<String, String> noticeCodes() {
     SortedMap<String, String> codes = new TreeMap<>();
     process.notices().forEach((key, text) -> codes.put(key, NoticeCode.of(text).name()));
@@ -271,7 +278,9 @@ public record ProcessState(
     return named;
   }
 
-  /** What has never happened has no number. */
+  /**
+   * Returns null for a counter that has no value yet.
+   */
   private static Long orNull(long value) {
     return value == NodeStatus.NO_VALUE ? null : value;
   }

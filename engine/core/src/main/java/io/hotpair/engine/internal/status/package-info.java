@@ -1,7 +1,5 @@
 /**
- * How the processes of a host are, for whoever wants to know: {@code hotpair status}, or a program
- * that shows or exports it. What serves writes; what asks only reads, never speaks to a process,
- * and waits for no disk.
+ * Reports the state of a host's processes to {@code hotpair status} and to programs that display or export it. The serving processes publish their state. Readers only read it: they never contact a process, and never block on a stalled disk.
  *
  * <pre>{@code
  * for (ProcessState process : ProcessState.of(Path.of(settings.get(Setting.DIR)))) {
@@ -9,6 +7,6 @@
  * }
  * }</pre>
  *
- * <p>Nothing may ever be decided from it.
+ * <p>Protocol decisions must never depend on this state.
  */
 package io.hotpair.engine.internal.status;

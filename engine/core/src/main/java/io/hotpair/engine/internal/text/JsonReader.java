@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads one JSON value (RFC 8259), such as a line of an event log: objects as maps, arrays as
- * lists, whole numbers as {@link Long}, others as {@link Double}. One thread.
+ * Parses JSON (RFC 8259), such as a line of an event log. Objects become maps, arrays become lists, integers become {@link Long}, and other numbers become {@link Double}. Not thread-safe.
  */
 public final class JsonReader {
-  /** Bounds the recursion, so that no text overflows the stack. */
+  /**
+   * Limits the recursion, so that no input can overflow the stack.
+   */
   private static final int MAX_DEPTH = 64;
 
   private final String text;
@@ -23,9 +24,8 @@ public final class JsonReader {
   }
 
   /**
-   * The members, in order, of the one object that a text holds.
-   *
-   * @throws IllegalArgumentException if it is no JSON object, naming the position.
+   * Parses a text that contains exactly one JSON object, and returns its members in order.
+   * @throws IllegalArgumentException if the text is not a JSON object; the message gives the position
    */
   public static Map<String, Object> object(String text) {
     JsonReader reader = new JsonReader(text);

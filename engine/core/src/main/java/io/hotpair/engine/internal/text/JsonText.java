@@ -9,7 +9,9 @@ import java.util.stream.DoubleStream;
 public final class JsonText {
   private JsonText() {}
 
-  /** A value as {@link #append} writes it. */
+  /**
+   * Returns a value as JSON text, in the format of {@link #append}.
+   */
   public static String of(Object value) {
     StringBuilder out = new StringBuilder();
     append(out, value);
@@ -17,8 +19,7 @@ public final class JsonText {
   }
 
   /**
-   * Appends a number, boolean, null, array of double, {@link Iterable} or {@link Map} of such, or
-   * anything else as its text; a number that JSON cannot say becomes null.
+   * Appends a value as JSON. Supports numbers, booleans, null, {@code double[]}, {@link Iterable} and {@link Map}. Any other object is written as a string. NaN and infinity are written as null.
    */
   public static void append(StringBuilder out, Object value) {
     if (value == null || value instanceof Boolean) {
@@ -29,7 +30,7 @@ public final class JsonText {
     } else if (value instanceof Number) {
       out.append(value);
     } else if (value instanceof Iterable<?> items && !(value instanceof Path)) {
-      // A path is an iterable of paths, without end.
+      // A Path is an Iterable of paths, which would recurse forever.
       appendArray(out, items);
     } else if (value instanceof double[] numbers) {
       appendArray(out, DoubleStream.of(numbers).boxed().toList());

@@ -9,8 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads text as UTF-8 whichever Unicode encoding it was saved in: with a byte-order mark, as
- * Windows and spreadsheets write it, or in UTF-16.
+ * Normalizes text files to plain UTF-8. Accepts UTF-16, and UTF-8 with a byte-order mark as written by Windows programs and spreadsheets.
  */
 public final class SavedText {
   private static final int LOOK_LENGTH = 4;
@@ -20,10 +19,8 @@ public final class SavedText {
   private SavedText() {}
 
   /**
-   * The content of a file without a byte-order mark, UTF-16 turned into UTF-8; anything else as it
-   * is, checked by nobody.
-   *
-   * @throws IOException if it cannot be read.
+   * Returns the content with any byte-order mark removed and UTF-16 converted to UTF-8. Other content is passed through without validation.
+   * @throws IOException if the content cannot be read
    */
   public static InputStream utf8(InputStream content) throws IOException {
     InputStream stream = new BufferedInputStream(content);
@@ -44,7 +41,8 @@ public final class SavedText {
     if (length < LOOK_LENGTH) {
       return stream;
     }
-    // What Hotpair reads begins with two characters of ASCII: without a mark, their zeros tell.
+    // Hotpair's input files start with two ASCII characters, whose zero bytes reveal UTF-16 without
+    // a mark.
     if (start[0] > 0 && start[1] == 0 && start[2] > 0 && start[3] == 0) {
       return new Utf8Stream(stream, StandardCharsets.UTF_16LE);
     }

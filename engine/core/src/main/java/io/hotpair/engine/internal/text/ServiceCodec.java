@@ -4,24 +4,22 @@ import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
 /**
- * Renders a service's operations, answers and outputs for people and tools: history files, journal
- * dumps. It is a reader only and no part of the replicated state. Not meant for the hot path. Not
- * thread-safe.
+ * Renders a service's operations, answers and outputs as JSON, for history files and journal dumps. A codec only reads messages, and is not part of the replicated state. It is not meant for the hot path, and is not thread-safe.
  */
 public interface ServiceCodec {
   /**
-   * Appends an operation as one JSON object. Bytes that are no operation of the service are
-   * rendered too, as an object that says so; nothing is thrown.
+   * Appends an operation as one JSON object. Invalid bytes must be rendered as an object that describes the problem, without throwing.
    */
   void describeOperation(DirectBuffer buffer, int offset, int length, StringBuilder json);
 
   /**
-   * Appends an answer as one JSON object. Bytes that are no answer of the service are rendered too,
-   * as an object that says so; nothing is thrown.
+   * Appends an answer as one JSON object. Invalid bytes must be rendered as an object that describes the problem, without throwing.
    */
   void describeAnswer(DirectBuffer buffer, int offset, int length, StringBuilder json);
 
-  /** Appends what the service said unasked as one JSON object. By default its bytes, in hex. */
+  /**
+   * Appends an output as one JSON object. The default implementation renders the bytes in hexadecimal.
+   */
   default void describeOutput(DirectBuffer buffer, int offset, int length, StringBuilder json) {
     byte[] bytes = new byte[length];
     buffer.getBytes(offset, bytes);

@@ -1,5 +1,4 @@
 /**
- * Text files as people's programs save them, and text for people. It must never know what the text
- * says.
+ * Utilities for reading text files in common encodings, and for producing readable text such as JSON. This package must not depend on what the text means.
  */
 package io.hotpair.engine.internal.text;

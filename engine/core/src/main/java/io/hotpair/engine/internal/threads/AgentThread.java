@@ -27,12 +27,16 @@ public final class AgentThread implements AutoCloseable {
     this(agent, idle, errors, Thread::new);
   }
 
-  /** Whether the caller runs on this thread. */
+  /**
+   * Returns whether the caller is running on this thread.
+   */
   public boolean isCurrent() {
     return thread == Thread.currentThread();
   }
 
-  /** Whether the thread is in {@code System.exit}, so that the agent never runs again. */
+  /**
+   * Returns whether the thread is in {@code System.exit}, in which case the agent never runs again.
+   */
   public boolean isExiting() {
     return CallbackThreads.isExiting(thread);
   }
@@ -50,7 +54,9 @@ public final class AgentThread implements AutoCloseable {
     }
   }
 
-  /** An exception is the only way out of the runner's retry loop. */
+  /**
+   * Handles a close timeout. Throwing is the only way to leave the runner's retry loop.
+   */
   private void onTimeout(Thread late) {
     if (isExiting()) {
       throw new CancellationException();

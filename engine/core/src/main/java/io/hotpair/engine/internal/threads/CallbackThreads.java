@@ -9,7 +9,9 @@ public final class CallbackThreads {
 
   private CallbackThreads() {}
 
-  /** Runs a task that may call application code on a thread that {@code close()} waits for. */
+  /**
+   * Runs a task with the current thread marked as one that {@code close()} waits for. Use this for tasks that may call application code.
+   */
   public static void runMarked(Runnable task) {
     boolean wasMarked = IS_MARKED.get();
     IS_MARKED.set(true);
@@ -20,14 +22,15 @@ public final class CallbackThreads {
     }
   }
 
-  /** Whether the calling thread is inside {@link #runMarked}, and so must not wait for a close. */
+  /**
+   * Returns whether the calling thread is inside {@link #runMarked}, and so must not wait for a close.
+   */
   static boolean isCurrentMarked() {
     return IS_MARKED.get();
   }
 
   /**
-   * Whether a thread is inside {@code System.exit}. Such a thread waits for the shutdown hooks and
-   * never returns, so a hook must treat it as ended. The JDK has no direct way to ask this.
+   * Returns whether a thread is inside {@code System.exit}. Such a thread waits for the shutdown hooks and never returns, so a hook must treat it as ended. The JDK has no direct way to check this.
    */
   public static boolean isExiting(Thread thread) {
     return Arrays.stream(thread.getStackTrace())
@@ -59,8 +62,7 @@ public final class CallbackThreads {
   }
 
   /**
-   * Runs a task on a new thread that keeps the JVM alive. If the system has no thread to give, the
-   * calling thread runs the task.
+   * Runs a task on a new non-daemon thread. If no thread can be created, the calling thread runs the task.
    */
   public static void start(String name, Runnable task) {
     Thread thread = new Thread(task, name);

@@ -16,7 +16,9 @@ public final class UseGuard {
   private volatile boolean isShut;
   private int depth;
 
-  /** Begins a call, which may be nested. If it returns true, {@link #exit} must follow. */
+  /**
+   * Begins a call, which may be nested. If this returns true, the caller must call {@link #exit} afterwards.
+   */
   public boolean enter() {
     // The write comes before the read of isShut, and the reverse in shut() and awaitIdle(), so at
     // least one of the two threads sees the other.
@@ -37,17 +39,23 @@ public final class UseGuard {
     }
   }
 
-  /** Refuses all further calls. Any thread. */
+  /**
+   * Rejects all further calls. Thread-safe.
+   */
   public void shut() {
     isShut = true;
   }
 
-  /** Whether {@link #shut} was called. Any thread. */
+  /**
+   * Returns whether {@link #shut} has been called. Thread-safe.
+   */
   public boolean isShut() {
     return isShut;
   }
 
-  /** Whether the calling thread is inside a call, and so must not wait for its end. */
+  /**
+   * Returns whether the calling thread is inside a call, and so must not wait for that call to end.
+   */
   public boolean isEnteredByCaller() {
     return user.get() == Thread.currentThread();
   }

@@ -21,8 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.Agent;
 
 /**
- * Serves {@code hotpair drain}, whichever program watches the system. Hosts stay free of primaries
- * also while the watchdog is started anew: which ones stands in a file of its directory.
+ * Serves {@code hotpair drain} in any program that hosts a system's watchdogs. The drained hosts are stored in a file in the watchdog's directory, so they stay drained across watchdog restarts.
  */
 public final class Drains implements Agent {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -36,7 +35,9 @@ public final class Drains implements Agent {
   private final EventLog log;
   private Map<String, Map<String, Long>> kept;
 
-  /** Goes on with what was drained when the watchdog ended. */
+  /**
+   * Restores the drains that were in effect when the watchdog last stopped.
+   */
   Drains(Path directory, SharedWatch watch, EventLog log) throws IOException {
     file = directory.resolve(FILE);
     this.watch = watch;
@@ -47,7 +48,9 @@ public final class Drains implements Agent {
     watch.tell(scheduler -> scheduler.restore(kept));
   }
 
-  /** The hosts that the watchdog with a directory keeps free; it may be another process. */
+  /**
+   * Returns the drained hosts recorded in a watchdog's directory. The watchdog may be another process.
+   */
   public static List<String> of(Path directory) throws IOException {
     return List.copyOf(read(directory.resolve(FILE)).keySet());
   }
@@ -103,7 +106,9 @@ public final class Drains implements Agent {
     return outcome;
   }
 
-  /** Writes down what is drained now, if that is another than before. */
+  /**
+   * Saves the drained hosts if they have changed.
+   */
   private void keep() throws IOException {
     Map<String, Map<String, Long>> drained = watch.ask(PrimaryScheduler::drained);
     if (drained.equals(kept)) {
@@ -126,8 +131,7 @@ public final class Drains implements Agent {
   }
 
   /**
-   * Frees a host of primaries, and waits for that. Returns what came of it, which begins with
-   * "drained" if all is well.
+   * Moves all primaries off a host and waits for the switchovers. Returns the outcome, which starts with "drained" on success.
    */
   private String drain(String host) {
     try {

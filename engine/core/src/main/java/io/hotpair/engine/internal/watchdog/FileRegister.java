@@ -24,16 +24,9 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 /**
- * A register in one file on this host: a header, and two slots that are written in turn, in place,
- * and forced. The file never grows, so a force has no metadata to write. One process at a time may
- * have it open, and one thread uses it. Beside it lie the file by which it is locked and the notes
- * of what nodes' directories have.
+ * A {@link Register} stored in a local file. The file has a header and two slots, which are overwritten alternately and fsynced. The file never grows, so an fsync writes no metadata. A lock file and a {@link LastSeenFile} are stored next to it. Only one process may open the register. Not thread-safe.
  *
- * <p>When the process or the host dies within a write, the slot being written may be torn; the
- * other one then holds what was before. That is right: a view is told to nobody before its force
- * returned, so nobody has ever seen the torn one. Once a view was told, {@link #mirror()} copies it
- * into the other slot, so that a slot that goes bad on the disk later does not bring an old view
- * back either.
+ * <p>If the process or the host dies during a write, that slot may be torn, and the other slot still holds the previous view. This is safe because a view is sent only after its fsync has returned, so no node has seen the torn view. After a view has been sent, {@link #mirror()} copies it to the other slot. Later corruption of one slot therefore cannot bring back an old view.
  */
 public final class FileRegister implements Register, AutoCloseable {
   private final Path file;
@@ -56,16 +49,17 @@ public final class FileRegister implements Register, AutoCloseable {
     this.finder = finder;
   }
 
-  /** Creates the file of a new cluster on a host whose address does not matter. */
+  /**
+   * Creates the register of a new cluster, without recording the host's address.
+   */
   public static void create(Path file, String cluster, SortedSet<Integer> nodeIds) {
     create(file, cluster, nodeIds, finder("", false));
   }
 
   /**
-   * Creates the file of a new cluster, with version 0. Either the whole file is there afterwards,
-   * or none. Its name has 1 to 64 bytes of UTF-8.
-   *
-   * @throws RegisterException if the file exists or cannot be written.
+   * Atomically creates the register of a new cluster, with view version 0.
+   * @param cluster the cluster's name, 1 to 64 bytes in UTF-8
+   * @throws RegisterException if the file exists or cannot be written
    */
   static void create(Path file, String cluster, SortedSet<Integer> nodeIds, HomeFinder finder) {
     Header header = RegisterLayout.header(cluster, nodeIds, RegisterLayout.newClusterId());
@@ -73,10 +67,9 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Creates a file that holds nothing yet: that of a watchdog which stands by, or whose register is
-   * lost for good. What it is to hold the nodes have. With a cluster id of 0 they say that, too.
-   *
-   * @throws RegisterException if the file exists or cannot be written.
+   * Creates an empty register, for a standby watchdog or to replace a permanently lost register. The watchdog later rebuilds the content from the nodes.
+   * @param clusterId the cluster's id, or 0 to learn it from the nodes too
+   * @throws RegisterException if the file exists or cannot be written
    */
   static void replaceLost(
       Path file, String cluster, long clusterId, SortedSet<Integer> nodeIds, HomeFinder finder) {
@@ -112,32 +105,31 @@ public final class FileRegister implements Register, AutoCloseable {
       KeptLedger kept = stored.newest().kept();
       return kept != null && kept.registerId() == 0;
     } catch (RegisterException e) {
-      return false; // it is in use, or says something that cannot be read
+      return false; // The file is in use or unreadable.
     }
   }
 
-  /** Opens a file on a host whose address does not matter. */
+  /**
+   * Opens a register, without taking the host's address into account.
+   */
   public static FileRegister open(Path file, String cluster, SortedSet<Integer> nodeIds) {
     return open(file, cluster, nodeIds, finder("", false));
   }
 
   /**
-   * Opens a file that {@link #create} made; one that is missing is made, empty. One of an older
-   * format is brought up to date, and one that lists other nodes lists these from now on: none may
-   * miss that is needed.
-   *
-   * @throws RegisterException if it is damaged, in use, or of another cluster.
+   * Opens a register, or creates an empty one if the file is missing. Migrates a file of an older format. If the file lists other nodes than {@code nodeIds}, the list is replaced, provided that no required node is removed.
+   * @throws RegisterException if the register is corrupt, is in use, or belongs to another cluster
    */
   static FileRegister open(
       Path file, String cluster, SortedSet<Integer> nodeIds, HomeFinder finder) {
     Path absolute = file.toAbsolutePath();
     if (!Files.exists(absolute)) {
-      // It is another watchdog's, or lost: the nodes have what it is to hold.
+      // This watchdog is a standby, or the register was lost. The nodes have its content.
       replaceLost(absolute, cluster, ClusterId.UNKNOWN, nodeIds, finder);
     }
     FileRegister register = null;
     try {
-      // A file that is brought up to date takes the place of the old one, not of a link to it.
+      // Resolve symbolic links, so that a migration replaces the file and not the link.
       register = new FileRegister(absolute.toRealPath(), finder);
       register.open(cluster, nodeIds);
       return register;
@@ -151,9 +143,8 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Makes a register that nobody else can know of, and that need not outlive the process.
-   *
-   * @throws RegisterException if it cannot be written.
+   * Creates a private register for the warm-up. It does not need to survive the process.
+   * @throws RegisterException if the file cannot be written
    */
   static FileRegister rehearsed(Path file, SortedSet<Integer> nodeIds) {
     Header header = RegisterLayout.header("rehearsal", nodeIds, RegisterLayout.newClusterId());
@@ -170,14 +161,16 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Finds the home of a register on this host. The volume is single if the platform guarantees that
-   * it is in one place at a time.
+   * Returns a function that reads the storage identity of a register on this host.
+   * @param isVolumeSingle whether the platform guarantees that the volume is attached to one host at a time
    */
   static HomeFinder finder(String address, boolean isVolumeSingle) {
     return (path, id) -> HomeReader.read(path, address, id, isVolumeSingle);
   }
 
-  /** Nothing else opens this file: to read or copy the register does not unlock it. */
+  /**
+   * Acquires a separate lock file that nothing else opens. Reading or copying the register therefore cannot release the lock.
+   */
   private static LockFile lock(Path file) throws IOException {
     return LockFile.acquire(
         file.resolveSibling(file.getFileName() + ".lock"), pid -> RegisterFile.inUse(file, pid));
@@ -200,7 +193,8 @@ public final class FileRegister implements Register, AutoCloseable {
     load();
     Path seen = file.resolveSibling(file.getFileName() + ".seen");
     notes = LastSeenFile.open(seen, clusterId(), nodeIds);
-    // Even if it is the same: after a failed write the system may show what the disk does not have.
+    // Write even if nothing changed. After a failed write, the page cache may hold data that is not
+    // on disk.
     KeptLedger now = current.kept();
     write(current.view(), former, isMoved ? now : now.at(finder.find(file, id())));
   }
@@ -250,7 +244,9 @@ public final class FileRegister implements Register, AutoCloseable {
     return former;
   }
 
-  /** {@inheritDoc} {@link #mirror} makes it durable. */
+  /**
+   * {@inheritDoc} The change becomes durable at the next {@link #mirror}.
+   */
   @Override
   public void forgetFormer() {
     former = List.of();
@@ -290,7 +286,9 @@ public final class FileRegister implements Register, AutoCloseable {
     return current.kept().registerId();
   }
 
-  /** Whether nothing is in it, not even of which pair it is. */
+  /**
+   * Returns whether the register is empty and does not even have a cluster id.
+   */
   boolean isBlank() {
     return id() == 0 && clusterId() == ClusterId.UNKNOWN;
   }
@@ -315,7 +313,9 @@ public final class FileRegister implements Register, AutoCloseable {
     isMoved = false;
   }
 
-  /** An empty register gets to know its pair. */
+  /**
+   * Rewrites an empty register with the cluster id that it has just learned.
+   */
   private void belongTo(long clusterId, RegisterSlot content) {
     isBroken = true;
     try {
@@ -362,16 +362,16 @@ public final class FileRegister implements Register, AutoCloseable {
     }
   }
 
-  /** Where {@link #note} leaves them; null in a rehearsal. */
+  /**
+   * Returns the file that {@link #note} writes to, or null during the warm-up.
+   */
   LastSeenFile notes() {
     return notes;
   }
 
   /**
-   * Copies what is current into the other slot, unless it is there already. To be called when there
-   * is time, once a view was told.
-   *
-   * @throws RegisterException if that fails.
+   * Copies the current content to the other slot, unless it is already there. Call this after the view has been sent, when nothing is urgent.
+   * @throws RegisterException if the write fails
    */
   public void mirror() {
     if (!isMirrored()) {
@@ -379,7 +379,9 @@ public final class FileRegister implements Register, AutoCloseable {
     }
   }
 
-  /** Whether both slots hold what is current. */
+  /**
+   * Returns whether both slots hold the current content.
+   */
   public boolean isMirrored() {
     return slots[0] != null
         && slots[1] != null
@@ -417,14 +419,15 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * The slot, 0 or 1, that was found damaged on opening, and mended: by a write that was cut off,
-   * most likely. -1 if both were sound.
+   * Returns the slot (0 or 1) that was found corrupt and repaired on opening, or -1 if both were intact. The most likely cause is an interrupted write.
    */
   public int damagedSlot() {
     return damagedSlot;
   }
 
-  /** How long the last write and force took. */
+  /**
+   * Returns the duration of the last write, including its fsync.
+   */
   public long lastForceNs() {
     return lastForceNs;
   }
@@ -436,7 +439,7 @@ public final class FileRegister implements Register, AutoCloseable {
   @Override
   public void close() {
     boolean isNothingInIt = current != null && isBlank();
-    // Everything was forced before; there is nothing to lose.
+    // Everything is already fsynced, so errors on closing lose nothing.
     CloseHelper.quietCloseAll(notes, pages, stored);
     if (isNothingInIt) {
       IoUtil.deleteIfExists(file.toFile());

@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Writes whole pages into a file that has its full length, each on the disk before the call
- * returns. Where the file system can, past the page cache (O_DIRECT with O_DSYNC): a force through
- * the cache waits for whatever else the host is writing back, milliseconds where this takes tens of
- * microseconds, and a failover waits for it. One thread.
+ * Writes whole pages synchronously to a preallocated file. Not thread-safe.
+ *
+ * <p>Writes bypass the page cache (O_DIRECT with O_DSYNC) if the file system allows it. An fsync through the cache waits for all other writeback on the host, and takes milliseconds instead of tens of microseconds. That wait would delay a failover.
  */
 final class ForcedPages implements AutoCloseable {
   private final FileChannel channel;
   private final ByteBuffer page;
 
-  /** Opens a file whose pages have a length that is a power of two. */
+  /**
+   * Opens the file. The page length must be a power of two.
+   */
   ForcedPages(Path file, int pageLength) throws IOException {
     page = ByteBuffer.allocateDirect(2 * pageLength).alignedSlice(pageLength).slice(0, pageLength);
     channel = openChannel(file, pageLength);
@@ -30,7 +31,7 @@ final class ForcedPages implements AutoCloseable {
         return FileChannel.open(
             file, StandardOpenOption.WRITE, StandardOpenOption.DSYNC, ExtendedOpenOption.DIRECT);
       } catch (IOException | UnsupportedOperationException e) {
-        // Some file systems refuse O_DIRECT when it is asked for: through the cache, then.
+        // Some file systems reject O_DIRECT. Fall back to the page cache.
       }
     }
     return FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
@@ -45,9 +46,8 @@ final class ForcedPages implements AutoCloseable {
   }
 
   /**
-   * Writes a whole page, at a multiple of its length; when this returns it is durable.
-   *
-   * @throws IOException if it is not known what the page holds now.
+   * Writes a whole page, which is durable when this method returns. The offset must be a multiple of the page length.
+   * @throws IOException if the write fails; the page's content is then undefined
    */
   void write(ByteBuffer bytes, long offset) throws IOException {
     page.clear();

@@ -4,13 +4,17 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 
-/** Turns a heartbeat of the wire into a report. Allocates nothing. */
+/**
+ * Decodes heartbeat frames into a {@link NodeReport}, without allocating.
+ */
 final class HeartbeatReader {
   private static final NodeRole[] ROLES = NodeRole.values();
 
   private final NodeReport report = new NodeReport();
 
-  /** The report, to be used before the next call. */
+  /**
+   * Decodes a heartbeat. The returned report is valid only until the next call.
+   */
   NodeReport read(HeartbeatDecoder heartbeat) {
     report
         .from(heartbeat.nodeId(), ROLES[heartbeat.roleRaw() - 1], heartbeat.incarnation())

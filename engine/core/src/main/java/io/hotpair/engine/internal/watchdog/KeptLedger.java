@@ -7,8 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What a slot holds beside the view. Its bytes are made with it: a failover, which changes the view
- * only, must not wait for that. Immutable.
+ * The part of a register slot other than the view: the register's id, its storage identity, and the cluster metadata. The constructor encodes it in advance, so that a failover, which changes only the view, does not pay for the encoding. Immutable.
  */
 final class KeptLedger {
   private static final Home NOWHERE = new Home("", "", "", 0, 0, 0, false, "");
@@ -19,9 +18,9 @@ final class KeptLedger {
   private final byte[] bytes;
 
   /**
-   * The home is where the register was made, or what an operator confirmed.
-   *
-   * @throws RegisterException if that is more than a slot can hold.
+   * Creates and encodes the content.
+   * @param home the storage identity with which the register was created, or which an operator confirmed
+   * @throws RegisterException if the content does not fit in a slot
    */
   KeptLedger(long registerId, Home home, Ledger ledger) {
     this.registerId = registerId;
@@ -30,7 +29,9 @@ final class KeptLedger {
     bytes = LedgerCodec.encode(this);
   }
 
-  /** Of a register that is to be made, whose home is to be found. */
+  /**
+   * Returns the content for a new register whose storage identity is not known yet.
+   */
   static KeptLedger ofNew(long registerId, Ledger ledger) {
     return new KeptLedger(registerId, NOWHERE, ledger);
   }

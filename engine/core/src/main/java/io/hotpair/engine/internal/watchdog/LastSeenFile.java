@@ -15,12 +15,9 @@ import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * What was last noted of each node's directory, in a file of its own beside the register: its
- * errors are none of the register's, and it may be lost. Each note lies within a sector and carries
- * a checksum and the cluster's id, so that one that is torn or another cluster's reads as nothing.
+ * Stores each node's last reported positions in a file next to the register. The file is separate so that its errors do not affect the register, and losing it is tolerated. Each entry fits in one sector and has a checksum and the cluster id. An entry that is torn or belongs to another cluster reads as empty.
  *
- * <p>To note takes no disk: {@link #flush} has it written, on a thread that may wait. Only where
- * there is no such thread it is handed to the system at once.
+ * <p>Recording a position does no I/O: a background thread writes it in {@link #flush}. If there is no such thread, the position is written immediately, without an fsync.
  */
 final class LastSeenFile implements Flushable, AutoCloseable {
   private static final int NOTE_LENGTH = 256;
@@ -32,7 +29,9 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   private final int[] nodeIds;
   private final AtomicReferenceArray<LastSeen> latest;
 
-  /** As it is in the file, as far as that is known; guarded by this. */
+  /**
+   * The entries known to be in the file. Guarded by {@code this}.
+   */
   private final LastSeen[] written;
 
   private volatile boolean isFlushed;
@@ -45,7 +44,9 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     written = new LastSeen[nodeIds.length];
   }
 
-  /** Opens the file, or makes it. */
+  /**
+   * Opens the file, creating it if necessary.
+   */
   static LastSeenFile open(Path file, long clusterId, SortedSet<Integer> nodeIds)
       throws IOException {
     FileChannel channel =
@@ -53,7 +54,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
       if (channel.size() < FILE_LENGTH) {
-        // In its full length, so that no force has metadata to write.
+        // Preallocate the file, so that later fsyncs write no metadata.
         RegisterFile.writeFully(channel, RegisterLayout.buffer(FILE_LENGTH), 0);
         channel.force(true);
         DurableFiles.forceDirectory(file.getParent());
@@ -70,7 +71,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   private void load() throws IOException {
     for (int i = 0; i < nodeIds.length; i++) {
       LastSeen seen = read(i, nodeIds[i]);
-      // It has another place if the nodes were others when it was written.
+      // The entry is at another index if the node list has changed since it was written.
       for (int j = 0; seen == LastSeen.NOTHING && j < RegisterLayout.MAX_NODES; j++) {
         seen = read(j, nodeIds[i]);
       }
@@ -102,12 +103,14 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     note.putLong(seen.committed().epoch()).putLong(seen.committed().sequence());
     note.putLong(seen.forced().epoch()).putLong(seen.forced().sequence());
     note.putLong(seen.ownVersion());
-    // A longer one than any system has: it is cut, and then no boot is the same.
+    // No real boot id is this long. A truncated id matches no boot.
     int length = Math.min(bootId.length, MAX_BOOT_ID_LENGTH);
     return RegisterLayout.seal(note.putInt(length).put(bootId, 0, length));
   }
 
-  /** The register has got to know its cluster: what was noted is of that. */
+  /**
+   * Sets the cluster id once the register has learned it. The existing entries are rewritten with that id.
+   */
   synchronized void belongTo(long id) {
     clusterId = id;
     Arrays.fill(written, null);
@@ -128,20 +131,21 @@ final class LastSeenFile implements Flushable, AutoCloseable {
       try {
         write();
       } catch (IOException e) {
-        // The next note writes this one, too.
+        // The next update retries this write.
       }
     }
   }
 
-  /** From now on {@link #flush} is called again and again, on a thread that may wait. */
+  /**
+   * Stops writing entries immediately. From now on, a background thread must call {@link #flush} regularly.
+   */
   void flushInBackground() {
     isFlushed = true;
   }
 
   /**
-   * Takes to the disk what was noted since the last time.
-   *
-   * @throws IOException if that fails: all is written anew the next time.
+   * Writes and fsyncs the entries that have changed since the last flush.
+   * @throws IOException if that fails; the next flush writes the entries again
    */
   @Override
   public synchronized void flush() throws IOException {
@@ -149,14 +153,16 @@ final class LastSeenFile implements Flushable, AutoCloseable {
       try {
         channel.force(false);
       } catch (IOException e) {
-        // The system may take for written what the disk does not have.
+        // After a failed fsync, the kernel may treat unwritten pages as clean.
         Arrays.fill(written, null);
         throw e;
       }
     }
   }
 
-  /** Hands what is new to the system; false if nothing is. */
+  /**
+   * Writes the changed entries without an fsync. Returns false if none had changed.
+   */
   private synchronized boolean write() throws IOException {
     boolean isNew = false;
     for (int i = 0; i < nodeIds.length; i++) {

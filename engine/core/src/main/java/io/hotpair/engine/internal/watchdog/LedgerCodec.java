@@ -16,16 +16,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a {@link KeptLedger} looks in a slot. A text that stands in the slot already is named by its
- * position: the processes of a host share most of theirs, and so what 16 nodes need fits.
+ * Encodes and decodes a {@link KeptLedger} in a register slot. A repeated string is stored as a reference to its first occurrence. Processes on one host share most of their strings, so this makes room for 16 nodes.
  */
 final class LedgerCodec {
-  /** Behind the most members and former ones that there can be. */
+  /**
+   * The offset in the slot, which leaves room for the largest possible lists of members and former members.
+   */
   static final int OFFSET = 512;
 
   private static final int MAX_LENGTH = RegisterLayout.PAGE_LENGTH - OFFSET;
 
-  /** Labels are for people, and are cut where there is no room for the whole. */
+  /**
+   * The label lengths to try. Labels are only for display, so they are truncated if space is short.
+   */
   private static final int[] LABEL_LENGTHS = {200, 80, 30, 0};
 
   private final ByteBuffer bytes;
@@ -38,9 +41,8 @@ final class LedgerCodec {
   }
 
   /**
-   * The bytes of a ledger.
-   *
-   * @throws RegisterException if they are too many even without labels.
+   * Encodes the content.
+   * @throws RegisterException if it does not fit in a slot even without labels
    */
   static byte[] encode(KeptLedger kept) {
     for (int labelLength : LABEL_LENGTHS) {
@@ -49,7 +51,7 @@ final class LedgerCodec {
         new LedgerCodec(bytes, labelLength).put(kept);
         return Arrays.copyOf(bytes.array(), bytes.position());
       } catch (BufferOverflowException e) {
-        // once more, with shorter labels
+        // Retry with shorter labels.
       }
     }
     throw new RegisterException(
@@ -101,7 +103,9 @@ final class LedgerCodec {
     }
   }
 
-  /** The ledger in a slot's page. */
+  /**
+   * Decodes the content from a slot's page.
+   */
   static KeptLedger read(ByteBuffer slot) {
     ByteBuffer bytes =
         slot.position(OFFSET).limit(RegisterLayout.end(slot)).slice().order(slot.order());
@@ -116,7 +120,8 @@ final class LedgerCodec {
     for (int i = bytes.getInt(); i > 0; i--) {
       seats.add(new Seat(new Member(bytes.getInt(), bytes.getLong()), home(bytes)));
     }
-    int wireVersion = bytes.hasRemaining() ? bytes.getInt() : 0; // an earlier release wrote none
+    // Earlier releases did not write this field.
+    int wireVersion = bytes.hasRemaining() ? bytes.getInt() : 0;
     return new KeptLedger(
         registerId,
         home,

@@ -10,8 +10,7 @@ import java.util.function.ObjLongConsumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * What operators want, from other threads to the watchdog's own. The answer wakes who asked, so it
- * comes a moment later: while a new primary begins clients wait, and it needs the cores.
+ * Passes operator requests from other threads to the watchdog's thread. Completing a request wakes the caller, so completion is delayed briefly. Clients are waiting while a new primary starts, and that primary needs the cores.
  */
 final class OperatorQueue {
   private static final int CAPACITY = 16;
@@ -27,7 +26,9 @@ final class OperatorQueue {
       new ManyToOneConcurrentArrayQueue<>(CAPACITY);
   private Request current;
 
-  /** The view that the current request has led to; null while the request is incomplete. */
+  /**
+   * The view that resulted from the current request, or null while the request is incomplete.
+   */
   private View reached;
 
   private long startedAtNs;
@@ -37,7 +38,9 @@ final class OperatorQueue {
   /** Work for the watchdog's thread that may take several steps. */
   @FunctionalInterface
   interface Steps {
-    /** Takes the next step; returns whether the work is complete. */
+    /**
+     * Takes the next step, and returns whether the work is complete.
+     */
     boolean take(WatchdogProtocol protocol, long nowNs);
   }
 
@@ -49,7 +52,9 @@ final class OperatorQueue {
 
   private record Request(Steps steps, CompletableFuture<View> answer) {}
 
-  /** Any thread. */
+  /**
+   * Submits an action that takes a single step. Thread-safe.
+   */
   CompletableFuture<View> ask(ObjLongConsumer<WatchdogProtocol> action) {
     return askUntilDone(
         (protocol, nowNs) -> {
@@ -58,7 +63,9 @@ final class OperatorQueue {
         });
   }
 
-  /** Submits a decision that may be a forced promotion, which takes several steps. Any thread. */
+  /**
+   * Submits work that may take several steps, such as a forced promotion. Thread-safe.
+   */
   CompletableFuture<View> askUntilDone(Steps steps) {
     CompletableFuture<View> answer = new CompletableFuture<>();
     // isClosed is read after the offer: close() may have drained the queue just before it.
@@ -68,24 +75,32 @@ final class OperatorQueue {
     return answer;
   }
 
-  /** Computes a result on the watchdog's thread. Any thread. */
+  /**
+   * Computes a result on the watchdog's thread. Thread-safe.
+   */
   <T> CompletableFuture<T> query(Query<T> query) {
     AtomicReference<T> result = new AtomicReference<>();
     return ask((protocol, nowNs) -> result.set(query.apply(protocol, nowNs)))
         .thenApply(view -> result.get());
   }
 
-  /** Makes another member primary; -1 for any. Any thread. */
+  /**
+   * Requests a switchover. A {@code toId} of -1 selects any other member. Thread-safe.
+   */
   CompletableFuture<View> move(int fromId, int toId) {
     return ask((protocol, nowNs) -> protocol.move(fromId, toId, nowNs));
   }
 
-  /** Raises the pair's version of the wire without processes that are away. Any thread. */
+  /**
+   * Raises the cluster's wire version without waiting for the given absent processes. Thread-safe.
+   */
   CompletableFuture<View> raiseWire(int next, long without) {
     return ask((protocol, nowNs) -> protocol.raiseWire(next, without, nowNs));
   }
 
-  /** Carries out the next one; returns how much was done. */
+  /**
+   * Runs the next step of a request, and returns the amount of work done.
+   */
   int serve(WatchdogProtocol protocol, long nowNs) {
     if (current != null && nowNs - servedAtNs < ANSWER_DELAY_NS) {
       return 0;

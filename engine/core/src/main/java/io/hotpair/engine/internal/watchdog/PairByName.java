@@ -7,8 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds the pair of a watchdog whose register is empty, by its name: for a moment it listens
- * whether there are two. One thread.
+ * Discovers the cluster id by cluster name, for a watchdog whose register is empty. Waits briefly before choosing, in case two clusters have the same name. Not thread-safe.
  */
 final class PairByName {
 
@@ -29,7 +28,9 @@ final class PairByName {
     this.discoveryNs = discoveryNs;
   }
 
-  /** Whether a node that has answered belongs to the watchdog's pair, as far as that is known. */
+  /**
+   * Returns whether a responding node is known to belong to this watchdog's cluster.
+   */
   boolean isOfPair(long clusterId, long nowNs) {
     if (cluster.get() != ClusterId.UNKNOWN) {
       return cluster.get() == clusterId;

@@ -25,7 +25,7 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * The register's file, opened and read; and how a new one comes into being, whole or not at all.
+ * An open register file and its decoded content. This class also creates and replaces register files atomically.
  */
 final class RegisterFile implements AutoCloseable {
   private final Path path;
@@ -38,16 +38,17 @@ final class RegisterFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /** Tells the home of a register by its file and its id. */
+  /**
+   * Determines a register's storage identity from its file and its id.
+   */
   @FunctionalInterface
   interface HomeFinder {
     Home find(Path file, long registerId);
   }
 
   /**
-   * Opens a file and reads it.
-   *
-   * @throws RegisterException if it is in use, damaged, or no register.
+   * Opens and reads a register file.
+   * @throws RegisterException if the file is in use, is corrupt, or is not a register
    */
   static RegisterFile open(Path path) throws IOException {
     RegisterFile file =
@@ -63,7 +64,9 @@ final class RegisterFile implements AutoCloseable {
     }
   }
 
-  /** Releases that read the old format lock the register itself. */
+  /**
+   * Locks the register file itself, because releases that use the old format rely on that lock.
+   */
   private void lock() throws IOException {
     boolean isLocked;
     try {
@@ -86,8 +89,7 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * A page with a correct checksum was written completely, and the nodes may have acted on it. If
-   * it cannot be decoded, the other slot is therefore no substitute for it.
+   * Reads the header and both slots. A page with a correct checksum was written completely, and the nodes may have acted on it. If such a page cannot be decoded, falling back to the other slot would be unsafe.
    */
   private void read() throws IOException {
     try {
@@ -141,17 +143,23 @@ final class RegisterFile implements AutoCloseable {
     return header;
   }
 
-  /** 0 or 1; -1 if both are sound. */
+  /**
+   * Returns the corrupt slot (0 or 1), or -1 if both are intact.
+   */
   int damagedSlot() {
     return slots[0] == null ? 0 : slots[1] == null ? 1 : -1;
   }
 
-  /** Both slots; null in place of a damaged one. */
+  /**
+   * Returns both slots. A corrupt slot is null.
+   */
   RegisterSlot[] slots() {
     return slots;
   }
 
-  /** The sound slot that was written last. */
+  /**
+   * Returns the most recently written intact slot.
+   */
   RegisterSlot newest() {
     boolean isSecond =
         slots[0] == null || (slots[1] != null && slots[1].sequence() > slots[0].sequence());
@@ -159,10 +167,8 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Brings a file of the old format up to date: it gets new ids, and its present home. Returns the
-   * file that took its place, open; this one is closed.
-   *
-   * @throws IOException if that fails; the old file is there still, or the new one, each whole.
+   * Migrates a file of the old format. The new file gets new ids and its current storage identity. Closes this file, and returns the replacement already open.
+   * @throws IOException if the migration fails; either the old or the new file is left intact
    */
   RegisterFile migrate(HomeFinder finder) throws IOException {
     RegisterSlot newest = newest();
@@ -179,10 +185,8 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Has it list other nodes, as they may become between two runs of the watchdog; returns the file
-   * that took its place. If it is moved it may be a copy: of its nodes, none may be overheard then.
-   *
-   * @throws RegisterException if it needs a node that would be left out.
+   * Replaces the list of nodes, which may change between runs of the watchdog, and returns the replacement file. The list of a moved register cannot be changed: that register may be a copy, so none of its nodes may be ignored.
+   * @throws RegisterException if the register has been moved, or a required node would be removed
    */
   RegisterFile list(SortedSet<Integer> nodeIds, boolean isMoved, HomeFinder finder)
       throws IOException {
@@ -213,23 +217,20 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Puts another file in the place of this one, which is closed.
-   *
-   * @throws IOException if that fails; the old file is there still, or the new one, each whole.
+   * Replaces this file with a new file, and closes this file.
+   * @throws IOException if that fails; either the old or the new file is left intact
    */
   RegisterFile replace(Header next, RegisterSlot content, HomeFinder finder) throws IOException {
     make(path, next, content, finder);
-    // A watchdog of an old release that opened the old file just now must not go on with it.
+    // Overwrite the old header, in case a watchdog of an old release has just opened the old file.
     writeFully(channel, next.toPage(), 0);
     close();
     return open(path);
   }
 
   /**
-   * Makes a file beside the one that it is to become, forces it, and gives it its name: a file of
-   * that name is replaced.
-   *
-   * @throws IOException if that fails; what was there before is there still.
+   * Writes a temporary file, fsyncs it, and renames it to {@code path}, replacing any existing file.
+   * @throws IOException if that fails; an existing file is left unchanged
    */
   static void make(Path path, Header header, RegisterSlot content, HomeFinder finder)
       throws IOException {
@@ -242,7 +243,9 @@ final class RegisterFile implements AutoCloseable {
     DurableFiles.rename(draft, path);
   }
 
-  /** Makes a file that need not outlive the process. */
+  /**
+   * Creates a register file without an fsync, for use only while this process runs.
+   */
   static void makeBrief(Path path, Header header, RegisterSlot content) throws IOException {
     try (FileChannel channel = DurableFiles.create(path)) {
       write(channel, header, content);
@@ -266,7 +269,9 @@ final class RegisterFile implements AutoCloseable {
     }
   }
 
-  /** False if the file ends before. */
+  /**
+   * Fills the buffer from the file. Returns false if the file ends first.
+   */
   static boolean readFully(FileChannel channel, ByteBuffer bytes, long offset) throws IOException {
     while (bytes.hasRemaining()) {
       if (channel.read(bytes, offset + bytes.position()) < 0) {

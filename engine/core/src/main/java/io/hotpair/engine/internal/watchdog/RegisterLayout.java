@@ -10,11 +10,9 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 /**
- * How the register's file looks: a header page that never changes, and two pages with a slot each.
- * All numbers are little-endian; checksums are CRC-32C (RFC 3720) over the part's length field and
- * what follows it. Format 3 differs from format 2 in what follows the nodes in the header and the
- * members in a slot; it has the same length, so that a release that reads format 2 names the format
- * instead of a damage.
+ * The format of the register file: a fixed header page, followed by two pages with one slot each. All numbers are little-endian. Each checksum is a CRC-32C (RFC 3720) of the part's length field and body.
+ *
+ * <p>Format 3 extends format 2 with fields after the header's node list and after a slot's members. The file length is the same, so a release that reads only format 2 reports an unknown format instead of corruption.
  */
 final class RegisterLayout {
   static final int PAGE_LENGTH = 4_096;
@@ -23,7 +21,9 @@ final class RegisterLayout {
   static final int MAX_NODES = 16;
   static final int FORMAT = 3;
 
-  /** Without ids, home and ledger. */
+  /**
+   * The previous format, which has no ids, storage identity or cluster metadata.
+   */
   static final int OLD_FORMAT = 2;
 
   private static final long MAGIC = 0x52_54_4E_50_54_4F_48_00L;
@@ -33,7 +33,9 @@ final class RegisterLayout {
 
   private RegisterLayout() {}
 
-  /** What the header says; the cluster's id is chosen at random, and 0 in the old format. */
+  /**
+   * The content of the header page. The cluster id is random, and is 0 in the old format.
+   */
   record Header(int format, String cluster, SortedSet<Integer> nodeIds, long clusterId) {
     ByteBuffer toPage() {
       ByteBuffer page = body(PAGE_LENGTH);
@@ -45,9 +47,8 @@ final class RegisterLayout {
   }
 
   /**
-   * The header of a new register.
-   *
-   * @throws IllegalArgumentException if its name or its nodes cannot be.
+   * Returns the header for a new register.
+   * @throws IllegalArgumentException if the cluster name's length or the number of nodes is out of range
    */
   static Header header(String cluster, SortedSet<Integer> nodeIds, long clusterId) {
     int length = cluster.getBytes(StandardCharsets.UTF_8).length;
@@ -61,7 +62,9 @@ final class RegisterLayout {
     return new Header(FORMAT, cluster, new TreeSet<>(nodeIds), clusterId);
   }
 
-  /** By which a pair is told from all others: never 0. */
+  /**
+   * Generates a random, non-zero id that distinguishes a cluster from all others.
+   */
   static long newClusterId() {
     long id;
     do {
@@ -70,12 +73,16 @@ final class RegisterLayout {
     return id;
   }
 
-  /** Of a register that has never moved: never 0. */
+  /**
+   * Generates the non-zero id of a cluster's first register.
+   */
   static long newRegisterId() {
     return 1 + (long) draw();
   }
 
-  /** A random number, not negative. */
+  /**
+   * Returns a non-negative random number.
+   */
   static int draw() {
     return RANDOM.nextInt(Integer.MAX_VALUE);
   }
@@ -84,12 +91,16 @@ final class RegisterLayout {
     return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /** An empty part, positioned at its body. */
+  /**
+   * Returns an empty buffer, positioned at the start of the body.
+   */
   static ByteBuffer body(int length) {
     return buffer(length).position(BODY);
   }
 
-  /** Puts length and checksum in front of what was written from the body's beginning on. */
+  /**
+   * Writes the length and checksum in front of the body. The buffer's position marks the end of the body.
+   */
   static ByteBuffer seal(ByteBuffer part) {
     int end = part.position();
     part.putInt(CHECKED_FROM, end - BODY);
@@ -97,7 +108,9 @@ final class RegisterLayout {
     return part.clear();
   }
 
-  /** Whether a part is just as it was sealed; if so it is positioned at its body. */
+  /**
+   * Returns whether the part's checksum is correct. If so, the buffer is positioned at the start of the body.
+   */
   static boolean isSound(ByteBuffer part) {
     int length = part.getInt(CHECKED_FROM);
     if (length < 0 || length > part.capacity() - BODY) {
@@ -107,7 +120,9 @@ final class RegisterLayout {
     return part.getInt(0) == checksum(part, BODY + length);
   }
 
-  /** Behind the last byte of a sound part. */
+  /**
+   * Returns the offset just past the last byte of a verified part.
+   */
   static int end(ByteBuffer part) {
     return BODY + part.getInt(CHECKED_FROM);
   }
@@ -119,9 +134,8 @@ final class RegisterLayout {
   }
 
   /**
-   * What a sound header page says; null if the file is no register.
-   *
-   * @throws RegisterException if it is one of another format.
+   * Decodes a verified header page. Returns null if the file is not a register.
+   * @throws RegisterException if the register has an unsupported format
    */
   static Header readHeader(ByteBuffer page) {
     if (page.getLong() != MAGIC) {

@@ -8,14 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One of the two places in the register's file for all that changes.
- *
- * @param sequence counts the writes: the sound slot with the greater one holds what is current.
- * @param former nodes that may be needed beside the view's members.
- * @param kept beside the view; null in the old format.
+ * One of the two slots that hold the mutable content of the register file.
+ * @param sequence the write counter; the intact slot with the higher value is current
+ * @param former the former members that may be needed in addition to the view's members
+ * @param kept the content other than the view, or null in the old format
  */
 record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger kept) {
-  /** Of a register that is to be made, whose home is to be found. */
+  /**
+   * Returns the slot for a new register whose storage identity is not known yet.
+   */
   static RegisterSlot ofNew(long registerId) {
     return new RegisterSlot(0, View.NONE, List.of(), KeptLedger.ofNew(registerId, Ledger.NEW));
   }
@@ -37,7 +38,9 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     }
   }
 
-  /** The slot in a page, null if the page is damaged. */
+  /**
+   * Decodes a slot. Returns null if the page is corrupt.
+   */
   static RegisterSlot fromPage(ByteBuffer page, int format) {
     if (!RegisterLayout.isSound(page)) {
       return null;
@@ -66,7 +69,9 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     return new RegisterSlot(sequence, view, former, next);
   }
 
-  /** Whether another slot says the same. */
+  /**
+   * Returns whether the other slot has the same content, ignoring the write counter.
+   */
   boolean saysAs(RegisterSlot other) {
     return view.equals(other.view) && former.equals(other.former) && kept.saysAs(other.kept);
   }

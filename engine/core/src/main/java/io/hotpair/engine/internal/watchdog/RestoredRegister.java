@@ -24,10 +24,14 @@ public final class RestoredRegister {
   private static final String REGISTER = "register";
   private static final String SEEN = REGISTER + ".seen";
 
-  /** What an interrupted call leaves behind. A watchdog cannot start from these files. */
+  /**
+   * The files that an interrupted call may leave behind. A watchdog cannot start from these files.
+   */
   public static final Set<String> LEFTOVERS = Set.of(SEEN, REGISTER + ".new");
 
-  /** If no node has even this record, none was restored, and the cold start refuses (I2). */
+  /**
+   * The position that at least one node must have. Otherwise no node was restored, and the cold start is refused (I2).
+   */
   private static final LastSeen FIRST_RECORD =
       new LastSeen("", Position.START, new Position(1, 1), 0);
 

@@ -26,9 +26,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * A running watchdog: hears the nodes' heartbeats, keeps the register and tells views. It has one
- * thread for that, or shares one with others, and one for what waits for the disk. Any thread may
- * call it.
+ * A running watchdog, which receives the nodes' heartbeats, maintains the register and sends views. That work runs on one duty thread, which may be shared with other watchdogs. Work that blocks on the disk runs in the background. Thread-safe.
  */
 public final class RunningWatchdog implements AutoCloseable {
   private static final String REGISTER = "register";
@@ -39,35 +37,43 @@ public final class RunningWatchdog implements AutoCloseable {
   private final MediaDriverLauncher driver;
   private final AutoCloseable[] parts;
 
-  /** The parts are closed with it, in this order; null where there is none. */
+  /**
+   * Creates the watchdog.
+   * @param parts the resources to close with the watchdog, in closing order; elements may be null
+   */
   RunningWatchdog(WatchdogAgent agent, MediaDriverLauncher driver, AutoCloseable... parts) {
     this.agent = agent;
     this.driver = driver;
     this.parts = parts;
   }
 
-  /** Starts a watchdog, alone in its process or not. */
+  /**
+   * Starts a watchdog, either standalone or in a shared process.
+   */
   @FunctionalInterface
   public interface Launcher {
     /**
-     * Opens the register (or creates it, if that is asked for), the driver and the channels, and
-     * starts. The log is not closed with the watchdog; the handler hears of errors on its threads,
-     * and must not throw.
-     *
-     * @throws RegisterException naming the register's file.
-     * @throws io.hotpair.transport.TransportException naming the channel or driver.
+     * Opens the register (or creates it, if requested), the media driver and the channels, and starts the watchdog.
+     * @param log the event log, which is not closed with the watchdog
+     * @param errors receives errors from the watchdog's threads, and must not throw
+     * @throws RegisterException if the register cannot be used; the message names the file
+     * @throws io.hotpair.transport.TransportException if a channel or the driver fails; the message names which
      */
     RunningWatchdog launch(WatchdogSettings settings, EventLog log, ErrorHandler errors);
   }
 
-  /** The {@link Launcher} of one with a media driver and a thread of its own. */
+  /**
+   * Launches a watchdog with its own media driver and duty thread. See {@link Launcher#launch}.
+   */
   public static RunningWatchdog launch(
       WatchdogSettings settings, EventLog log, ErrorHandler errors) {
     return launch(settings, log, errors, null, SuccessorPreference.NONE);
   }
 
   /**
-   * The same in a process that it shares with others, or null; the preference says who takes over.
+   * Launches a watchdog that may share its process with other watchdogs.
+   * @param process the shared resources, or null for a standalone watchdog
+   * @param preference chooses the successor of a failed primary
    */
   public static RunningWatchdog launch(
       WatchdogSettings settings,
@@ -144,11 +150,11 @@ public final class RunningWatchdog implements AutoCloseable {
 
   static void rehearse(WatchdogSettings settings, EventLog log) {
     try {
-      // With the register locked: another watchdog cannot be at it.
+      // The register is locked, so no other watchdog can be using the warm-up file.
       Path register = settings.directory().resolve(REGISTER).toAbsolutePath();
       WatchdogRehearsal.run(register, settings.timings(), LONGEST_REHEARSAL_NS);
     } catch (RegisterException e) {
-      // The register itself never grows: on a full disk the watchdog can still do its work.
+      // The register itself never grows, so the watchdog can still work on a full disk.
       log.event("notRehearsed", "why", e.getMessage());
     }
   }
@@ -171,37 +177,51 @@ public final class RunningWatchdog implements AutoCloseable {
         register.damagedSlot());
   }
 
-  /** The view in the register, as of about a millisecond ago. */
+  /**
+   * Returns the register's view, which may be about a millisecond old.
+   */
   public View view() {
     return agent.view();
   }
 
-  /** Directory of the media driver, in which the counters are. */
+  /**
+   * Returns the media driver's directory, which contains the counters.
+   */
   public String driverDirectory() {
     return driver.directory();
   }
 
-  /** Which pair it watches: the id that every frame of the pair carries. */
+  /**
+   * Returns the id of the watched cluster. Every frame of the cluster carries this id.
+   */
   public long clusterId() {
     return agent.clusterId();
   }
 
-  /** As {@link WatchdogProtocol#force}; completes with the new view, or with what that throws. */
+  /**
+   * Runs {@link WatchdogProtocol#force} on the watchdog's thread. The future completes with the new view, or with the exception thrown.
+   */
   public CompletableFuture<View> force(int nodeId) {
     return agent.operators().askUntilDone((protocol, nowNs) -> protocol.force(nodeId, nowNs));
   }
 
-  /** The same for {@link WatchdogProtocol#move}. */
+  /**
+   * Runs {@link WatchdogProtocol#move} on the watchdog's thread. The future completes with the new view, or with the exception thrown.
+   */
   public CompletableFuture<View> move(int fromId, int toId) {
     return agent.operators().move(fromId, toId);
   }
 
-  /** The same for {@link WatchdogProtocol#carryOut}. */
+  /**
+   * Runs {@link WatchdogProtocol#carryOut} on the watchdog's thread. The future completes with the new view, or with the exception thrown.
+   */
   public CompletableFuture<View> carryOut(OperatorDecision decision) {
     return agent.operators().askUntilDone((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
   }
 
-  /** Whether it still runs: it stops by itself when the register or the driver fails. */
+  /**
+   * Returns whether the watchdog is still running. It stops itself if the register or the media driver fails.
+   */
   public boolean isRunning() {
     return !agent.isClosed();
   }

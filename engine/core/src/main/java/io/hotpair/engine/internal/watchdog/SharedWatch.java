@@ -26,8 +26,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * What the watchdogs of a system's components share: a media driver, the thread that watches all
- * components, and the scheduler that says where primaries are to be. Any thread may call it.
+ * The resources shared by the watchdogs of a system's components: a media driver, one duty thread, and the scheduler that places the primaries. Thread-safe.
  */
 public final class SharedWatch implements AutoCloseable {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -42,10 +41,10 @@ public final class SharedWatch implements AutoCloseable {
   private AgentThread drains;
 
   /**
-   * Starts it, with nothing watched yet; the handler is told what the scheduler throws.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if a setting cannot be used.
-   * @throws io.hotpair.transport.TransportException if the media driver cannot be started.
+   * Starts the shared resources, initially without any watchdogs.
+   * @param errorHandler receives exceptions from the scheduler
+   * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
+   * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
   public SharedWatch(SystemSettings system, PlacementPolicy policy, ErrorHandler errorHandler) {
     this.system = system;
@@ -64,7 +63,9 @@ public final class SharedWatch implements AutoCloseable {
     process.start(new Scheduling(), errorHandler);
   }
 
-  /** Starts a component's watchdog here, which the scheduler knows instead of the one so far. */
+  /**
+   * Returns a launcher that starts a component's watchdog in this process. The scheduler then uses the new watchdog in place of any earlier watchdog for that component.
+   */
   public RunningWatchdog.Launcher launcher(String component) {
     SuccessorPreference preference = scheduler.successors(component);
     return (settings, events, errors) -> {
@@ -81,10 +82,8 @@ public final class SharedWatch implements AutoCloseable {
   }
 
   /**
-   * Goes on with what operators have drained, and serves them from now on. To be called once, when
-   * all components are watched.
-   *
-   * @throws io.hotpair.engine.config.SettingsException if the directory cannot be used.
+   * Restores the saved drains and starts serving operator requests. Call this once, after all watchdogs have been launched.
+   * @throws io.hotpair.engine.config.SettingsException if the directory cannot be used
    */
   public void serveOperators() {
     Settings common = system.common();
@@ -98,12 +97,16 @@ public final class SharedWatch implements AutoCloseable {
     }
   }
 
-  /** Asks the scheduler, on its thread. */
+  /**
+   * Queries the scheduler on its thread, and waits for the result.
+   */
   public <T> T ask(Function<PrimaryScheduler, T> question) {
     return process.call(() -> question.apply(scheduler));
   }
 
-  /** Tells it something there, and waits for that. */
+  /**
+   * Runs an action on the scheduler's thread, and waits for it to finish.
+   */
   public void tell(Consumer<PrimaryScheduler> order) {
     process.call(Executors.callable(() -> order.accept(scheduler)));
   }
@@ -113,7 +116,9 @@ public final class SharedWatch implements AutoCloseable {
     CloseHelper.quietCloseAll(drains, log, process);
   }
 
-  /** Carries out what the scheduler proposes, on the thread on which all components are watched. */
+  /**
+   * Requests the switchovers that the scheduler proposes. Runs on the shared duty thread.
+   */
   private final class Scheduling implements Agent {
     private final Map<String, View> seen = new HashMap<>();
     private long nextNs = System.nanoTime();
@@ -133,7 +138,7 @@ public final class SharedWatch implements AutoCloseable {
       }
       PrimaryScheduler.Move move = scheduler.next(nowNs);
       if (move != null) {
-        // Whether it can be made is the watchdog's business; if not, it is proposed again later.
+        // The watchdog may refuse the switchover. The scheduler then proposes it again later.
         watchdogs.get(move.component()).move(-1, move.nodeId());
       }
       return 0;

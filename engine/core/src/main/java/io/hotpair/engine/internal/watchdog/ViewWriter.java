@@ -18,7 +18,9 @@ import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
-/** Sends views, and answers to those who want to be let in, over the wire. */
+/**
+ * Encodes and sends views and responses to registration requests.
+ */
 public final class ViewWriter implements ViewSender {
   private static final int ATTEMPTS = 3;
 
@@ -34,7 +36,10 @@ public final class ViewWriter implements ViewSender {
   private Ledger ledger;
   private int edition;
 
-  /** With what puts on the wire that was sent. */
+  /**
+   * Creates the writer.
+   * @param flush transmits the frames that have been buffered
+   */
   public ViewWriter(
       ControlPublisher control,
       Register register,
@@ -65,7 +70,9 @@ public final class ViewWriter implements ViewSender {
     send();
   }
 
-  /** Says to all who were told views that this was the last of this watchdog. */
+  /**
+   * Notifies every node that was sent a view that this watchdog is shutting down.
+   */
   void end() {
     if (kept != null) {
       for (Member node : told.values()) {
@@ -77,7 +84,9 @@ public final class ViewWriter implements ViewSender {
     }
   }
 
-  /** What nodes are to keep is put together when it changes only. */
+  /**
+   * Rebuilds the {@link KeptView} for the nodes, but only if its content has changed.
+   */
   private void update(View view) {
     if (kept == null
         || kept.view() != view
@@ -117,7 +126,8 @@ public final class ViewWriter implements ViewSender {
   }
 
   private void send() {
-    // A turn of Aeron's log refuses one offer; anything else is put right by the next telling.
+    // Aeron rejects one offer when it rotates its term. Any other failure is repaired when the view
+    // is next resent.
     for (int i = 0; i < ATTEMPTS && !control.send(); i++) {
       Thread.onSpinWait();
     }

@@ -30,17 +30,20 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** The watchdog's duty cycle: hear, judge, tell. Allocates nothing while nothing changes. */
+/**
+ * The watchdog's duty cycle: receives messages, detects failures and sends views. Allocates nothing in the steady state.
+ */
 final class WatchdogAgent implements Agent, LifelineHandler {
   private static final int POLL_LIMIT = 256;
 
   /**
-   * Rounds of hearing before it judges all the same, some 20 microseconds each where cores are
-   * shared: well below what it takes for a stall of its own.
+   * The maximum number of polling rounds before failure detection runs anyway. A round takes about 20 microseconds on shared cores, so the total stays well below the watchdog's own stall threshold.
    */
   private static final int HEAR_LIMIT = 16;
 
-  /** With so much patience a millisecond is nothing. */
+  /**
+   * With a failure-detection timeout of at least this length, a millisecond of delay is negligible.
+   */
   private static final long PATIENT_NS = 10_000_000;
 
   private static final long SHOW_INTERVAL_NS = 1_000_000;
@@ -71,7 +74,10 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   private boolean isBehind;
   private volatile boolean isClosed;
 
-  /** The group tells its counters apart where the driver has those of several; else it is empty. */
+  /**
+   * Creates the agent.
+   * @param group distinguishes this watchdog's counters if several watchdogs share the driver; empty otherwise
+   */
   WatchdogAgent(
       WatchdogSettings settings,
       EventLog log,
@@ -132,14 +138,17 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     view = protocol.view();
     listenOnce();
     if (settings.timings().patienceFloorNs() >= PATIENT_NS) {
-      // What nodes say can wait for a millisecond. The end of one cannot.
+      // Messages from nodes can wait a millisecond. Only a closed liveness connection must wake the
+      // thread immediately.
       for (int port : transport.ports()) {
         driver.endWaitsOn(port, false);
       }
     }
   }
 
-  /** Once the pair is known: a lifeline names it. */
+  /**
+   * Starts listening for liveness connections once the cluster id is known, because each connection names its cluster.
+   */
   private void listenOnce() {
     if (!isListening && cluster.get() != ClusterId.UNKNOWN) {
       isListening = true;
@@ -147,7 +156,9 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     }
   }
 
-  /** Null if there can be none: patience does without. */
+  /**
+   * Listens for liveness connections. Returns null if that is impossible, in which case failures are detected by timeout only.
+   */
   private Lifelines listen() {
     if (topology.mode() == Topology.Mode.IPC) {
       return null;
@@ -176,7 +187,8 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   public int doWork() {
     try {
       if (lifelines != null) {
-        // First, so that all that a process said before its end is heard before it is judged.
+        // Poll these first, so that a process's last messages are received before its exit is acted
+        // on.
         lifelines.poll(System.nanoTime());
       }
       isHearing = true;
@@ -191,7 +203,8 @@ final class WatchdogAgent implements Agent, LifelineHandler {
       if (protocol.isPressing(nowNs)) {
         return 1;
       }
-      // Heartbeats alone are no work: with one of some node in each turn it would never idle.
+      // Routine heartbeats do not count as work. One may arrive in every cycle, and the thread
+      // would never idle.
       return protocol.isCalm(nowNs) && !isBehind ? 0 : work;
     } catch (RegisterException e) {
       log.event("registerFailed", "why", e.getMessage());
@@ -203,8 +216,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * What was told is in this process's buffers yet, and the event log, the notices or a rest would
-   * come first. While it hears, it drives the media driver anyway.
+   * Transmits buffered frames now, so that logging, notices or idling do not delay them. This is unnecessary while receiving, because that loop invokes the media driver anyway.
    */
   private void flush() {
     if (!isHearing) {
@@ -213,9 +225,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * Takes what waits in the sockets, before anybody is judged by it. A media driver takes one
-   * datagram of each socket at a time: one a turn, and heartbeats that came while this thread had
-   * no core would be heard seconds late, and the dead be taken for alive as long.
+   * Drains the sockets before failure detection runs. The media driver reads only one datagram per socket per invocation. With one invocation per cycle, heartbeats that queued while this thread was descheduled would be processed seconds late, and a dead node would appear alive for that long.
    */
   private int hear() {
     int work = 0;
@@ -256,7 +266,9 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     protocol.onProcess(nodeId, incarnation, !isHeld, System.nanoTime());
   }
 
-  /** By which other threads have the duty thread do what an operator wants. */
+  /**
+   * Returns the queue through which other threads submit operator requests to the duty thread.
+   */
   OperatorQueue operators() {
     return operators;
   }
@@ -265,7 +277,9 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     return register.clusterId();
   }
 
-  /** Shows since when the watchdog waits for its disk; for the thread that does. */
+  /**
+   * Returns the counter in which the disk probe's thread publishes when its current disk wait began.
+   */
   AtomicCounter diskWaitsSinceNs() {
     return counters.diskWaitsSinceNs();
   }
@@ -284,7 +298,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
         writer.end();
       }
     } catch (RuntimeException e) {
-      // The media driver is gone: silence says it, too.
+      // The media driver is gone. The nodes will notice the missing views instead.
     }
   }
 

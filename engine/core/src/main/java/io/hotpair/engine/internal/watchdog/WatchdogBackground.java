@@ -10,8 +10,7 @@ import java.nio.file.Path;
 import org.agrona.concurrent.Agent;
 
 /**
- * The watchdog's work that waits for the disk, on a thread of its own: it flushes the recorded
- * commit positions, and serves the operators' commands.
+ * Runs the watchdog's disk-bound work on a separate thread: flushing the recorded commit positions, and serving operator commands.
  */
 final class WatchdogBackground implements Agent {
   private final Flushable notes;
@@ -57,7 +56,7 @@ final class WatchdogBackground implements Agent {
       notes.flush();
       isFailing = false;
     } catch (IOException e) {
-      // The next view's own write finds out whether the register can still be relied on.
+      // The next register write will reveal whether the register is affected too.
       if (!isFailing) {
         log.event("notesNotWritten", "why", e.toString());
       }

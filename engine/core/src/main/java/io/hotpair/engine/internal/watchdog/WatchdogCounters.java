@@ -16,7 +16,9 @@ import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** The watchdog's counters. One thread; allocates only when an observer comes or goes. */
+/**
+ * The watchdog's counters. Allocates only when an observer appears or disappears. Not thread-safe.
+ */
 final class WatchdogCounters implements AutoCloseable {
   private static final long MISSED_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -78,7 +80,9 @@ final class WatchdogCounters implements AutoCloseable {
     }
   }
 
-  /** Shows since when the watchdog waits for its disk; for the thread that does. */
+  /**
+   * Returns the counter in which the disk probe's thread publishes when its current disk wait began.
+   */
   AtomicCounter diskWaitsSinceNs() {
     return diskWaitsSinceNs;
   }
@@ -88,7 +92,9 @@ final class WatchdogCounters implements AutoCloseable {
     counters.close();
   }
 
-  /** What is shown of each process that is heard. */
+  /**
+   * The counters for one node or observer.
+   */
   private abstract class Row {
     final int nodeId;
     private final Counter role;
@@ -149,7 +155,9 @@ final class WatchdogCounters implements AutoCloseable {
     }
   }
 
-  /** With a notice while the observer is away: nobody else would miss it. */
+  /**
+   * The counters for an observer. Also raises a notice while the observer is silent, because nothing else would reveal its absence.
+   */
   private final class ObserverRow extends Row {
     private boolean isMissed;
 

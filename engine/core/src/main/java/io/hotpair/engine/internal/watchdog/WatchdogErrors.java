@@ -8,13 +8,18 @@ import java.util.function.Consumer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
-/** What goes wrong in a running watchdog: the network's troubles are logged, all else ends it. */
+/**
+ * Handles the errors of a running watchdog. Network errors are logged, and any other error is fatal.
+ */
 public final class WatchdogErrors implements ErrorHandler {
   private final NetworkWarnings warnings;
   private final Consumer<Throwable> failureHandler;
   private final AtomicBoolean isFailed = new AtomicBoolean();
 
-  /** The handler is told once, of the first error that ends the watchdog. */
+  /**
+   * Creates the handler.
+   * @param failureHandler called once, with the first fatal error
+   */
   public WatchdogErrors(EventLog log, Consumer<Throwable> failureHandler) {
     warnings = new NetworkWarnings(log);
     this.failureHandler = failureHandler;

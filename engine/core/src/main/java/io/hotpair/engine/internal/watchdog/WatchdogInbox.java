@@ -87,7 +87,8 @@ public final class WatchdogInbox implements ControlHandler {
 
   @Override
   public void onPeerMessage(int templateId, DirectBuffer buffer, int offset) {
-    // What nodes say to each other is heard here, too, in the middle of a failover.
+    // The watchdog also receives node-to-node messages, including during a failover. Decode only
+    // the type that it needs.
     if (templateId == AdmitRequestDecoder.TEMPLATE_ID) {
       PeerMessage message = PeerFrame.decode(templateId, buffer, offset);
       protocol.onAdmitRequest((PeerMessage.AdmitRequest) message, clock.nanoTime());

@@ -20,13 +20,12 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets two made-up nodes join, die and be replaced. The first failover of a pair may come after
- * months, and would else be the time at which the classes that it needs are loaded and its code
- * runs for the first time, interpreted. The register is a file of its own, so that writing and
- * forcing is rehearsed too; the time is counted, not waited for. One thread.
+ * Warms up the failover code by letting two simulated nodes join, die and be replaced. The first real failover may come months after startup, and would otherwise have to load classes and run interpreted. The warm-up uses a separate register file, so it also exercises writing and fsyncing. Time is simulated. Not thread-safe.
  */
 final class WatchdogRehearsal implements ViewSender, AutoCloseable {
-  /** The compiler looks at what ran some hundred times. */
+  /**
+   * The JIT compiles a method after a few hundred invocations.
+   */
   static final int FAILOVERS = 250;
 
   private static final int A = 0;
@@ -43,11 +42,13 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   private long nowNs;
   private long failovers;
 
-  /** Starts two made-up nodes. */
+  /**
+   * Starts two simulated nodes.
+   */
   private WatchdogRehearsal(Path file, WatchdogTimings timings) {
     this.file = file;
     this.timings = timings;
-    deleteFile(); // what a watchdog that was killed in its rehearsal left behind
+    deleteFile(); // A watchdog that was killed during its warm-up leaves this file.
     register = FileRegister.rehearsed(file, new TreeSet<>(Set.of(A, B)));
     watchdog =
         new WatchdogProtocol(
@@ -56,11 +57,8 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   }
 
   /**
-   * Rehearses failovers, one at least, in a file beside the real register, which is deleted again.
-   * After {@code longestNs} it begins no further one: a slow disk must not keep a watchdog from its
-   * work.
-   *
-   * @throws RegisterException if no register can be written there.
+   * Runs at least one simulated failover, using a temporary file next to the real register. No further failover starts after {@code longestNs}, so a slow disk does not hold up the watchdog's start.
+   * @throws RegisterException if the temporary register cannot be written
    */
   static View run(Path register, WatchdogTimings timings, long longestNs) {
     long startNs = System.nanoTime();
@@ -73,17 +71,19 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
     }
   }
 
-  /** The node that is not the primary joins, the primary dies, and the other one replaces it. */
+  /**
+   * Lets the standby join, kills the primary, and runs until the standby is promoted.
+   */
   private void failOver() {
     int dead = watchdog.view().primaryId();
     int survivor = A + B - dead;
     admit(dead, survivor);
     register.mirror();
-    // Either death may come soon after a node joined or long after, when patience is another.
+    // Cover failures both soon and long after a join, because the timeouts differ.
     if (failovers / 2 % 2 == 0) {
       settle();
     }
-    // Every second death is known by the end of its lifeline, the others by silence alone.
+    // Alternate between detection by liveness connection and detection by timeout.
     if (failovers % 2 == 0) {
       watchdog.onProcess(dead, incarnations[dead], true, nowNs);
     }
@@ -95,7 +95,7 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
 
   private void settle() {
     nowNs += timings.settlingNs();
-    watchdog.onTick(nowNs); // a stall of its own, in which nobody could be heard
+    watchdog.onTick(nowNs); // The watchdog treats this jump in time as its own stall.
     beat(A);
     beat(B);
     watchdog.onTick(nowNs);
@@ -115,8 +115,7 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   }
 
   /**
-   * Both beat, or only the one that is not the primary, for as long as the condition holds, but not
-   * for good: a watchdog that cannot rehearse must watch all the same.
+   * Sends heartbeats while the condition holds, from both nodes or from the standby only. Gives up after a time limit, because the watchdog must start even if its warm-up fails.
    */
   private void beatWhile(boolean isPrimaryBeating, BooleanSupplier condition) {
     long endNs = nowNs + 4 * timings.startPatienceNs();

@@ -15,11 +15,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the settings say about a watchdog, checked: they are read before anything is written, so
- * that those that cannot be used leave no trace.
- *
- * @param lostClusterId of a pair whose register is lost for good, and for which an empty one is to
- *     be made; 0 for none.
+ * The validated settings of a watchdog. They are read before anything is written, so invalid settings leave no files behind.
+ * @param lostClusterId the id of a cluster whose register is permanently lost and must be replaced by an empty register, or 0
  */
 public record WatchdogSettings(
     Settings all,
@@ -30,20 +27,22 @@ public record WatchdogSettings(
     boolean isRegisterNew,
     boolean isVolumeSingle,
     long lostClusterId) {
-  /** What of a time without any news counts as silence, where the patience is long enough. */
+  /**
+   * The gap between duty cycles that counts as a stall of the watchdog itself, if the failure-detection timeout is long enough.
+   */
   private static final long MOST_STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * Reads them.
-   *
-   * @throws SettingsException if one of them cannot be used, or two that are given contradict each
-   *     other.
+   * Reads and validates the settings.
+   * @throws SettingsException if a setting is invalid, or two explicit settings contradict each other
    */
   public static WatchdogSettings read(Settings settings) {
     return read(settings, 0);
   }
 
-  /** The same for a pair whose register is lost. */
+  /**
+   * Reads and validates the settings for a cluster whose register is lost.
+   */
   public static WatchdogSettings read(Settings settings, long lostClusterId) {
     Host host = Host.ofWatchdog(settings);
     WatchdogTimings timings = timingsOf(settings);
@@ -64,7 +63,9 @@ public record WatchdogSettings(
     return Path.of(all.get(Setting.DIR));
   }
 
-  /** What is not said follows from the rest; what is said has to fit to it. */
+  /**
+   * Reads the timings. Defaults are adjusted to fit the other settings, and explicit values that do not fit are rejected.
+   */
   static WatchdogTimings timingsOf(Settings settings) {
     long heartbeatNs = HeartbeatInterval.ofNs(settings);
     long floorNs =

@@ -8,7 +8,9 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 
-/** A process's claim to be let in, as a Join, with the cluster's name that it is set to. */
+/**
+ * Encodes and decodes a registration request as a Join frame, together with the sender's configured cluster name.
+ */
 public record ClaimFrame(String clusterName, Claim claim) {
   private static final int NAME_MAX_LENGTH = 128;
   private static final int TEXTS = 5;
@@ -16,14 +18,15 @@ public record ClaimFrame(String clusterName, Claim claim) {
   private static final int OBSERVER = 2;
 
   /**
-   * Whether a cluster has the name that the claim carries; of a very long one it carries the
-   * beginning.
+   * Returns whether the request is for the named cluster. Only the start of a very long name is transmitted and compared.
    */
   public boolean isFor(String name) {
     return Texts.cut(name, NAME_MAX_LENGTH).equals(Texts.cut(clusterName, NAME_MAX_LENGTH));
   }
 
-  /** Fills a frame. The label, which is for people, is cut where it is too long. */
+  /**
+   * Encodes the request. The label is only for display, and is truncated if it does not fit.
+   */
   public void encode(JoinEncoder encoder, int maxBodyLength) {
     Home home = claim.home();
     encoder
@@ -62,7 +65,9 @@ public record ClaimFrame(String clusterName, Claim claim) {
         .label(Texts.cut(home.label(), room));
   }
 
-  /** Reads a frame whose texts are not read yet. */
+  /**
+   * Decodes a frame. Its string fields must not have been read yet.
+   */
   public static ClaimFrame decode(JoinDecoder decoder) {
     String clusterName = decoder.clusterName();
     String machineId = decoder.machineId();

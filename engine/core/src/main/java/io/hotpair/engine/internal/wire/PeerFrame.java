@@ -25,14 +25,20 @@ import io.hotpair.transport.sbe.StoppedEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A {@link PeerMessage} in the frame that it travels in. */
+/**
+ * Encodes and decodes {@link PeerMessage} frames.
+ */
 public final class PeerFrame {
-  /** No frame is longer. */
+  /**
+   * The maximum length of a frame.
+   */
   public static final int MAX_LENGTH = 128;
 
   private PeerFrame() {}
 
-  /** Writes a frame, with its header, from the beginning of a buffer on. */
+  /**
+   * Encodes a message with its header at the start of the buffer, and returns the frame's length.
+   */
   public static int encode(PeerMessage message, MutableDirectBuffer buffer) {
     return MessageHeaderEncoder.ENCODED_LENGTH
         + encode(message, buffer, new MessageHeaderEncoder());
@@ -138,8 +144,7 @@ public final class PeerFrame {
   }
 
   /**
-   * Reads what {@link io.hotpair.transport.ControlHandler#onPeerMessage} was given: its fields
-   * begin at the offset, behind the header.
+   * Decodes a frame passed to {@link io.hotpair.transport.ControlHandler#onPeerMessage}. The offset points to the first field, just after the header.
    */
   public static PeerMessage decode(int templateId, DirectBuffer buffer, int offset) {
     MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -21,15 +21,16 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What a node keeps of the register, and what it promises, in the frame that it travels in. */
+/**
+ * Encodes and decodes a {@link Promise} frame, which includes the node's stored view.
+ */
 public final class PromiseFrame {
   private static final int NOBODY = -1;
 
   private PromiseFrame() {}
 
   /**
-   * Fills a frame. Of the processes that were let in and are not needed as many are left out as
-   * there is no room for.
+   * Encodes a promise. If the frame would be too long, registrations are dropped from the end of the list. The sender's own registration is always kept.
    */
   public static void encode(PromiseEncoder encoder, int maxBodyLength, Promise promise) {
     Claim claim = promise.claim();
@@ -62,29 +63,37 @@ public final class PromiseFrame {
     encoder.putKept(kept, 0, length);
   }
 
-  /** A process that was not let in has its own seat, too: under a number that nobody gives. */
+  /**
+   * Returns the key of the sender's own registration. An unregistered process uses an incarnation that is never assigned.
+   */
   private static Member ownSeat(Claim claim) {
     return new Member(claim.nodeId(), claim.incarnation() == 0 ? NOBODY : claim.incarnation());
   }
 
-  /** Writes what is kept as a View, with its header; returns its length. */
+  /**
+   * Encodes a stored view as a View frame with its header, and returns the frame's length.
+   */
   public static int encode(MutableDirectBuffer buffer, KeptView kept, Member target) {
     ViewEncoder view = new ViewEncoder();
     view.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
     ViewFrame.encode(view, kept, target, 0, 0, 0);
     int length = MessageHeaderEncoder.ENCODED_LENGTH + view.encodedLength();
-    buffer.checkLimit(length); // it grows only as far as fields were set
+    buffer.checkLimit(length); // The buffer grows only up to the last field set.
     return length;
   }
 
-  /** Reads what {@link #encode(MutableDirectBuffer, KeptView, Member)} wrote. */
+  /**
+   * Decodes a view written by {@link #encode(MutableDirectBuffer, KeptView, Member)}.
+   */
   public static KeptView decode(byte[] kept) {
     ViewDecoder view = new ViewDecoder();
     view.wrapAndApplyHeader(new UnsafeBuffer(kept), 0, new MessageHeaderDecoder());
     return ViewFrame.decodeKept(view);
   }
 
-  /** Reads a frame whose data is not read yet; null if that is damaged: it is sent again. */
+  /**
+   * Decodes a frame whose variable-length data has not been read yet. Returns null if that data is corrupt, which is harmless because the node resends its promise.
+   */
   public static Promise decode(PromiseDecoder decoder) {
     try {
       return read(decoder);

@@ -4,15 +4,21 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.ControlPublisher;
 import io.hotpair.transport.FrameRejections;
 
-/** Which versions of the wire a process speaks, as the watchdogs are told. */
+/**
+ * Encodes the frame in which a process reports its supported wire versions to the watchdogs.
+ */
 public final class SpeaksFrame {
-  /** Those of this build. */
+  /**
+   * The versions that this build supports.
+   */
   public static final WireVersions OWN =
       new WireVersions(FrameRejections.oldestSpoken(), FrameRejections.newestSpoken());
 
   private SpeaksFrame() {}
 
-  /** One that is lost does no harm: it is said again and again. Allocates nothing. */
+  /**
+   * Sends the frame without allocating. A lost frame is harmless, because the frame is resent periodically.
+   */
   public static void send(
       ControlPublisher publisher, int speakerId, long incarnation, WireVersions wire) {
     publisher

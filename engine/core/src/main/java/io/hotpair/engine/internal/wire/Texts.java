@@ -5,11 +5,15 @@ import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/** Texts in frames that must fit one datagram. */
+/**
+ * Truncates strings so that their frames fit in one datagram.
+ */
 final class Texts {
   private Texts() {}
 
-  /** The longest beginning of a text that has at most so many bytes in UTF-8. */
+  /**
+   * Returns the longest prefix of the text that takes at most {@code maxBytes} bytes in UTF-8.
+   */
   static String cut(String text, int maxBytes) {
     CharBuffer characters = CharBuffer.wrap(text);
     StandardCharsets.UTF_8

@@ -11,12 +11,18 @@ import io.hotpair.transport.sbe.ViewEncoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A view in the frame that the watchdog tells it in. */
+/**
+ * Encodes and decodes the frame in which the watchdog sends a view.
+ */
 public final class ViewFrame {
-  /** In place of an edition: the watchdog ends in order. */
+  /**
+   * A special edition value: the watchdog is shutting down cleanly.
+   */
   public static final int LAST_WORD = Integer.MIN_VALUE;
 
-  /** In place of an edition: not the watchdog tells it, but another member. */
+  /**
+   * A special edition value: the view was relayed by a member, not sent by the watchdog.
+   */
   public static final int PASSED_ON = LAST_WORD + 1;
 
   private static final int MEMBER = 0;
@@ -29,8 +35,10 @@ public final class ViewFrame {
   private ViewFrame() {}
 
   /**
-   * Fills a frame with all that nodes are to keep, and the edition of what is beside the view. The
-   * times are by the sender's monotonic clock, and by its wall clock since 1970.
+   * Encodes a view and the related content that the nodes store with it.
+   * @param edition identifies the revision of the related content
+   * @param timestampNs the time on the sender's monotonic clock
+   * @param hostTimeNs the time on the sender's wall clock, since 1970
    */
   public static void encode(
       ViewEncoder encoder,
@@ -76,16 +84,16 @@ public final class ViewFrame {
   }
 
   /**
-   * The same view with no more registered processes than fit into one frame. Members and former
-   * members are always kept.
+   * Returns the view with only as many registrations as fit in one frame. Members and former members are always kept.
    */
   public static KeptView fit(KeptView kept, int maxBodyLength) {
     int room = maxBodyLength - ViewEncoder.BLOCK_LENGTH - ViewEncoder.MembersEncoder.HEADER_SIZE;
-    // One entry stays free: a node of an earlier release adds a seat and relays the view unchecked.
+    // Leave one entry free: a node of an earlier release adds a registration and relays the view
+    // unchecked.
     int entries = room / ViewEncoder.MembersEncoder.sbeBlockLength() - 1;
     int others = Math.max(0, entries - kept.view().members().size() - kept.former().size());
     if (kept.seats().size() <= others) {
-      return kept; // the usual case, which must not slow a failover down
+      return kept; // The common case, which must not slow a failover.
     }
     int needed = (int) kept.seats().stream().filter(seat -> kept.needs(seat.member())).count();
     return kept.with(Seat.atMost(needed + others, kept.seats(), kept::needs));
@@ -107,12 +115,16 @@ public final class ViewFrame {
         .volumeId(home.volumeId());
   }
 
-  /** Reads the view in a frame whose members are not read yet. */
+  /**
+   * Decodes the view from a frame whose members have not been read yet.
+   */
   public static View decode(ViewDecoder decoder) {
     return decodeKept(decoder).view();
   }
 
-  /** The same with all that nodes are to keep. */
+  /**
+   * Decodes the view and its related content from a frame whose members have not been read yet.
+   */
   public static KeptView decodeKept(ViewDecoder decoder) {
     List<Member> members = new ArrayList<>();
     List<Member> former = new ArrayList<>();

@@ -6,13 +6,17 @@ import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 
-/** The watchdog's answer to a claim, in the frame that it travels in. */
+/**
+ * Encodes and decodes the watchdog's response to a registration request.
+ */
 public final class WelcomeFrame {
   private static final Terms NONE = new Terms(0, 0, 0);
 
   private WelcomeFrame() {}
 
-  /** Fills a frame. The reason is cut where it is too long. */
+  /**
+   * Encodes the response. The reason is truncated if it does not fit.
+   */
   public static void encode(
       WelcomeEncoder encoder, int maxBodyLength, Claim claim, Welcome answer) {
     Terms terms = answer.terms() == null ? NONE : answer.terms();
@@ -30,8 +34,7 @@ public final class WelcomeFrame {
   }
 
   /**
-   * Reads a frame whose reason is not read yet. Whose claim it answers its {@code targetId} and
-   * {@code processId} say.
+   * Decodes a frame whose reason has not been read yet. The frame's {@code targetId} and {@code processId} identify the request that it responds to.
    */
   public static Welcome decode(WelcomeDecoder decoder) {
     Terms terms =

@@ -1,5 +1,4 @@
 /**
- * What the protocol says, as frames of the transport's schema, where more than one side needs it.
- * Nothing is decided here.
+ * Converts protocol messages to and from the transport's SBE frames, for messages that more than one kind of process uses. This package makes no decisions.
  */
 package io.hotpair.engine.internal.wire;

@@ -1,22 +1,22 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * The number of an attempt to decide (W1): a register's id, and where the versions, epochs and
- * incarnations begin that it gives out. It is above all that was heard of, and has a part that is
- * drawn, so that no two are alike though neither has heard of the other. A pair whose register was
- * never replaced counts from 0.
+ * Computes ballots. A ballot identifies one watchdog's attempt to become active (W1). It serves as the register's id, and determines the base from which that register numbers its view versions, epochs and incarnations. A new ballot is higher than every ballot seen so far. It also has a random part, so two watchdogs that are unaware of each other choose different ballots. A cluster whose register was never replaced counts from 0.
  *
- * <p>What is counted is decimal, so that people can tell it apart: 3 027145 0000012 is the twelfth
- * of the third round. Up to the 900th round every reader of JSON keeps all digits.
+ * <p>The numbers are laid out in decimal so that people can read them. For example, 3 027145 0000012 is the twelfth number of round 3. Up to round 900, every JSON parser preserves all digits.
  */
 public final class Ballot {
-  /** What one ballot may give out. */
+  /**
+   * The size of the range of numbers that one ballot may issue.
+   */
   static final long COUNTS = 10_000_000;
 
   private static final long DRAWS = 1_000_000;
   private static final long ROUND = DRAWS * COUNTS;
 
-  /** Registers of earlier releases have the seconds since 1970 in this place, or nothing. */
+  /**
+   * The offset of the round in a register id's upper half. Earlier releases stored the seconds since 1970 there, or 0.
+   */
   private static final long FIRST = 2_000_000_000L;
 
   private static final int DRAW_BITS = 31;
@@ -24,22 +24,28 @@ public final class Ballot {
   private Ballot() {}
 
   /**
-   * The id of a register that is to be followed from now on: above the greatest id, and the highest
-   * version, epoch or incarnation, that was heard of. The draw is random, and not negative.
+   * Returns a new register id that supersedes everything seen so far.
+   * @param registerId the highest register id seen
+   * @param highest the highest view version, epoch or incarnation seen
+   * @param draw a non-negative random number
    */
   public static long above(long registerId, long highest, int draw) {
     long round = Math.max(round(registerId), highest / ROUND) + 1;
     return FIRST + round << Integer.SIZE | draw;
   }
 
-  /** What a register counts from; 0 if it never took another one's place. */
+  /**
+   * Returns the base from which a register counts, or 0 if the register never replaced another register.
+   */
   public static long base(long registerId) {
     long draw = (registerId & Integer.MAX_VALUE) * DRAWS >>> DRAW_BITS;
     long round = round(registerId);
     return round == 0 ? 0 : round * ROUND + draw * COUNTS;
   }
 
-  /** What the register counted from that gave a number out. */
+  /**
+   * Returns the base of the register that issued the given number.
+   */
   public static long baseOf(long number) {
     return number - number % COUNTS;
   }

@@ -1,23 +1,19 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * What a process says of itself to be let in: it has no incarnation yet, and takes part in nothing.
- *
- * @param nodeId that it wants to be.
- * @param processId chosen at random, so that its repetitions are known.
- * @param startedNs when it was started, by the clock of its host that counts from the boot: of two
- *     processes of one directory the later one is alive.
- * @param incarnation that it was given, 0 for none yet: who has one says now and then where it is,
- *     so that a register that does not know it, being a copy, learns that.
- * @param clusterId of the pair to which its directory belongs, 0 for a new directory.
- * @param registerId that its directory follows, 0 for none.
- * @param opening how often its directory was opened, this time included; greater than each
- *     incarnation that a release took from its clock.
- * @param ownVersion of the last view that its directory keeps, 0 for none.
- * @param journal where its journal ends.
- * @param terms that it is set to.
- * @param wire that its build speaks.
- * @param isObserver whether it only wants to watch.
+ * A process's registration request. Until the process is registered, it has no incarnation and does not participate in the protocol.
+ * @param nodeId the node id that the process requests
+ * @param processId a random id that identifies retries from the same process
+ * @param startedNs the process's start time on its host's boot-relative clock; of two processes with the same directory, the later one is the live one
+ * @param incarnation the assigned incarnation, or 0 if there is none yet; a registered process repeats its request periodically, so that a copied register that lacks the registration learns of it
+ * @param clusterId the cluster that the directory belongs to, or 0 for a new directory
+ * @param registerId the register that the directory follows, or 0 if there is none
+ * @param opening the number of times the directory has been opened, including this time; it exceeds every incarnation that an earlier release derived from its clock
+ * @param ownVersion the version of the last view stored in the directory, or 0 if there is none
+ * @param journal the position of the last record in the journal
+ * @param terms the process's cluster configuration
+ * @param wire the wire versions that the process's build supports
+ * @param isObserver whether the process is an observer
  */
 public record Claim(
     int nodeId,
@@ -33,17 +29,23 @@ public record Claim(
     WireVersions wire,
     Home home,
     boolean isObserver) {
-  /** The same, said by a process that was let in. */
+  /**
+   * Returns a copy with the incarnation that the process was assigned.
+   */
   public Claim as(long given) {
     return with(given, clusterId, registerId, home);
   }
 
-  /** The same once its directory belongs to a pair, and follows a register. */
+  /**
+   * Returns a copy with the given cluster id and register id.
+   */
   public Claim following(long ofCluster, long register) {
     return with(incarnation, ofCluster, register, home);
   }
 
-  /** The same of a process with another home. */
+  /**
+   * Returns a copy with the given storage identity.
+   */
   public Claim at(Home other) {
     return with(incarnation, clusterId, registerId, other);
   }

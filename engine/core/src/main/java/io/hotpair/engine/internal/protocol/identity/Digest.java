@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * A short form of a text that is only ever compared: nodes keep the homes of all in one datagram.
- * Equal to the text that it was made of.
+ * Hashes strings that are only ever compared, so that the storage identities of all nodes fit in one datagram. {@link #isSame} treats a string and its short form as equal.
  */
 public final class Digest {
   private static final char MARK = '#';
@@ -12,7 +11,9 @@ public final class Digest {
 
   private Digest() {}
 
-  /** The digest of a text, or of its short form; 0 only for an empty one. */
+  /**
+   * Returns the hash of a string. A string and its short form have the same hash, and only the empty string hashes to 0.
+   */
   public static long of(String text) {
     if (text.isEmpty()) {
       return 0;
@@ -27,7 +28,9 @@ public final class Digest {
     return digest | 1;
   }
 
-  /** The short form; empty for 0. */
+  /**
+   * Returns the short form for a hash, or an empty string for 0.
+   */
   public static String text(long digest) {
     String digits = Long.toHexString(digest);
     return digest == 0 ? "" : MARK + "0".repeat(LENGTH - 1 - digits.length()) + digits;

@@ -1,19 +1,15 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Where a process keeps its one directory, which it has locked: by this it is told from a process
- * that has a copy of that directory, or another one.
- *
- * @param machineId of the system that is installed on the host; empty if it has none.
- * @param bootId of the present run of the host's kernel; empty if it is not known.
- * @param address of the host in the network.
- * @param fileSystem number of the file system that the directory's lock file is on; it may be
- *     another one after the next boot.
- * @param inode of the directory's lock file.
- * @param volumeId made with the directory and kept in it: a copy has it, too.
- * @param isVolumeSingle whether the platform guarantees that the volume is in one place at a time,
- *     so that {@code volumeId} counts instead of the host.
- * @param label for people: process, host and path.
+ * A process's storage identity: the host and the directory that the process has locked. It distinguishes the original directory from a copy or from an unrelated directory.
+ * @param machineId the id of the host's installed system, or empty if it has none
+ * @param bootId the id of the kernel's current boot, or empty if unknown
+ * @param address the host's network address
+ * @param fileSystem the device number of the lock file's file system, which may change after a reboot
+ * @param inode the inode of the directory's lock file
+ * @param volumeId an id created with the directory and stored in it, so a copy has the same id
+ * @param isVolumeSingle whether the platform guarantees that the volume is attached to one host at a time, in which case {@code volumeId} is compared instead of the host
+ * @param label a description of the process, host and path, for display
  */
 public record Home(
     String machineId,
@@ -26,9 +22,7 @@ public record Home(
     String label) {
 
   /**
-   * Whether a process that holds the lock of its directory thereby proves that the process that was
-   * here is dead, and that it has the directory with which that one served; not if it may be
-   * another directory, or another host.
+   * Returns whether {@code next} is provably the same directory as this one. If so, a process that holds the lock on {@code next} proves that the previous process is dead, and has that process's data. Returns false if the directory or the host might be different.
    */
   public boolean isTakenOverBy(Home next) {
     if (isVolumeSingle && next.isVolumeSingle) {
@@ -37,7 +31,7 @@ public record Home(
     if (isSameBoot(next)) {
       return fileSystem == next.fileSystem && inode == next.inode;
     }
-    // A boot alone proves nothing: a clone on the same host would pass.
+    // A different boot id proves nothing by itself: a clone on the same host would also have one.
     return Digest.isSame(machineId, next.machineId)
         && Digest.isSame(address, next.address)
         && inode == next.inode
@@ -45,16 +39,14 @@ public record Home(
   }
 
   /**
-   * This home, of no known boot, where the disk refused writes: records may be gone as after a loss
-   * of power, so that the host still runs proves nothing.
+   * Returns a copy without the boot id, for use after a failed disk write. Records may then have been lost as in a power failure, even though the host has not rebooted.
    */
   public Home withLostWrites() {
     return new Home(machineId, "", address, fileSystem, inode, volumeId, isVolumeSingle, label);
   }
 
   /**
-   * Whether the host of both has not lost its power in between: what was written to memory-mapped
-   * files is there.
+   * Returns whether both identities are from the same boot of the host. If so, no power failure has lost data written to memory-mapped files.
    */
   public boolean isSameBoot(Home next) {
     return !bootId.isEmpty() && Digest.isSame(bootId, next.bootId);

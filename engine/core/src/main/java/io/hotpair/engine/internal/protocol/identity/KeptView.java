@@ -5,14 +5,12 @@ import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
- * A view as each node keeps it, with what the register has beside it (W4): so that another watchdog
- * can go on without the register's disk.
- *
- * @param registerId of the register that it is from, 0 for none.
- * @param former nodes that may be needed beside its members.
- * @param seats where the members and former ones are, and whoever else is let in.
- * @param forcedNodeId the node that an operator last forced without naming a version, -1 for none.
- * @param wireVersion of the pair, 0 if it is not known.
+ * A view as each node stores it, together with the related content of the register. A standby watchdog uses it to take over without access to the register's disk (W4).
+ * @param registerId the register that issued the view, or 0 if there is none
+ * @param former the former members that may be needed in addition to the view's members
+ * @param seats the registrations of the members, former members and other registered processes
+ * @param forcedNodeId the node that an operator last force-promoted without naming a view version, or -1
+ * @param wireVersion the cluster's wire version, or 0 if unknown
  */
 public record KeptView(
     long registerId,
@@ -21,10 +19,14 @@ public record KeptView(
     List<Seat> seats,
     int forcedNodeId,
     int wireVersion) {
-  /** Of a directory that was never told one. */
+  /**
+   * The value for a directory that has never received a view.
+   */
   public static final KeptView NONE = new KeptView(0, View.NONE, List.of(), List.of(), -1, 0);
 
-  /** The same with another view. */
+  /**
+   * Returns a copy with the given view.
+   */
   public KeptView with(View other) {
     return new KeptView(registerId, other, former, seats, forcedNodeId, wireVersion);
   }
@@ -33,12 +35,16 @@ public record KeptView(
     return new KeptView(registerId, view, former, List.copyOf(others), forcedNodeId, wireVersion);
   }
 
-  /** Whether a process is a member of the view, or a former member that a cold start waits for. */
+  /**
+   * Returns whether a process is a member of the view, or a former member that a cold start waits for.
+   */
   public boolean needs(Member process) {
     return view.names(process.nodeId(), process.incarnation()) || former.contains(process);
   }
 
-  /** Where a process is; null if it is not known. */
+  /**
+   * Returns a process's storage identity, or null if it is unknown.
+   */
   public Home home(Member member) {
     return Seat.homeOf(member, seats);
   }

@@ -1,15 +1,15 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * What a node was last heard to have in its directory: a journal that comes back with less was put
- * back from a copy, or emptied.
- *
- * @param bootId of its host; {@code committed} counts while the host has not booted since.
- * @param committed the last record that it said is committed.
- * @param forced the last that is committed and on its disk, which counts always.
- * @param ownVersion of the last view that its directory keeps on its disk.
+ * The positions that a node last reported. If the node restarts with less than this, its directory was restored from a copy or emptied.
+ * @param bootId the boot id of the node's host; {@code committed} applies only until that host reboots
+ * @param committed the last record that the node reported as committed
+ * @param forced the last record that is both committed and fsynced, which applies even after a reboot
+ * @param ownVersion the version of the last view stored on the node's disk
  */
 public record LastSeen(String bootId, Position committed, Position forced, long ownVersion) {
-  /** Nothing was heard. */
+  /**
+   * The value for a node that has reported nothing.
+   */
   public static final LastSeen NOTHING = new LastSeen("", Position.START, Position.START, 0);
 }

@@ -4,15 +4,13 @@ import io.hotpair.engine.protocol.Member;
 import java.util.List;
 
 /**
- * What the register keeps beside the view. Immutable.
- *
- * @param lastIncarnation the greatest that was given out.
- * @param terms on which all agree, null before the first node was let in.
- * @param seats of the members of the view and of former ones, and of each node's latest process.
- * @param followedId the id that the register had when all members of the view were heard to follow
- *     it; it grants nothing under another id.
- * @param forcedNodeId the node that an operator last forced without naming a version, -1 for none.
- * @param wireVersion of the pair, 0 before the first node was let in.
+ * The cluster metadata that the register stores in addition to the view. Immutable.
+ * @param lastIncarnation the highest incarnation assigned
+ * @param terms the cluster configuration, or null before the first node has registered
+ * @param seats the registrations of the members, the former members, and each node's latest process
+ * @param followedId the register id that all members of the view were last known to follow; the register issues no views under any other id
+ * @param forcedNodeId the node that an operator last force-promoted without naming a view version, or -1
+ * @param wireVersion the cluster's wire version, or 0 before the first node has registered
  */
 public record Ledger(
     long lastIncarnation,
@@ -24,10 +22,14 @@ public record Ledger(
   /** Room for a member and its successor for each of the 16 nodes that a register can list. */
   public static final int MAX_SEATS = 32;
 
-  /** Of a new register. */
+  /**
+   * The metadata of a new register.
+   */
   public static final Ledger NEW = new Ledger(0, null, List.of(), 0, -1, 0);
 
-  /** The same after another process was let in. */
+  /**
+   * Returns a copy with the incarnation and cluster configuration of a newly registered process.
+   */
   public Ledger with(long incarnation, Terms agreed) {
     return new Ledger(incarnation, agreed, seats, followedId, forcedNodeId, wireVersion);
   }
@@ -36,12 +38,16 @@ public record Ledger(
     return new Ledger(lastIncarnation, terms, others, followedId, forcedNodeId, wireVersion);
   }
 
-  /** The home of a process, null if it is not known: it was let in before homes were kept. */
+  /**
+   * Returns a process's storage identity. Returns null if it is unknown, because the process registered before storage identities were recorded.
+   */
   public Home home(Member member) {
     return Seat.homeOf(member, seats);
   }
 
-  /** The latest incarnation of a node that was let in, 0 if none was. */
+  /**
+   * Returns a node's latest registered incarnation, or 0 if there is none.
+   */
   public long latestIncarnation(int nodeId) {
     long latest = 0;
     for (Seat seat : seats) {
@@ -52,12 +58,16 @@ public record Ledger(
     return latest;
   }
 
-  /** The same after an operator forced a node without naming a version. */
+  /**
+   * Returns a copy that records a forced promotion for which the operator named no view version.
+   */
   public Ledger forced(int nodeId) {
     return new Ledger(lastIncarnation, terms, seats, followedId, nodeId, wireVersion);
   }
 
-  /** The same with another version of the wire. */
+  /**
+   * Returns a copy with the given wire version.
+   */
   public Ledger withWire(int version) {
     return new Ledger(lastIncarnation, terms, seats, followedId, forcedNodeId, version);
   }

@@ -1,11 +1,17 @@
 package io.hotpair.engine.internal.protocol.identity;
 
-/** The record at which a journal ends, or a part of it; sequence 0 for none. */
+/**
+ * Identifies a journal record by epoch and sequence number. Sequence number 0 means no record.
+ */
 public record Position(long epoch, long sequence) implements Comparable<Position> {
-  /** Before the first record. */
+  /**
+   * The position before the first record.
+   */
   public static final Position START = new Position(0, 0);
 
-  /** By epoch, then by sequence: of two histories the later epoch's is the one that went on. */
+  /**
+   * Orders by epoch, then by sequence number. Of two divergent histories, the one with the later epoch is the surviving history.
+   */
   @Override
   public int compareTo(Position other) {
     int byEpoch = Long.compare(epoch, other.epoch);

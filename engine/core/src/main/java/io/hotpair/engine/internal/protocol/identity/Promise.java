@@ -3,13 +3,12 @@ package io.hotpair.engine.internal.protocol.identity;
 import io.hotpair.engine.protocol.Member;
 
 /**
- * What a process of a node answers to a watchdog that may have to decide (W2, W6).
- *
- * @param claim who it is, and where.
- * @param registerId of the register from which it takes views, and from no lower one: on its disk.
- * @param silentNs for how long it has not heard that one.
- * @param kept the last view that it was told.
- * @param newcomer whom it has asked to admit to that view, null for nobody.
+ * A node's response to a watchdog that is preparing to become active (W2, W6).
+ * @param claim the identity and location of the node's process
+ * @param registerId the register whose views the node accepts, as stored on its disk; the node rejects views from lower register ids
+ * @param silentNs how long the node has received nothing from that register's watchdog
+ * @param kept the last view that the node received
+ * @param newcomer the joining replica that the node has asked to add to that view, or null
  */
 public record Promise(
     Claim claim, long registerId, long silentNs, KeptView kept, Member newcomer) {}

@@ -5,9 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A process that was let in, and its home. */
+/**
+ * A registration: a registered process and its storage identity.
+ */
 public record Seat(Member member, Home home) {
-  /** Null if the process has none of these seats. */
+  /**
+   * Returns a process's storage identity, or null if the process is not in {@code seats}.
+   */
   static Home homeOf(Member member, List<Seat> seats) {
     for (int i = 0; i < seats.size(); i++) {
       if (seats.get(i).member().equals(member)) {
@@ -18,9 +22,7 @@ public record Seat(Member member, Home home) {
   }
 
   /**
-   * At most {@code limit} of the seats, in their original order. Those of needed processes are kept
-   * first. The nodes share the remaining room evenly, each with its latest processes, so a node
-   * that keeps restarting cannot crowd out another one that is about to join.
+   * Returns at most {@code limit} registrations, in their original order. Registrations of needed processes are kept first. The remaining room is shared evenly among the nodes, and goes to each node's latest processes. A node that keeps restarting therefore cannot crowd out a node that is about to join.
    */
   public static List<Seat> atMost(int limit, List<Seat> seats, Predicate<Member> isNeeded) {
     if (seats.size() <= limit) {
@@ -34,7 +36,9 @@ public record Seat(Member member, Home home) {
     return seats.stream().filter(chosen::contains).toList();
   }
 
-  /** -1 if the process is needed; otherwise how many processes of its node take precedence. */
+  /**
+   * Returns -1 if the process is needed, or else the number of its node's processes that take precedence.
+   */
   private long rank(List<Seat> seats, Predicate<Member> isNeeded) {
     if (isNeeded.test(member)) {
       return -1;

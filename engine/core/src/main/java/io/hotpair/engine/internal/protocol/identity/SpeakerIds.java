@@ -1,11 +1,12 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Numbers for all processes that have a say in the pair's version of the wire: nodes and observers
- * have their ids, and watchdogs stand behind them. Sets of them have one bit for each.
+ * Ids for all processes whose builds constrain the cluster's wire version. Nodes and observers use their node ids, and watchdogs are numbered after them. A set of ids is a bit mask.
  */
 public final class SpeakerIds {
-  /** Above every number. */
+  /**
+   * The exclusive upper bound of the ids.
+   */
   public static final int LIMIT = Long.SIZE;
 
   private static final int FIRST_WATCHDOG = 32;
@@ -13,22 +14,30 @@ public final class SpeakerIds {
 
   private SpeakerIds() {}
 
-  /** Of a watchdog, which counts from 0 in the order of the settings. */
+  /**
+   * Returns the id of a watchdog, given its zero-based index in the settings.
+   */
   public static int watchdog(int number) {
     return FIRST_WATCHDOG + number;
   }
 
-  /** As operators read it. */
+  /**
+   * Returns the process's name as shown in messages.
+   */
   public static String name(int speaker) {
     return speaker < FIRST_WATCHDOG ? "node " + speaker : "watchdog " + (speaker - FIRST_WATCHDOG);
   }
 
-  /** As operators type it. */
+  /**
+   * Returns the process's name as typed on the command line.
+   */
   public static String word(int speaker) {
     return speaker < FIRST_WATCHDOG ? "" + speaker : WATCHDOG + (speaker - FIRST_WATCHDOG);
   }
 
-  /** The watchdog that a {@link #word} names; -1 if it names none. */
+  /**
+   * Returns the id of the watchdog named by a {@link #word}, or -1 if the word does not name a watchdog.
+   */
   public static int watchdogOf(String word) {
     return word.matches(WATCHDOG + "[0-9]")
         ? watchdog(Integer.parseInt(word.substring(WATCHDOG.length())))

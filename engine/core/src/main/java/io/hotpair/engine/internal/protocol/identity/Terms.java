@@ -1,10 +1,9 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * The settings on which all nodes and clients of a pair must agree. The register keeps them.
- *
- * @param operationMaxLength longest operation in bytes.
- * @param sessionWindow operations that a client may have unanswered.
- * @param digestInterval records between two digests.
+ * The cluster configuration: the settings that must match on all nodes and clients. It is stored in the register.
+ * @param operationMaxLength the maximum length of an operation, in bytes
+ * @param sessionWindow the maximum number of unanswered operations in a session
+ * @param digestInterval the number of records between digests
  */
 public record Terms(int operationMaxLength, int sessionWindow, long digestInterval) {}

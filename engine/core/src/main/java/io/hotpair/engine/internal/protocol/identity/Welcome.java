@@ -1,17 +1,17 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * The watchdog's answer to a {@link Claim}.
- *
- * @param incarnation that the process has from now on; 0 if it is not let in.
- * @param registerId that it is to follow.
- * @param terms on which the pair agrees, null if there are none yet.
- * @param reason why it is not let in, and what goes on; if it is, why nobody serves yet, and empty
- *     while somebody does.
+ * The watchdog's response to a registration request ({@link Claim}).
+ * @param incarnation the process's new incarnation, or 0 if the request was refused
+ * @param registerId the register that the process must follow
+ * @param terms the cluster configuration, or null if there is none yet
+ * @param reason for a refused request, the cause and what happens next; for an accepted request, why no node is serving yet, or empty if a node is serving
  */
 public record Welcome(
     long incarnation, long clusterId, long registerId, Terms terms, String reason) {
-  /** The same to a process that is let in, while nobody may serve. */
+  /**
+   * Returns a copy that explains why no node can serve yet. A refusal is returned unchanged.
+   */
   public Welcome whileWaiting(String why) {
     return isLetIn() ? new Welcome(incarnation, clusterId, registerId, terms, why) : this;
   }

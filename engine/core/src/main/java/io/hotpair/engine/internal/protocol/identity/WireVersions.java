@@ -1,15 +1,17 @@
 package io.hotpair.engine.internal.protocol.identity;
 
-/** The versions of the wire that a build speaks, both included. */
+/**
+ * The inclusive range of wire protocol versions that a build supports.
+ */
 public record WireVersions(int oldest, int newest) {
-  /** Where a message does not say them. */
+  /**
+   * The value used when a message does not include the versions.
+   */
   public static final WireVersions UNKNOWN = new WireVersions(0, 0);
 
   /**
-   * Why a process of this build has no part in a pair, and the way out; null if it has. A build
-   * that cannot speak the pair's version would not hear a node that was away and comes back with
-   * it. One that speaks the version before is understood for one release more. The version of a
-   * pair that is yet to begin is 0.
+   * Returns why a process with this build cannot join the cluster, including the remedy, or null if it can join. A build that is too new is refused, because it could not understand an absent node that returns with the cluster's version. A build that is one version behind is accepted for one more release.
+   * @param pairVersion the cluster's wire version, or 0 if the cluster has not started yet
    */
   public String objection(String process, int pairVersion) {
     if (pairVersion == 0 || (oldest <= pairVersion && newest >= pairVersion - 1)) {

@@ -1,7 +1,4 @@
 /**
- * Who is who: what a process of a node says of itself before it takes part, and what the register
- * keeps of it. The protocol rests on one axiom, that a later incarnation of a node means that the
- * earlier process is dead and that its journal is the one that comes back; here it is proved
- * instead of assumed.
+ * Process identity: what a node's process reports when it registers, and what the register stores about it. The protocol relies on one guarantee: a later incarnation of a node implies that the earlier process is dead, and that the new process has the same journal. This package verifies that guarantee instead of assuming it.
  */
 package io.hotpair.engine.internal.protocol.identity;

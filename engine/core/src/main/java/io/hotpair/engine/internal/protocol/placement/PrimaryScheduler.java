@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Proposes moves so that each component's primary is where the policy wants it: away from a host
- * that is drained at once, else only once the component has been whole for a while. One move at a
- * time: the next is judged from what came of it.
+ * Proposes switchovers that move each component's primary to the host that the policy prefers. A primary on a drained host is moved immediately. Any other primary is moved only after its component has been fully redundant for a while. Switchovers are proposed one at a time, so each takes the previous result into account.
  */
 public final class PrimaryScheduler {
-  /** After so long a move that changed nothing is proposed again. */
+  /**
+   * How long to wait for a switchover to take effect before proposing it again.
+   */
   private static final long PATIENCE_NS = 1_000_000_000;
 
   private final Map<String, PlacedComponent> components = new LinkedHashMap<>();
 
   /**
-   * By drained host: the incarnations that its replicas had; who returns in a later one is back.
+   * For each drained host, the incarnation of each component's replica when the drain began. A replica's drain ends when it returns with a later incarnation.
    */
   private final Map<String, Map<String, Long>> drained = new TreeMap<>();
 
@@ -32,12 +32,14 @@ public final class PrimaryScheduler {
   private Move underWay;
   private long underWayUntilNs;
 
-  /** A component's primary that is to go to another node, on that host. */
+  /**
+   * A proposed switchover of a component's primary to the given node and host.
+   */
   public record Move(String component, int nodeId, String host) {}
 
   /**
-   * A component is whole for {@code returnAfterNs} before its primary goes to a better place;
-   * {@link Long#MAX_VALUE} for ever.
+   * Creates the scheduler.
+   * @param returnAfterNs how long a component must be fully redundant before its primary moves to a preferred host, or {@link Long#MAX_VALUE} for never
    */
   public PrimaryScheduler(PlacementPolicy policy, long returnAfterNs) {
     this.policy = policy;
@@ -45,14 +47,17 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Adds a component, with the hosts of its replicas by node id, and those that are to carry its
-   * primary in their order; none if any will do.
+   * Adds a component.
+   * @param hosts the hosts of its replicas, by node id
+   * @param preferred the preferred hosts for its primary, best first, or empty for no preference
    */
   public void add(String name, Map<Integer, String> hosts, List<String> preferred) {
     components.put(name, new PlacedComponent(name, hosts, preferred));
   }
 
-  /** What a component's register says now. */
+  /**
+   * Updates a component's current view.
+   */
   public void onView(String component, View view, long nowNs) {
     PlacedComponent placed = components.get(component);
     boolean isOwnMove =
@@ -73,7 +78,9 @@ public final class PrimaryScheduler {
     drained.values().removeIf(Map::isEmpty);
   }
 
-  /** What is to be done next; null if all is well, or a move is under way. */
+  /**
+   * Returns the next switchover, or null if none is needed or one is in progress.
+   */
   public Move next(long nowNs) {
     if (underWay != null && nowNs - underWayUntilNs < 0) {
       return null;
@@ -115,7 +122,9 @@ public final class PrimaryScheduler {
     return new Candidate(host, component.rank(host), others);
   }
 
-  /** Who is to take over from a component's primary; it keeps moves away from drained hosts. */
+  /**
+   * Returns the preference for choosing the successor of a component's primary. It also rejects switchovers to drained hosts.
+   */
   public SuccessorPreference successors(String component) {
     PlacedComponent placed = components.get(component);
     return new SuccessorPreference() {
@@ -141,10 +150,8 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Keeps primaries away from a host, for a reboot or an upgrade, until its replicas have been
-   * started anew or this is ended.
-   *
-   * @throws IllegalArgumentException if no component has a replica there.
+   * Keeps primaries off a host, for example for a reboot or an upgrade. The drain lasts until the host's replicas have been restarted or {@link #endDrain} is called.
+   * @throws IllegalArgumentException if no component has a replica on the host
    */
   public void drain(String host) {
     Map<String, Long> incarnations = new TreeMap<>();
@@ -159,13 +166,15 @@ public final class PrimaryScheduler {
     drained.put(host, incarnations);
   }
 
-  /** Lets a host carry primaries again. */
+  /**
+   * Allows a host to run primaries again.
+   */
   public void endDrain(String host) {
     drained.remove(host);
   }
 
   /**
-   * Hosts that are kept free, each with the incarnation that each component's replica there had.
+   * Returns the drained hosts, each with the incarnation of each component's replica when the drain began.
    */
   public Map<String, Map<String, Long>> drained() {
     Map<String, Map<String, Long>> copy = new TreeMap<>();
@@ -173,12 +182,16 @@ public final class PrimaryScheduler {
     return copy;
   }
 
-  /** Goes on with what another one kept free. */
+  /**
+   * Restores drains that an earlier scheduler returned from {@link #drained}.
+   */
   public void restore(Map<String, Map<String, Long>> former) {
     former.forEach((host, incarnations) -> drained.put(host, new TreeMap<>(incarnations)));
   }
 
-  /** The components whose primary is on a host. */
+  /**
+   * Returns the components whose primary is on the given host.
+   */
   public List<String> primariesOn(String host) {
     return components.values().stream()
         .filter(component -> host.equals(component.primaryHost()))
@@ -186,7 +199,9 @@ public final class PrimaryScheduler {
         .toList();
   }
 
-  /** A component, where it may live, and where it does. */
+  /**
+   * A component's possible hosts and its current view.
+   */
   private static final class PlacedComponent {
     private final String name;
     private final Map<Integer, String> hosts;
@@ -194,10 +209,11 @@ public final class PrimaryScheduler {
     private View view = View.NONE;
     private long changedNs;
 
-    /** An operator moved it: it stays there until one of its nodes comes or goes. */
+    /**
+     * Whether an operator moved the primary. It then stays in place until a node joins or leaves the view.
+     */
     private boolean isPinned;
 
-    /** Hosts by node id; preferred is empty if any will do. */
     PlacedComponent(String name, Map<Integer, String> hosts, List<String> preferred) {
       this.name = name;
       this.hosts = hosts;
@@ -221,7 +237,9 @@ public final class PrimaryScheduler {
       return view.members().size() == hosts.size() && nowNs - changedNs >= ns;
     }
 
-    /** Hosts of its members, the primary's first. */
+    /**
+     * Returns the hosts of the view's members, starting with the primary's host.
+     */
     List<String> hotHosts() {
       return view.members().stream()
           .map(Member::nodeId)

@@ -1,6 +1,4 @@
 /**
- * Where the primaries of a system's components live while all is well, and who is preferred when
- * one dies. It only proposes moves, which P11 makes safe: nothing here can lose anything. No
- * threads, sockets, files, clocks or chance may ever be used here.
+ * Decides where the primaries of a system's components run in normal operation, and which successor is preferred after a failure. This package only proposes switchovers, which the protocol makes safe (P11), so it cannot cause data loss. It must not use threads, sockets, files, clocks or randomness.
  */
 package io.hotpair.engine.internal.protocol.placement;

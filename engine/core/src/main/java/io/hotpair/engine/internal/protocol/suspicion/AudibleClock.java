@@ -1,15 +1,9 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The time that silence is measured in. It runs like the wall's, but while nothing at all is heard,
- * from any node, it stops after a short while: the watchdog did not run, or is cut off itself, and
- * that is nobody's silence (P10). So after a stall everybody's patience goes on where it stood,
- * instead of starting anew: a watchdog that stalls again and again still finds the dead.
+ * The clock that measures a node's silence. It advances in real time, but stops shortly after the last message from any node. If all nodes are silent, the watchdog itself was stalled or partitioned, and that time must not count against a node (P10). After a stall, each node's timeout resumes instead of restarting, so a watchdog that stalls repeatedly still detects dead nodes.
  *
- * <p>The node that is heard next may prove that the watchdog heard well: nothing of it was lost,
- * and by its own clock it sent nothing for so long. Then that time counts, as far as the watchdog
- * itself was there to listen: without it the dead are found late where the living, who share a core
- * with something else, beat a few milliseconds apart.
+ * <p>The next heartbeat may prove that the watchdog missed nothing: no heartbeat from that node was lost, and the node's own clock shows the same gap. The gap then counts, to the extent that the watchdog was polling. Without this rule, failures would be detected late when the surviving nodes share cores and send heartbeats several milliseconds apart.
  */
 final class AudibleClock {
   private final long stallNs;
@@ -23,8 +17,8 @@ final class AudibleClock {
   }
 
   /**
-   * Some node is heard, which had certainly sent nothing for so long before; 0 if that is not
-   * known.
+   * Records a message from any node.
+   * @param sentNothingNs how long that node is known to have sent nothing before this message, or 0 if unknown
    */
   void onHeard(long sentNothingNs, long nowNs) {
     long provedNs = Math.min(sentNothingNs, listenedNs);
@@ -33,17 +27,23 @@ final class AudibleClock {
     listenedNs = 0;
   }
 
-  /** The watchdog looked whether it hears somebody, so long after it last did. */
+  /**
+   * Records that the watchdog polled for messages, {@code afterNs} after its previous poll.
+   */
   void onLook(long afterNs) {
     listenedNs += Math.min(afterNs, stallNs);
   }
 
-  /** The audible time now; it never falls as long as the given time does not. */
+  /**
+   * Returns this clock's time. The result is monotonic as long as {@code nowNs} is.
+   */
   long at(long nowNs) {
     return audibleNs + Math.max(0, Math.min(nowNs - heardAtNs, stallNs));
   }
 
-  /** For how long nothing at all was heard, by the wall's time. */
+  /**
+   * Returns the real time since the last message from any node.
+   */
   long allSilentNs(long nowNs) {
     return nowNs - heardAtNs;
   }

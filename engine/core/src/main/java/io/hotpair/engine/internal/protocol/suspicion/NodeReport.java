@@ -5,8 +5,7 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import java.util.Arrays;
 
 /**
- * What one heartbeat of a node says. Reusable: the watchdog copies what it keeps, so an adapter
- * fills the same object again and again. Not thread-safe.
+ * The content of one heartbeat. The watchdog copies what it retains, so a caller can reuse one instance. Not thread-safe.
  */
 public final class NodeReport {
   private int nodeId;
@@ -31,7 +30,9 @@ public final class NodeReport {
   private long[] peerSilentNs = new long[8];
   private long[] peerBeats = new long[8];
 
-  /** Who speaks, in an incarnation above 0. Clears the peers. */
+  /**
+   * Sets the sender, whose incarnation must be positive, and clears the peers.
+   */
   public NodeReport from(int id, NodeRole as, long ofIncarnation) {
     nodeId = id;
     role = as;
@@ -40,28 +41,36 @@ public final class NodeReport {
     return this;
   }
 
-  /** Which heartbeat this is; the node's own monotonic clock orders those of one incarnation. */
+  /**
+   * Sets the heartbeat's number and its send time. The node's monotonic clock orders the heartbeats of one incarnation.
+   */
   public NodeReport beat(long count, long sentNs) {
     beat = count;
     timestampNs = sentNs;
     return this;
   }
 
-  /** The view that the node has adopted; both are 0 for none. */
+  /**
+   * Sets the version and epoch of the node's installed view. Both are 0 if it has none.
+   */
   public NodeReport adopted(long ofVersion, long ofEpoch) {
     version = ofVersion;
     epoch = ofEpoch;
     return this;
   }
 
-  /** The last record of its journal; both are 0 if it is empty. */
+  /**
+   * Sets the epoch and sequence number of the last record in the node's journal. Both are 0 if the journal is empty.
+   */
   public NodeReport journal(long epochOfLast, long last) {
     lastEpoch = epochOfLast;
     held = last;
     return this;
   }
 
-  /** The highest sequence that it knows to be committed, and that its service has applied. */
+  /**
+   * Sets the highest sequence numbers that the node knows to be committed and has applied.
+   */
   public NodeReport progress(long committedTo, long appliedTo) {
     committed = committedTo;
     applied = appliedTo;
@@ -69,7 +78,7 @@ public final class NodeReport {
   }
 
   /**
-   * Which register it follows, and the last view that its directory keeps on its disk, 0 for none.
+   * Sets the register that the node follows, and the version of the last view stored on its disk. A value of 0 means none.
    */
   public NodeReport follows(long ofRegister, long versionKept) {
     registerId = ofRegister;
@@ -77,13 +86,17 @@ public final class NodeReport {
     return this;
   }
 
-  /** How long the node had received nothing from the watchdog when it sent this. */
+  /**
+   * Sets how long the node had received nothing from the watchdog when it sent this heartbeat.
+   */
   public NodeReport watchdogSilent(long silentNs) {
     watchdogSilentNs = silentNs;
     return this;
   }
 
-  /** What its disk has of what is committed; sequence 0 for nothing. */
+  /**
+   * Sets the epoch of the last committed record, and the position of the last committed record that is fsynced. A {@code forcedTo} of 0 means none.
+   */
   public NodeReport forced(long epochOfCommitted, long epochOfForced, long forcedTo) {
     committedEpoch = epochOfCommitted;
     forcedEpoch = epochOfForced;
@@ -92,8 +105,9 @@ public final class NodeReport {
   }
 
   /**
-   * How long ago, at the moment of sending, the node last heard a peer, and which heartbeat of its
-   * latest incarnation; 0 for none.
+   * Adds what the node has received from a peer.
+   * @param silentNs how long the peer had been silent when this heartbeat was sent
+   * @param heardBeat the number of the last heartbeat from the peer's latest incarnation, or 0 if there is none
    */
   public NodeReport addPeer(int peerId, long silentNs, long heardBeat) {
     if (peerCount == peerIds.length) {
@@ -107,7 +121,9 @@ public final class NodeReport {
     return this;
   }
 
-  /** Takes over all that another report says. */
+  /**
+   * Copies all fields from another report.
+   */
   public void copyFrom(NodeReport other) {
     from(other.nodeId, other.role, other.incarnation)
         .beat(other.beat, other.timestampNs)
@@ -123,8 +139,7 @@ public final class NodeReport {
   }
 
   /**
-   * Compares where two journals end: by epoch first, then by sequence (P9). Below 0 if this one is
-   * behind.
+   * Compares the ends of two journals by epoch, then by sequence number (P9). The result is negative if this journal is behind.
    */
   public int compareJournal(NodeReport other) {
     int byEpoch = Long.compare(lastEpoch, other.lastEpoch);
@@ -132,8 +147,7 @@ public final class NodeReport {
   }
 
   /**
-   * How long the node had not heard a peer when it sent this; {@link Long#MAX_VALUE} if the report
-   * says nothing of that peer.
+   * Returns how long a peer had been silent when the node sent this heartbeat, or {@link Long#MAX_VALUE} if the report does not list the peer.
    */
   public long peerSilentNs(int peerId) {
     int index = indexOf(peerId);
@@ -141,15 +155,16 @@ public final class NodeReport {
   }
 
   /**
-   * The last heartbeat of a peer that the node had heard when it sent this; 0 if the report says
-   * nothing of that peer.
+   * Returns the number of the last heartbeat that the node had received from a peer, or 0 if the report does not list the peer.
    */
   public long peerBeat(int peerId) {
     int index = indexOf(peerId);
     return index < 0 ? 0 : peerBeats[index];
   }
 
-  /** Whether the node was started with a peer among its nodes; else it does not hear that one. */
+  /**
+   * Returns whether the peer is in the node's configuration. A node ignores peers that are not.
+   */
   public boolean knows(int peerId) {
     return indexOf(peerId) >= 0;
   }
@@ -175,72 +190,100 @@ public final class NodeReport {
     return role;
   }
 
-  /** Incarnation of its process; 0 in a report that was never filled. */
+  /**
+   * Returns the sender's incarnation, or 0 if this report has never been filled.
+   */
   public long incarnation() {
     return incarnation;
   }
 
-  /** The node's monotonic clock at the sending. */
+  /**
+   * Returns the send time on the node's monotonic clock.
+   */
   public long timestampNs() {
     return timestampNs;
   }
 
-  /** How many heartbeats this incarnation has sent with this one. */
+  /**
+   * Returns the number of heartbeats that this incarnation has sent, including this one.
+   */
   public long beat() {
     return beat;
   }
 
-  /** Version of the view that it has adopted, 0 for none. */
+  /**
+   * Returns the version of the node's installed view, or 0 if it has none.
+   */
   public long version() {
     return version;
   }
 
-  /** Epoch of that view. */
+  /**
+   * Returns the epoch of the node's installed view.
+   */
   public long epoch() {
     return epoch;
   }
 
-  /** Epoch of the last record in its journal, 0 if it is empty. */
+  /**
+   * Returns the epoch of the last record in the node's journal, or 0 if the journal is empty.
+   */
   public long lastEpoch() {
     return lastEpoch;
   }
 
-  /** Sequence of the last record in its journal, 0 if it is empty. */
+  /**
+   * Returns the node's append position, or 0 if its journal is empty.
+   */
   public long held() {
     return held;
   }
 
-  /** The highest sequence that it knows to be committed. */
+  /**
+   * Returns the highest sequence number that the node knows to be committed.
+   */
   public long committed() {
     return committed;
   }
 
-  /** The highest sequence that its service has applied. */
+  /**
+   * Returns the highest sequence number that the node's service has applied.
+   */
   public long applied() {
     return applied;
   }
 
-  /** The register that it follows, 0 for none. */
+  /**
+   * Returns the id of the register that the node follows, or 0 if there is none.
+   */
   public long registerId() {
     return registerId;
   }
 
-  /** Version of the last view that its directory keeps on its disk. */
+  /**
+   * Returns the version of the last view stored on the node's disk.
+   */
   public long ownVersion() {
     return ownVersion;
   }
 
-  /** Where its journal ends. */
+  /**
+   * Returns the position of the last record in the node's journal.
+   */
   public Position journal() {
     return new Position(lastEpoch, held);
   }
 
-  /** The last record that it knows to be committed. */
+  /**
+   * Returns the position of the last record that the node knows to be committed.
+   */
   public Position committedTo() {
     return new Position(committedEpoch, committed);
   }
 
-  /** The last committed record that is on its disk. */
+  /**
+   * Returns the position of the last committed record that the node has fsynced.
+   */
   public Position forcedTo() {
     return new Position(forcedEpoch, forced);
   }

@@ -14,12 +14,16 @@ public final class NodeTable {
     }
   }
 
-  /** Not to be changed; an array, as going through it allocates nothing. */
+  /**
+   * Returns all nodes. The caller must not modify the array, which is exposed so that iteration does not allocate.
+   */
   public NodeWatch[] all() {
     return nodes;
   }
 
-  /** The node, null if it is not configured. */
+  /**
+   * Returns the node with the given id, or null if it is not configured.
+   */
   public NodeWatch find(int nodeId) {
     for (NodeWatch node : nodes) {
       if (node.nodeId() == nodeId) {
@@ -29,7 +33,9 @@ public final class NodeTable {
     return null;
   }
 
-  /** The node, which must be configured. */
+  /**
+   * Returns the node with the given id, which must be configured.
+   */
   public NodeWatch get(int nodeId) {
     NodeWatch node = find(nodeId);
     if (node == null) {
@@ -38,7 +44,9 @@ public final class NodeTable {
     return node;
   }
 
-  /** Whether each node was heard at least once: only then is it known that none knows more. */
+  /**
+   * Returns whether every node has sent at least one heartbeat. Until then, a silent node might have newer state than the others.
+   */
   public boolean isEveryoneHeard() {
     for (NodeWatch node : nodes) {
       if (!node.isHeard()) {

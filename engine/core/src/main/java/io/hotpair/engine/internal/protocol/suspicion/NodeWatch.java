@@ -2,18 +2,28 @@ package io.hotpair.engine.internal.protocol.suspicion;
 
 import io.hotpair.engine.protocol.Member;
 
-/** All that the watchdog knows of one node. */
+/**
+ * The watchdog's failure-detection state for one node.
+ */
 public final class NodeWatch {
-  /** In place of a time at which a node was found dead, where it was not. */
+  /**
+   * The timestamp of an event that has not happened, such as the failure of a healthy node.
+   */
   public static final long NEVER = Long.MIN_VALUE;
 
-  /** False suspicions in a row make a node this many times as patient at most. */
+  /**
+   * The maximum factor by which consecutive false suspicions increase a node's timeout.
+   */
   private static final double MAX_PENALTY = 8;
 
-  /** Heartbeats that a process may have had under way when it ended; one that lives sends more. */
+  /**
+   * The number of heartbeats that may still be in flight when a process exits. A process that sends more than this is alive.
+   */
   private static final int LAST_WORDS = 5;
 
-  /** How long it has been behind others without moving, as {@link Progress} keeps them. */
+  /**
+   * Timers that {@link Progress} uses to measure how long this node has lagged without advancing.
+   */
   final StallTimer journalStall = new StallTimer();
 
   final StallTimer applyStall = new StallTimer();
@@ -43,7 +53,9 @@ public final class NodeWatch {
     heardAtNs = nowNs;
   }
 
-  /** Whether a report is news: of another incarnation, or sent later by the same one. */
+  /**
+   * Returns whether a report is new: it is from another incarnation, or is a later heartbeat from the same incarnation.
+   */
   boolean isNews(NodeReport next) {
     return next.incarnation() != report.incarnation()
         || (isHeard() && next.timestampNs() > report.timestampNs() && !isLastWord(next));
@@ -54,8 +66,7 @@ public final class NodeWatch {
   }
 
   /**
-   * For how long, by its own clock, the node sent nothing before this report; 0 if another one was
-   * sent in between and lost.
+   * Returns how long the node sent nothing before this report, according to its own clock. Returns 0 if a heartbeat in between was lost.
    */
   long sentNothingNs(NodeReport next) {
     boolean isNextBeat =
@@ -63,7 +74,9 @@ public final class NodeWatch {
     return isNextBeat ? next.timestampNs() - report.timestampNs() : 0;
   }
 
-  /** Takes over a report of another incarnation. */
+  /**
+   * Records a heartbeat from a new incarnation.
+   */
   public void onNewIncarnation(NodeReport next, long nowNs, long audibleNs) {
     estimator.restart(nowNs);
     maxGapNs = 0;
@@ -73,8 +86,9 @@ public final class NodeWatch {
   }
 
   /**
-   * Takes over a report of the same incarnation; returns whether a suspicion proved false. Things
-   * are settled if no other node starts or catches up, or did so just now.
+   * Records a heartbeat from the current incarnation.
+   * @param isSettled whether no other node is starting or catching up, or has done so recently
+   * @return true if the node was suspected, so the suspicion was false
    */
   boolean onBeat(NodeReport next, boolean isSettled, long nowNs, long audibleNs) {
     estimator.onGap(audibleNs - heardAtAudibleNs, nowNs, isSettled);
@@ -97,14 +111,18 @@ public final class NodeWatch {
     restartPatience(audibleNs);
   }
 
-  /** From now on the node has all its patience again, and is not suspected. */
+  /**
+   * Restarts the node's timeout and clears any suspicion.
+   */
   void restartPatience(long audibleNs) {
     heardAtAudibleNs = audibleNs;
     suspectedAtNs = NEVER;
     isDisagreedOn = false;
   }
 
-  /** The system that the node runs on says whether the process of an incarnation has ended. */
+  /**
+   * Records what the node's liveness connection shows: whether the given incarnation's process has exited.
+   */
   public void onProcess(long incarnation, boolean hasEnded) {
     if (hasEnded) {
       endedIncarnation = Math.max(endedIncarnation, incarnation);
@@ -113,19 +131,23 @@ public final class NodeWatch {
     }
   }
 
-  /** Whether the process that was last heard is said to have ended. */
+  /**
+   * Returns whether the process that sent the last heartbeat is reported to have exited.
+   */
   boolean hasEnded() {
     return isHeard() && endedIncarnation == report.incarnation();
   }
 
-  /** Whether it has lived on after its process was said to have ended. */
+  /**
+   * Returns whether the node has ever kept sending heartbeats after its process was reported to have exited.
+   */
   boolean isEndDoubted() {
     return isEndDoubted;
   }
 
   /**
-   * It is silent for too long. That is not ordinary while another node starts or catches up: then
-   * it costs nothing if it proves false, and is no reason to be more patient later.
+   * Marks the node as suspected.
+   * @param isOrdinary false while another node is starting or catching up; a false suspicion then costs nothing and does not increase later timeouts
    */
   void suspect(boolean isOrdinary, long nowNs) {
     isSuspicionOrdinary = isOrdinary;
@@ -137,8 +159,7 @@ public final class NodeWatch {
   }
 
   /**
-   * When the node was found dead as a member: it came back in a newer incarnation, is suspected, or
-   * is stuck.
+   * Returns when the member was found to have failed, or {@link #NEVER}. A member has failed if its node has a newer incarnation, is suspected, or is stuck.
    */
   public long deadAtNs(Member member) {
     if (isGone(member)) {
@@ -147,12 +168,16 @@ public final class NodeWatch {
     return Math.max(suspectedAtNs, stuckAtNs);
   }
 
-  /** Whether the node is back in a newer incarnation than the member's. */
+  /**
+   * Returns whether the node has restarted with a newer incarnation than the member's.
+   */
   public boolean isGone(Member member) {
     return report.incarnation() > member.incarnation();
   }
 
-  /** Whether the node, in just this incarnation, was heard within the patience with it. */
+  /**
+   * Returns whether exactly this incarnation has sent a heartbeat within the node's timeout.
+   */
   public boolean isAlive(long incarnation, long nowNs) {
     return isHeard()
         && report.incarnation() == incarnation
@@ -167,7 +192,9 @@ public final class NodeWatch {
     return Math.min(timings.patienceCeilingNs(), penalty.applyTo(estimator.patienceNs(), nowNs));
   }
 
-  /** Whether a disagreement about this silence is noted for the first time. */
+  /**
+   * Records that a peer still receives from this silent node. Returns true the first time in each period of silence.
+   */
   boolean noteDisagreement() {
     boolean isFirst = !isDisagreedOn;
     isDisagreedOn = true;
@@ -186,7 +213,9 @@ public final class NodeWatch {
     return report.incarnation() != 0;
   }
 
-  /** Whether a process speaks as this node. */
+  /**
+   * Returns whether the node has sent a heartbeat and is not suspected.
+   */
   public boolean isPresent() {
     return isHeard() && !isSuspected();
   }
@@ -199,7 +228,9 @@ public final class NodeWatch {
     return stuckAtNs != NEVER;
   }
 
-  /** The start, if it was never heard. */
+  /**
+   * Returns the time of the last heartbeat, or the watchdog's start time if there has been none.
+   */
   public long heardAtNs() {
     return heardAtNs;
   }
@@ -208,7 +239,9 @@ public final class NodeWatch {
     return heardAtAudibleNs;
   }
 
-  /** The longest gap between two heartbeats of this incarnation, by the wall's time. */
+  /**
+   * Returns the longest gap between two heartbeats of this incarnation, in real time.
+   */
   public long maxGapNs() {
     return maxGapNs;
   }

@@ -3,22 +3,13 @@ package io.hotpair.engine.internal.protocol.suspicion;
 import org.HdrHistogram.Histogram;
 
 /**
- * Learns how long a silence of one node is ordinary: {@code interval + margin * quantile} of the
- * gaps between its heartbeats over a sliding window, between a floor and a ceiling.
+ * Learns the failure-detection timeout for one node from the gaps between its heartbeats. The timeout is {@code interval + margin * quantile} over a sliding window, clamped between a floor and a ceiling.
  *
- * <p>The idea to set the time-out from the observed arrivals, for a wanted rate of mistakes, is
- * from W. Chen, S. Toueg, M. K. Aguilera, "On the Quality of Service of Failure Detectors", IEEE
- * Transactions on Computers 51(5), May 2002, pp. 561-580; to read it off a sampled distribution in
- * a sliding window from N. Hayashibara, X. Défago, R. Yared, T. Katayama, "The φ Accrual Failure
- * Detector", SRDS 2004, pp. 66-78. An empirical quantile stands in for their normal distribution,
- * because gaps on a shared machine have a long tail.
+ * <p>Deriving the timeout from observed arrivals, for a target rate of mistakes, is from W. Chen, S. Toueg, M. K. Aguilera, "On the Quality of Service of Failure Detectors", IEEE Transactions on Computers 51(5), May 2002, pp. 561-580. Using a sampled distribution in a sliding window is from N. Hayashibara, X. Défago, R. Yared, T. Katayama, "The φ Accrual Failure Detector", SRDS 2004, pp. 66-78. This class uses an empirical quantile instead of their normal distribution, because gaps on a shared machine have a long tail.
  *
- * <p>Two histograms take turns, so a gap counts for one to two windows and is then forgotten. The
- * ceiling applies until enough was seen: the longest of few gaps says little about the next.
+ * <p>Two histograms alternate, so a gap counts for one to two windows. The ceiling applies until there are enough samples, because the longest of a few gaps is a poor predictor.
  *
- * <p>Gaps that are seen while another node starts or catches up, or just did, are not learned:
- * where nodes share a machine, a disk or a network, they tell of that start and not of how the node
- * serves. They count as the longest of the last second, as every gap does.
+ * <p>Gaps are not added to the histograms while another node is starting or catching up, or shortly afterwards. If nodes share a machine, disk or network, those gaps reflect that start and not normal operation. Like every gap, they still count towards the longest gap of the last second.
  */
 final class PatienceEstimator {
   private static final long LEAST_NS = 1_000;
@@ -48,7 +39,9 @@ final class PatienceEstimator {
     restart(0);
   }
 
-  /** Forgets everything: another process speaks now. */
+  /**
+   * Discards all samples, because the node has a new process.
+   */
   void restart(long nowNs) {
     current.reset();
     previous.reset();
@@ -62,8 +55,8 @@ final class PatienceEstimator {
   }
 
   /**
-   * A gap between two heartbeats was seen, of any length. Things are settled if no other node
-   * starts or catches up, or did so just now.
+   * Records a gap between two heartbeats, which may have any length.
+   * @param isSettled whether no other node is starting or catching up, or has done so recently
    */
   void onGap(long gapNs, long nowNs, boolean isSettled) {
     long boundedNs = Math.max(0, Math.min(gapNs, timings.patienceCeilingNs()));
@@ -77,7 +70,9 @@ final class PatienceEstimator {
     }
   }
 
-  /** The longest of the last gaps: one counts for one to two spans, and is then forgotten. */
+  /**
+   * Tracks the longest recent gap. A gap counts for one to two spans.
+   */
   private void noteRecent(long gapNs, long nowNs) {
     long sinceNs = nowNs - spanStartNs;
     if (sinceNs >= SPAN_NS) {
@@ -88,7 +83,9 @@ final class PatienceEstimator {
     longestOfSpanNs = Math.max(longestOfSpanNs, gapNs);
   }
 
-  /** The windows stand still while nothing is learned, so that nothing is forgotten then. */
+  /**
+   * Adds a gap to the histogram. The windows advance only in this method, so samples do not expire while learning is paused.
+   */
   private void learn(long gapNs) {
     learnedNs += gapNs;
     windowNs += gapNs;
@@ -117,7 +114,9 @@ final class PatienceEstimator {
     return timings.heartbeatIntervalNs() + (long) (timings.patienceMargin() * gapNs);
   }
 
-  /** What was learned, between the floor and the ceiling; the ceiling until enough was seen. */
+  /**
+   * Returns the learned timeout, between the floor and the ceiling. Returns the ceiling until there are enough samples.
+   */
   long patienceNs() {
     return patienceNs;
   }

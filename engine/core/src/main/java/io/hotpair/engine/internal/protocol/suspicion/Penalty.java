@@ -1,8 +1,7 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The factor by which patience grows after false suspicions (P10): each doubles it up to a bound,
- * and it halves whenever a while has passed without one.
+ * The factor by which a node's timeout grows after false suspicions (P10). Each false suspicion doubles the factor, up to a limit. The factor halves after each decay period without a false suspicion.
  */
 final class Penalty {
   private final double greatest;

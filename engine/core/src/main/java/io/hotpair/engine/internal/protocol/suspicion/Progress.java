@@ -5,9 +5,7 @@ import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
- * Sees members that beat but do not move although others do (P10). Commits wait for the slowest
- * member, so the commit position says nothing here: what counts is the journal against the
- * primary's, and what is applied or adopted against what another living member has.
+ * Detects members that send heartbeats but make no progress while other members do (P10). The commit position cannot show this, because commits wait for the slowest member. Instead, a member's journal is compared with the primary's journal, and its applied position and view are compared with those of other live members.
  */
 public final class Progress {
   private static final int MISSED_KEEP_ALIVES = 3;
@@ -16,7 +14,9 @@ public final class Progress {
   private final SuspicionEvents events;
   private final long timeoutNs;
 
-  /** A node that has received no view for this long is cut off from the watchdog. */
+  /**
+   * A node that has received no view for this long is considered partitioned from the watchdog.
+   */
   private final long cutOffNs;
 
   public Progress(NodeTable nodes, WatchdogTimings timings, SuspicionEvents events) {
@@ -26,7 +26,9 @@ public final class Progress {
     cutOffNs = Math.max(timeoutNs / 2, MISSED_KEEP_ALIVES * timings.keepAliveIntervalNs());
   }
 
-  /** A new view came: everyone has the whole time again. */
+  /**
+   * Restarts all timers. Call this when the view changes.
+   */
   public void restart(long audibleNs, long nowNs) {
     for (NodeWatch node : nodes.all()) {
       node.stuck(false, nowNs);
@@ -36,7 +38,9 @@ public final class Progress {
     }
   }
 
-  /** Looks at all members; returns whether one has become stuck. */
+  /**
+   * Checks all members, and returns whether any has become stuck.
+   */
   public boolean onTick(View view, long audibleNs, long nowNs) {
     boolean isNew = false;
     if (timeoutNs > 0 && view.members().size() > 1) {
@@ -84,8 +88,7 @@ public final class Progress {
   }
 
   /**
-   * Whether no other member would receive a view that removes this one. The stall may be due to a
-   * broken link between the members, and then only this member can continue (L1).
+   * Returns whether no other member would receive a view that removes this node. The stall may be caused by a broken link between the members, in which case only this node can keep serving (L1).
    */
   private boolean isOnlyReachableMember(NodeWatch node, View view) {
     for (NodeWatch other : nodes.all()) {

@@ -1,14 +1,15 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
-/** How long a position that is behind has not moved. */
+/**
+ * Measures how long a lagging position has not advanced.
+ */
 final class StallTimer {
   private long high;
   private long low;
   private long sinceNs;
 
   /**
-   * For how long a position of two parts has been behind without moving, by the time that stalls
-   * are measured in.
+   * Updates the two-part position, and returns how long it has been behind without changing. Pass the time from {@link AudibleClock}.
    */
   long look(boolean isBehind, long newHigh, long newLow, long nowNs) {
     if (!isBehind || newHigh != high || newLow != low) {

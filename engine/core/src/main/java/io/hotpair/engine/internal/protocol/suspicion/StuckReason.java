@@ -1,11 +1,19 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
-/** What a member that beats does not do although others do (a gray failure, P10). */
+/**
+ * The way in which a member that still sends heartbeats is failing to make progress (a gray failure, P10).
+ */
 public enum StuckReason {
-  /** Its journal is behind the primary's and does not grow. */
+  /**
+   * The member's journal is behind the primary's journal and is not growing.
+   */
   JOURNAL,
-  /** It has applied less than another member, and applies nothing more. */
+  /**
+   * The member has applied fewer records than another member and has stopped applying.
+   */
   APPLY,
-  /** It has not installed a view that another member has, or it cannot receive the next one. */
+  /**
+   * The member has not installed a view that another member has, or cannot receive the next view.
+   */
   VIEW
 }

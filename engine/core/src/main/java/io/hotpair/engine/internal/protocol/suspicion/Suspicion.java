@@ -4,8 +4,7 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Judges silences (P10). It is timing, so nothing but liveness may depend on it: a view that drops
- * a living member is as safe as any other (P7).
+ * The failure detector, which suspects nodes that have been silent for too long (P10). It depends on timing, so only liveness may rely on it. A view that wrongly drops a live member is as safe as any other view (P7).
  */
 public final class Suspicion {
   private final NodeTable nodes;
@@ -27,7 +26,9 @@ public final class Suspicion {
     unsettledAtNs = nowNs;
   }
 
-  /** Takes a report over if it is news; returns whether it was. */
+  /**
+   * Records a heartbeat unless it is stale. Returns whether it was recorded.
+   */
   public boolean onReport(NodeWatch node, NodeReport report, View view, long nowNs) {
     if (!node.isNews(report) || report.incarnation() < view.incarnationOf(node.nodeId())) {
       return false;
@@ -39,7 +40,8 @@ public final class Suspicion {
     }
     long audibleNs = clock.at(nowNs);
     if (node.isSuspected() && areAllSuspected(view)) {
-      // All members at once: the trouble was between them and the watchdog, and ends for one first.
+      // All members were suspected, so the fault was probably on the watchdog's side. Give the
+      // others time to get through too.
       for (NodeWatch other : nodes.all()) {
         if (other != node) {
           other.restartPatience(audibleNs);
@@ -63,14 +65,15 @@ public final class Suspicion {
   }
 
   /**
-   * A process asks to be let in: so the watchdog hears, and whoever is silent meanwhile is silent,
-   * even if nobody else is there.
+   * Records a registration request. It proves that the watchdog can receive, so silence counts against the nodes even if no node is sending heartbeats.
    */
   public void onClaim(long nowNs) {
     clock.onHeard(0, nowNs);
   }
 
-  /** A node has come into the view. */
+  /**
+   * Records that a node has been added to the view.
+   */
   public void onAdmitted(long nowNs) {
     admittedAtNs = nowNs;
   }
@@ -84,14 +87,15 @@ public final class Suspicion {
     return isSettling ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
   }
 
-  /** Whether all has been ordinary for a while, up to now. */
+  /**
+   * Returns whether {@link #isOrdinary} has held for the whole settling period.
+   */
   private boolean isSettled(long nowNs) {
     return nowNs - unsettledAtNs > timings.settlingNs();
   }
 
   /**
-   * Whether another node is heard, and nobody is who is yet to come into the view. A node that is
-   * alone cannot be dropped, and where nodes share a machine the other's process may be starting.
+   * Returns whether another node is present and no present node is waiting to join the view. A lone node does not count as normal operation: it cannot be dropped, and another node may be starting on the same machine.
    */
   private boolean isOrdinary(NodeWatch node, View view) {
     boolean isAlone = true;
@@ -113,7 +117,9 @@ public final class Suspicion {
     return !view.members().isEmpty();
   }
 
-  /** Looks at all silences; returns whether a node has become suspected. */
+  /**
+   * Checks every node's timeout, and returns whether any node has become suspected.
+   */
   public boolean onTick(View view, long nowNs) {
     long gapNs = nowNs - tickedAtNs;
     tickedAtNs = nowNs;
@@ -121,8 +127,8 @@ public final class Suspicion {
     if (gapNs > timings.patienceFloorNs()) {
       events.ownStall(gapNs, nowNs);
     }
-    // After a stall, what waits in the sockets is to be read before anyone is judged; but where
-    // every tick comes late, every second one judges.
+    // After a stall, skip one check so that queued heartbeats are read first. If every tick is
+    // late, every second tick still checks.
     isTickSkipped = gapNs > timings.ownStallNs() && !isTickSkipped;
     if (isTickSkipped) {
       return false;
@@ -167,8 +173,7 @@ public final class Suspicion {
   }
 
   /**
-   * Another node that heard this one within the patience with it, and more of it than was heard
-   * here: of one that died the last heartbeats are read late where others' work keeps a core.
+   * Returns a peer that has received a heartbeat from the node within the timeout, or null. That heartbeat must be newer than any the watchdog has received, because a busy peer may read a dead node's last heartbeats late.
    */
   private NodeWatch witnessOf(NodeWatch node, long patienceNs, long nowNs) {
     for (NodeWatch other : nodes.all()) {
@@ -185,8 +190,7 @@ public final class Suspicion {
   }
 
   /**
-   * Whether every node that is heard at all was heard within half the least patience, and none of
-   * their processes has ended, so that nobody can become suspected for as long again.
+   * Returns whether no node can become suspected within half the minimum timeout. This holds if every present node has sent a heartbeat that recently, and none of their processes has exited.
    */
   public boolean isCalm(long nowNs) {
     long calmNs = timings.patienceFloorNs() / 2;
@@ -199,14 +203,15 @@ public final class Suspicion {
   }
 
   /**
-   * Whether the next look is to follow at once, as this one came too late to judge a silence: a
-   * thread that sleeps first may wait for a core again, and come too late again.
+   * Returns whether the next tick should follow without idling, because this tick was too late to check a silent node. A thread that sleeps may have to wait for a core, and be late again.
    */
   public boolean isPressing(long nowNs) {
     return isTickSkipped && !isCalm(nowNs);
   }
 
-  /** The time that stalls are measured in. */
+  /**
+   * Returns the time on the {@link AudibleClock}, by which stalls are measured.
+   */
   public long audibleNs(long nowNs) {
     return clock.at(nowNs);
   }

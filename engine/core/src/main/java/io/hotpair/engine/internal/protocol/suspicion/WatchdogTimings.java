@@ -1,9 +1,7 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The watchdog's settings, all in nanoseconds unless said otherwise. Fluent, and each is explained
- * where it is read; {@link #conclude()} checks the relations between them. The defaults suit an
- * ordinary shared machine; on a pinned server a floor of some hundred microseconds is right.
+ * The watchdog's timing settings. Durations are in nanoseconds. The setters are fluent, the getters document each setting, and {@link #conclude()} validates them. The defaults suit an ordinary shared machine. On a server with pinned cores, a floor of a few hundred microseconds is appropriate.
  */
 public final class WatchdogTimings {
   private long heartbeatIntervalNs = 200_000;
@@ -25,9 +23,8 @@ public final class WatchdogTimings {
   private long takeoverPatienceNs = 1_000_000_000L;
 
   /**
-   * Checks how the settings relate.
-   *
-   * @throws IllegalArgumentException naming the settings, their values and what must hold.
+   * Validates the settings and the relations between them.
+   * @throws IllegalArgumentException if a constraint is violated; the message names the settings, their values and the constraint
    */
   public WatchdogTimings conclude() {
     positive("heartbeatIntervalNs", heartbeatIntervalNs);
@@ -78,7 +75,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** How often nodes beat. Default 200 µs. */
+  /**
+   * Returns the interval between a node's heartbeats. The default is 200 µs.
+   */
   public long heartbeatIntervalNs() {
     return heartbeatIntervalNs;
   }
@@ -88,15 +87,15 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** No node is suspected before it was silent for this long. Default 20 ms. */
+  /**
+   * Returns the minimum failure-detection timeout. The default is 20 ms.
+   */
   public long patienceFloorNs() {
     return patienceFloorNs;
   }
 
   /**
-   * How long a living node is silent at most, most likely: five heartbeats, and a tenth of the
-   * least patience, as nodes on shared cores speak only each millisecond. It is the patience with
-   * one whose system says that its process has ended, and was wrong in that before.
+   * Returns the timeout for a node that is reported to have exited, if such a report about that node has been wrong before. This is the longest likely silence of a live node: five heartbeat intervals, but at least a tenth of the minimum timeout. The lower bound exists because nodes on shared cores send only one heartbeat per millisecond.
    */
   public long endedPatienceNs() {
     return Math.max(5 * heartbeatIntervalNs, patienceFloorNs / 10);
@@ -107,7 +106,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** What is learned never exceeds this; it applies until enough is learned. Default 100 ms. */
+  /**
+   * Returns the maximum failure-detection timeout, which also applies until enough gaps have been sampled. The default is 100 ms.
+   */
   public long patienceCeilingNs() {
     return patienceCeilingNs;
   }
@@ -117,7 +118,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** Patience is this times the quantile of the gaps seen, plus an interval. Default 2. */
+  /**
+   * Returns the factor applied to the quantile of the heartbeat gaps. The timeout is that product plus one heartbeat interval. The default is 2.
+   */
   public double patienceMargin() {
     return patienceMargin;
   }
@@ -127,7 +130,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** Which quantile of the gaps counts, from 0.5 to 1. Default 0.99999. */
+  /**
+   * Returns the quantile of the heartbeat gaps that determines the timeout, from 0.5 to 1. The default is 0.99999.
+   */
   public double patienceQuantile() {
     return patienceQuantile;
   }
@@ -137,7 +142,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** A gap is forgotten after learning for one to two of these. Default 10 s. */
+  /**
+   * Returns the length of the sampling window. A gap expires after one to two windows of sampling. The default is 10 s.
+   */
   public long patienceWindowNs() {
     return patienceWindowNs;
   }
@@ -148,9 +155,7 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Until gaps of an incarnation were learned from for so long the ceiling applies: the longest gap
-   * of a second or two is soon doubled on a machine that is shared. Default 5 s, the half of the
-   * window.
+   * Returns how long an incarnation's gaps must be sampled before the learned timeout replaces the ceiling. On a shared machine, the longest gap of the first second or two is soon exceeded by a factor of two. The default is 5 s, half the window.
    */
   public long learningNs() {
     return learningNs;
@@ -162,9 +167,7 @@ public final class WatchdogTimings {
   }
 
   /**
-   * For this long after a node was admitted the ceiling applies to all, and nothing is learned: the
-   * newcomer does for the first time what a member does, and a machine that it shares with others
-   * is busy with its start. Default 1 s.
+   * Returns the settling period after a node joins the view. During this period, the ceiling applies to all nodes and no gaps are sampled. The new member is running its member code for the first time, and its start may load a shared machine. The default is 1 s.
    */
   public long settlingNs() {
     return settlingNs;
@@ -175,7 +178,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** Patience with a node not heard since the watchdog started. Default 3 s. */
+  /**
+   * Returns the timeout for a node that has sent no heartbeat since the watchdog started. The default is 3 s.
+   */
   public long startPatienceNs() {
     return startPatienceNs;
   }
@@ -185,7 +190,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** What of a time in which nothing at all was heard counts as silence, at most. Default 1 ms. */
+  /**
+   * Returns the most that a period without any message can count towards a node's timeout. The default is 1 ms.
+   */
   public long ownStallNs() {
     return ownStallNs;
   }
@@ -195,7 +202,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** Patience is this much longer while another node still hears the silent one. Default 2. */
+  /**
+   * Returns the factor by which a silent node's timeout is extended while a peer still receives its heartbeats. The default is 2.
+   */
   public double disagreeFactor() {
     return disagreeFactor;
   }
@@ -206,8 +215,7 @@ public final class WatchdogTimings {
   }
 
   /**
-   * The factor on the patience with a node that was suspected wrongly halves each time this has
-   * passed without another false suspicion. Default 5 s.
+   * Returns the decay period of the penalty for false suspicions. The penalty halves after each period without another false suspicion. The default is 5 s.
    */
   public long penaltyDecayNs() {
     return penaltyDecayNs;
@@ -219,7 +227,7 @@ public final class WatchdogTimings {
   }
 
   /**
-   * A member that does not move for this long while others do is dropped; 0: never. Default 1 s.
+   * Returns how long a member may make no progress, while other members do, before it is dropped. A value of 0 disables the check. The default is 1 s.
    */
   public long progressTimeoutNs() {
     return progressTimeoutNs;
@@ -230,7 +238,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** How often a view is told until it is adopted. Default 1 ms. */
+  /**
+   * Returns the interval at which a view is resent until the node has installed it. The default is 1 ms.
+   */
   public long tellIntervalNs() {
     return tellIntervalNs;
   }
@@ -241,7 +251,7 @@ public final class WatchdogTimings {
   }
 
   /**
-   * How often an adopted view is told, so that nodes know that the watchdog lives. Default 10 ms.
+   * Returns the interval at which an installed view is resent as the watchdog's heartbeat. The default is 10 ms.
    */
   public long keepAliveIntervalNs() {
     return keepAliveIntervalNs;
@@ -252,7 +262,9 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /** How often the register notes what members have. Default 1 s. */
+  /**
+   * Returns the interval at which the register records the members' positions. The default is 1 s.
+   */
   public long noteIntervalNs() {
     return noteIntervalNs;
   }
@@ -263,8 +275,7 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Another watchdog decides once all whom it needs have not heard the present one for so long.
-   * Default 1 s.
+   * Returns the takeover timeout. A standby watchdog takes over once all the nodes that it needs have received nothing from the active watchdog for this long. The default is 1 s.
    */
   public long takeoverPatienceNs() {
     return takeoverPatienceNs;

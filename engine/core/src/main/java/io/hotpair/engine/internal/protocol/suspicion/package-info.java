@@ -1,17 +1,13 @@
 /**
- * When is a node suspected? (P10)
+ * The failure detector, which decides when a node is suspected (P10).
  *
  * <ul>
- *   <li>When it was silent for longer than the patience with it ({@code Suspicion}): the gaps that
- *       were seen between its heartbeats, with a margin, between a floor and a ceiling ({@code
- *       PatienceEstimator}), times a factor after false suspicions ({@code Penalty}).
- *   <li>Later if another node still hears it; at once if its process is known to have ended.
- *   <li>Not for time in which the watchdog itself heard nobody ({@code AudibleClock}).
- *   <li>A member that beats but does not move while others do counts as suspected, too ({@code
- *       Progress}).
+ * <li>A node is suspected when it has been silent for longer than its timeout ({@code Suspicion}). The timeout is learned from the gaps between its heartbeats, with a margin, between a floor and a ceiling ({@code PatienceEstimator}). False suspicions increase it ({@code Penalty}).
+ * <li>The timeout is extended while a peer still receives the node's heartbeats. A node whose process is known to have exited is suspected immediately.
+ * <li>Time in which the watchdog received nothing at all does not count ({@code AudibleClock}).
+ * <li>A member that sends heartbeats but makes no progress while others do is also treated as suspected ({@code Progress}).
  * </ul>
  *
- * <p>What is known of one node is its {@code NodeWatch}; every bound is in {@code WatchdogTimings}.
- * Suspicion is timing, so no promise rests on it: a wrong one costs redundancy for a moment.
+ * <p>{@code NodeWatch} holds the state for one node, and {@code WatchdogTimings} holds all limits. No safety guarantee depends on timing: a false suspicion only reduces redundancy briefly.
  */
 package io.hotpair.engine.internal.protocol.suspicion;
