@@ -16,6 +16,7 @@ public final class CounterSet implements AutoCloseable {
 
   /**
    * Creates an empty set.
+   *
    * @param prefix the start of every label, such as "hotpair watchdog"
    * @param group distinguishes components that share one Aeron counters file; empty otherwise
    */
@@ -24,9 +25,7 @@ public final class CounterSet implements AutoCloseable {
     this.prefix = group.isEmpty() ? prefix : prefix + " of " + group;
   }
 
-  /**
-   * Opens a counter with the initial value 0. The label should include the unit.
-   */
+  /** Opens a counter with the initial value 0. The label should include the unit. */
   public Counter add(int typeId, String label) {
     Counter counter = aeron.addCounter(typeId, prefix + ": " + label);
     counters.add(counter);

@@ -1,22 +1,17 @@
 package io.hotpair.engine.internal.counters;
 
 /**
- * The type ids of Hotpair's counters. Aeron reserves the ids up to 999, and leaves the rest to applications.
+ * The type ids of Hotpair's counters. Aeron reserves the ids up to 999, and leaves the rest to
+ * applications.
  */
 public final class CounterTypes {
-  /**
-   * The first type id of the watchdog's own counters.
-   */
+  /** The first type id of the watchdog's own counters. */
   public static final int WATCHDOG = 2_000;
 
-  /**
-   * The first type id of the watchdog's per-node counters.
-   */
+  /** The first type id of the watchdog's per-node counters. */
   public static final int WATCHDOG_NODE = 2_100;
 
-  /**
-   * The first type id of a node's own counters.
-   */
+  /** The first type id of a node's own counters. */
   public static final int NODE = 2_200;
 
   private CounterTypes() {}

@@ -17,9 +17,7 @@ import org.agrona.BufferUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
-/**
- * Read-only access to the counters of another running Hotpair process.
- */
+/** Read-only access to the counters of another running Hotpair process. */
 public final class CountersFile implements AutoCloseable {
   private static final Pattern LABEL =
       Pattern.compile("hotpair (node \\d+|watchdog)(?: of ([^:]+))?: (.+)");
@@ -35,6 +33,7 @@ public final class CountersFile implements AutoCloseable {
 
   /**
    * Opens the counters file in a media driver's directory.
+   *
    * @throws IOException if the file cannot be read or is not initialized yet
    */
   public static CountersFile open(Path driverDirectory) throws IOException {
@@ -64,7 +63,9 @@ public final class CountersFile implements AutoCloseable {
   }
 
   /**
-   * Returns the current values of Hotpair's counters by name, such as "node 0 held". A name is the label without "hotpair", the colon and any note in parentheses.
+   * Returns the current values of Hotpair's counters by name, such as "node 0 held". A name is the
+   * label without "hotpair", the colon and any note in parentheses.
+   *
    * @param group selects a component if several share the file; empty otherwise
    */
   public Map<String, Long> read(String group) {
@@ -74,7 +75,8 @@ public final class CountersFile implements AutoCloseable {
   }
 
   /**
-   * Returns a supplier for polling one counter, valid until this file is closed. The supplier returns -1 if the counter does not exist or has been freed.
+   * Returns a supplier for polling one counter, valid until this file is closed. The supplier
+   * returns -1 if the counter does not exist or has been freed.
    */
   public LongSupplier follow(String group, String name) {
     Integer id = idsOf(group).get(name);

@@ -7,9 +7,7 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/**
- * A node's own counters. Allocates nothing after construction. Not thread-safe.
- */
+/** A node's own counters. Allocates nothing after construction. Not thread-safe. */
 public final class NodeCounters implements AutoCloseable {
   private final CounterSet counters;
   private final Counter role;
@@ -38,6 +36,7 @@ public final class NodeCounters implements AutoCloseable {
 
   /**
    * Opens the counters.
+   *
    * @param group distinguishes components that share one Aeron counters file; empty otherwise
    */
   public NodeCounters(Aeron aeron, int nodeId, String group, int nodes) {
@@ -69,9 +68,7 @@ public final class NodeCounters implements AutoCloseable {
     failingStorageTasks = counters.add(type + 23, "failing storage tasks");
   }
 
-  /**
-   * Publishes the node's role and view.
-   */
+  /** Publishes the node's role and view. */
   public void role(NodeRole as, View in) {
     role.setRelease(as.ordinal() + 1);
     version.setRelease(in.version());
@@ -80,7 +77,8 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /**
-   * Publishes the node's state, its rules version, and its numbers of sessions, outputs and subscribers.
+   * Publishes the node's state, its rules version, and its numbers of sessions, outputs and
+   * subscribers.
    */
   public void state(Node node) {
     state.setRelease(node.state().ordinal() + 1);
@@ -91,9 +89,7 @@ public final class NodeCounters implements AutoCloseable {
     followers.setRelease(node.outputs().following());
   }
 
-  /**
-   * Publishes the node's positions, and the time since the last message from the watchdog.
-   */
+  /** Publishes the node's positions, and the time since the last message from the watchdog. */
   public void progress(long heldTo, long committedTo, long appliedTo, long silentNs) {
     held.setRelease(heldTo);
     committed.setRelease(committedTo);
@@ -104,6 +100,7 @@ public final class NodeCounters implements AutoCloseable {
 
   /**
    * Publishes the state of the node's storage.
+   *
    * @param snapshotAt the sequence number of the newest snapshot, or 0 if there is none
    * @param isLow whether intake is paused because the disk is nearly full
    */
@@ -115,7 +112,8 @@ public final class NodeCounters implements AutoCloseable {
   }
 
   /**
-   * Publishes how many snapshots have failed so far, whether the last attempt failed, and how many other storage tasks are failing now.
+   * Publishes how many snapshots have failed so far, whether the last attempt failed, and how many
+   * other storage tasks are failing now.
    */
   public void storageFailures(long snapshots, boolean isSnapshotFailing, int failingTasks) {
     snapshotFailing.setRelease(isSnapshotFailing ? 1 : 0);
@@ -123,9 +121,7 @@ public final class NodeCounters implements AutoCloseable {
     failingStorageTasks.setRelease(failingTasks);
   }
 
-  /**
-   * Returns the counter that shows when the node's current disk wait began.
-   */
+  /** Returns the counter that shows when the node's current disk wait began. */
   public AtomicCounter diskWaitsSinceNs() {
     return diskWaitsSinceNs;
   }

@@ -11,7 +11,9 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A fixed-bucket histogram of operation latencies on a node while it is primary. It is stored in a small file in the media driver's directory, because Aeron has too few counters. One thread writes without allocating, and other processes read.
+ * A fixed-bucket histogram of operation latencies on a node while it is primary. It is stored in a
+ * small file in the media driver's directory, because Aeron has too few counters. One thread writes
+ * without allocating, and other processes read.
  */
 public final class WaitTimes implements AutoCloseable {
   private static final long[] BOUNDS_US = {
@@ -34,9 +36,7 @@ public final class WaitTimes implements AutoCloseable {
     10_000_000
   };
 
-  /**
-   * The number of buckets. The last bucket counts latencies above the highest bound.
-   */
+  /** The number of buckets. The last bucket counts latencies above the highest bound. */
   private static final int BUCKETS = BOUNDS_US.length + 1;
 
   private static final int LENGTH = (BUCKETS + 1) * Long.BYTES;
@@ -53,14 +53,14 @@ public final class WaitTimes implements AutoCloseable {
 
   /**
    * A reading of the histogram.
-   * @param counts the number of operations in each bucket; the last bucket counts those above the highest bound
+   *
+   * @param counts the number of operations in each bucket; the last bucket counts those above the
+   *     highest bound
    * @param sumNs the sum of all latencies
    */
   public record Counted(long[] counts, long sumNs) {}
 
-  /**
-   * Returns a bucket's upper bound in seconds, which is infinite for the last bucket.
-   */
+  /** Returns a bucket's upper bound in seconds, which is infinite for the last bucket. */
   public static double boundSeconds(int bucket) {
     return bucket < BOUNDS_US.length
         ? BOUNDS_US[bucket] / (double) TimeUnit.SECONDS.toMicros(1)
@@ -68,15 +68,14 @@ public final class WaitTimes implements AutoCloseable {
   }
 
   /**
-   * Returns the histogram file of a process, such as node-0, in its media driver's directory. The group is empty unless several components share the driver.
+   * Returns the histogram file of a process, such as node-0, in its media driver's directory. The
+   * group is empty unless several components share the driver.
    */
   private static Path fileOf(Path counters, String name, String group) {
     return counters.resolve("hotpair-waits-" + name + (group.isEmpty() ? "" : "-" + group));
   }
 
-  /**
-   * Creates an empty histogram, replacing any existing file.
-   */
+  /** Creates an empty histogram, replacing any existing file. */
   public static WaitTimes create(Path counters, String name, String group) throws IOException {
     Path file = fileOf(counters, name, group);
     Files.deleteIfExists(file);
@@ -90,9 +89,7 @@ public final class WaitTimes implements AutoCloseable {
     }
   }
 
-  /**
-   * Records the latency of one operation.
-   */
+  /** Records the latency of one operation. */
   public void add(long ns) {
     long us = TimeUnit.NANOSECONDS.toMicros(ns);
     int bucket = 0;
@@ -108,9 +105,7 @@ public final class WaitTimes implements AutoCloseable {
     counts.putLongRelease(offset, counts.getLong(offset) + by);
   }
 
-  /**
-   * Reads another process's histogram.
-   */
+  /** Reads another process's histogram. */
   public static Counted read(Path counters, String name, String group) throws IOException {
     UnsafeBuffer buffer = new UnsafeBuffer(Files.readAllBytes(fileOf(counters, name, group)));
     if (buffer.capacity() != LENGTH) {

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Parses the file that lists the clients with their own keys. Each line has a client's name and key, as in the client's own key file, followed by the owners that the client may act for. Owners are written like {@code 1-999,2001}, as {@code *} for all owners, or left empty for none. A client has two lines during key rotation.
+ * Parses the file that lists the clients with their own keys. Each line has a client's name and
+ * key, as in the client's own key file, followed by the owners that the client may act for. Owners
+ * are written like {@code 1-999,2001}, as {@code *} for all owners, or left empty for none. A
+ * client has two lines during key rotation.
  */
 final class ClientKeysFile {
   private static final String ALL = "*";
@@ -22,7 +25,9 @@ final class ClientKeysFile {
 
   /**
    * Reads the clients from the file.
-   * @throws IllegalArgumentException if the file is invalid; the message names the file, the problem and the remedy
+   *
+   * @throws IllegalArgumentException if the file is invalid; the message names the file, the
+   *     problem and the remedy
    */
   static List<KnownClient> read(Path file) {
     Map<String, List<WireKey>> keys = new LinkedHashMap<>();

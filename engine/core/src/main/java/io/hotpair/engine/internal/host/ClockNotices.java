@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Raises notices that report which host's clock is wrong, and by how much. Use this class on the thread that receives heartbeats. It allocates only while a clock is wrong.
+ * Raises notices that report which host's clock is wrong, and by how much. Use this class on the
+ * thread that receives heartbeats. It allocates only while a clock is wrong.
  */
 public final class ClockNotices {
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -21,7 +22,8 @@ public final class ClockNotices {
   private final int[] ids;
 
   /**
-   * The skew last reported for each host. Keeping it stops the notice text from changing with every microsecond.
+   * The skew last reported for each host. Keeping it stops the notice text from changing with every
+   * microsecond.
    */
   private final long[] toldNs = new long[Topology.WATCHDOG_ID + 1];
 
@@ -37,9 +39,7 @@ public final class ClockNotices {
     nextNs = System.nanoTime();
   }
 
-  /**
-   * Checks the clocks, at most once a second.
-   */
+  /** Checks the clocks, at most once a second. */
   public void onDuty(long nowNs) {
     if (nowNs - nextNs < 0) {
       return;
@@ -61,9 +61,7 @@ public final class ClockNotices {
     }
   }
 
-  /**
-   * Updates the notices. If no majority of the clocks agrees, no single host is blamed.
-   */
+  /** Updates the notices. If no majority of the clocks agrees, no single host is blamed. */
   private void tell(boolean isOpen) {
     List<String> differing = new ArrayList<>();
     for (int id : ids) {

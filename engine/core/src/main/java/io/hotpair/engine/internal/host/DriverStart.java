@@ -15,35 +15,34 @@ import java.util.function.Supplier;
 import org.agrona.ErrorHandler;
 
 /**
- * Starts a process's embedded media driver, or finds an external driver, and connects to it. With shared threading, the thread that invokes the driver runs all of its agents.
+ * Starts a process's embedded media driver, or finds an external driver, and connects to it. With
+ * shared threading, the thread that invokes the driver runs all of its agents.
  *
- * <p>The launch methods throw {@link io.hotpair.transport.TransportException} if the driver cannot be started or found, or has too little memory. The error handler receives later errors and low-memory warnings.
+ * <p>The launch methods throw {@link io.hotpair.transport.TransportException} if the driver cannot
+ * be started or found, or has too little memory. The error handler receives later errors and
+ * low-memory warnings.
  */
 public record DriverStart(Settings settings, ThreadSettings threads, Topology topology) {
-  /**
-   * The maximum number of sessions in a cluster, plus the same number of subscribers.
-   */
+  /** The maximum number of sessions in a cluster, plus the same number of subscribers. */
   private static final int CLIENTS = 2 * 1024;
 
   /**
-   * Launches the driver for a node. The Aeron client gets its own thread in every threading mode, because cleaning up after a departed peer or client takes longer than the watchdog's failure-detection timeout.
+   * Launches the driver for a node. The Aeron client gets its own thread in every threading mode,
+   * because cleaning up after a departed peer or client takes longer than the watchdog's
+   * failure-detection timeout.
    */
   public MediaDriverLauncher forNode(int nodeId, ErrorHandler onError) {
     return launch(
         serving("node-" + nodeId, onError, CLIENTS).bufferNeed(BufferNeed.ofNode(topology)));
   }
 
-  /**
-   * Launches the driver for a process that hosts replicas of several components.
-   */
+  /** Launches the driver for a process that hosts replicas of several components. */
   public MediaDriverLauncher forComponents(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofNode(topology).forGroups(components);
     return launch(serving("host", onError, components * CLIENTS).bufferNeed(need));
   }
 
-  /**
-   * Launches the driver for a process that hosts the watchdogs of several components.
-   */
+  /** Launches the driver for a process that hosts the watchdogs of several components. */
   public MediaDriverLauncher forWatchdogs(int components, ErrorHandler onError) {
     BufferNeed need = BufferNeed.ofWatchdog(topology).forGroups(components);
     return launch(context("watchdog", onError).bufferNeed(need));
@@ -54,14 +53,17 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
   }
 
   /**
-   * Launches the driver for a client. All clients use the same driver name, so the next client removes the files that a killed client left behind.
+   * Launches the driver for a client. All clients use the same driver name, so the next client
+   * removes the files that a killed client left behind.
    */
   public MediaDriverLauncher forClient(ErrorHandler onError) {
     return launch(context("client", onError).bufferNeed(BufferNeed.ofClient(topology)));
   }
 
   /**
-   * Launches one driver for all clients and subscribers of a program. The driver runs on its own threads. Each client receives from every node, so this driver needs more capacity than a node's driver.
+   * Launches one driver for all clients and subscribers of a program. The driver runs on its own
+   * threads. Each client receives from every node, so this driver needs more capacity than a node's
+   * driver.
    */
   public MediaDriverLauncher forManyClients(ErrorHandler onError) {
     return launch(
@@ -72,9 +74,7 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
             .bufferNeed(BufferNeed.ofClient(topology)));
   }
 
-  /**
-   * Launches the driver for any other process, without checking that there is enough memory.
-   */
+  /** Launches the driver for any other process, without checking that there is enough memory. */
   public MediaDriverLauncher forOther(String name, ErrorHandler onError) {
     return launch(context(name, onError));
   }
@@ -133,7 +133,8 @@ public record DriverStart(Settings settings, ThreadSettings threads, Topology to
   }
 
   /**
-   * Returns a supplier that rereads the file named by a setting. Reads the file once now, so that an invalid file is reported at startup under the setting's name.
+   * Returns a supplier that rereads the file named by a setting. Reads the file once now, so that
+   * an invalid file is reported at startup under the setting's name.
    */
   private <T> Supplier<T> reader(Setting setting, Function<Path, T> read) {
     Path file = Path.of(settings.get(setting));

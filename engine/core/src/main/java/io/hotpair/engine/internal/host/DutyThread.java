@@ -15,7 +15,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Runs the agents of several components on one thread. If an agent fails, the other agents keep running. Agents can be added and removed while the thread runs.
+ * Runs the agents of several components on one thread. If an agent fails, the other agents keep
+ * running. Agents can be added and removed while the thread runs.
  */
 final class DutyThread implements Agent, AutoCloseable {
   private static final int TASKS = 64;
@@ -28,9 +29,7 @@ final class DutyThread implements Agent, AutoCloseable {
   private final AgentThread thread;
   private volatile boolean isEnded;
 
-  /**
-   * An agent and its error handler.
-   */
+  /** An agent and its error handler. */
   private static final class Duty {
     private final Agent agent;
     private final ErrorHandler errorHandler;
@@ -80,9 +79,7 @@ final class DutyThread implements Agent, AutoCloseable {
         });
   }
 
-  /**
-   * Removes an agent. The agent is never called again after this method returns.
-   */
+  /** Removes an agent. The agent is never called again after this method returns. */
   void remove(Agent agent) {
     call(
         () -> {
@@ -92,7 +89,9 @@ final class DutyThread implements Agent, AutoCloseable {
   }
 
   /**
-   * Runs a task on the duty thread between two duty cycles, and waits for the result. If the duty thread has ended, the caller runs the task instead. That is safe because no other thread uses the media driver by then.
+   * Runs a task on the duty thread between two duty cycles, and waits for the result. If the duty
+   * thread has ended, the caller runs the task instead. That is safe because no other thread uses
+   * the media driver by then.
    */
   <T> T call(Callable<T> work) {
     FutureTask<T> task = new FutureTask<>(work);

@@ -5,18 +5,18 @@ import io.hotpair.engine.config.Settings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Determines a node's heartbeat interval. An explicit setting is used as is. The default is shortened if the failure-detection timeout requires it.
+ * Determines a node's heartbeat interval. An explicit setting is used as is. The default is
+ * shortened if the failure-detection timeout requires it.
  */
 public final class HeartbeatInterval {
-  /**
-   * The number of heartbeats that must fit into the minimum failure-detection timeout.
-   */
+  /** The number of heartbeats that must fit into the minimum failure-detection timeout. */
   public static final int IN_PATIENCE = 4;
 
   private HeartbeatInterval() {}
 
   /**
    * Returns the heartbeat interval in nanoseconds.
+   *
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   public static long ofNs(Settings settings) {

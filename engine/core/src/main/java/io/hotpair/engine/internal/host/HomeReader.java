@@ -8,12 +8,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a process's storage identity ({@link Home}) from the operating system. A value that the system does not provide is empty or 0, and is not evidence of identity.
+ * Reads a process's storage identity ({@link Home}) from the operating system. A value that the
+ * system does not provide is empty or 0, and is not evidence of identity.
  *
  * <ul>
- * <li>The machine id comes from systemd or D-Bus, or else from the firmware, which often only root can read. It is empty on other systems and in most containers. Machines cloned from one disk share it.
- * <li>The boot id comes from Linux and is empty on other systems. Containers see their host's boot id, except for LXC containers, which get a new one at each start.
- * <li>The file system and inode numbers come from POSIX and are 0 on Windows. A volume that is remounted without a reboot may get a different file system number.
+ *   <li>The machine id comes from systemd or D-Bus, or else from the firmware, which often only
+ *       root can read. It is empty on other systems and in most containers. Machines cloned from
+ *       one disk share it.
+ *   <li>The boot id comes from Linux and is empty on other systems. Containers see their host's
+ *       boot id, except for LXC containers, which get a new one at each start.
+ *   <li>The file system and inode numbers come from POSIX and are 0 on Windows. A volume that is
+ *       remounted without a reboot may get a different file system number.
  * </ul>
  */
 public final class HomeReader {
@@ -23,9 +28,11 @@ public final class HomeReader {
 
   /**
    * Reads the storage identity of this process.
+   *
    * @param lockFile the directory's lock file, which must exist and be locked by this process
    * @param address this host's network address, as configured
-   * @param isVolumeSingle whether the platform guarantees that the directory's volume is attached to one host at a time
+   * @param isVolumeSingle whether the platform guarantees that the directory's volume is attached
+   *     to one host at a time
    * @throws UncheckedIOException if the lock file cannot be found
    */
   public static Home read(Path lockFile, String address, long volumeId, boolean isVolumeSingle) {

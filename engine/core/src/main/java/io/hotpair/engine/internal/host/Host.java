@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * The runtime environment of a Hotpair process, derived from the settings.
+ *
  * @param topology the addresses and channels of the cluster
  * @param threads the threading mode and idle strategy
  * @param driver the launcher for the media driver
@@ -14,15 +15,14 @@ import java.util.List;
 public record Host(Topology topology, ThreadSettings threads, DriverStart driver) {
   /**
    * Creates the environment from the settings.
+   *
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   public static Host of(Settings settings) {
     return of(settings, 0);
   }
 
-  /**
-   * Creates the environment of a watchdog from the settings.
-   */
+  /** Creates the environment of a watchdog from the settings. */
   public static Host ofWatchdog(Settings settings) {
     return of(settings, WatchdogHosts.own(settings));
   }
@@ -34,7 +34,8 @@ public record Host(Topology topology, ThreadSettings threads, DriverStart driver
   }
 
   /**
-   * Returns the watchdog addresses to which a node opens liveness connections. The list is empty in IPC mode.
+   * Returns the watchdog addresses to which a node opens liveness connections. The list is empty in
+   * IPC mode.
    */
   public List<InetSocketAddress> lifelines() {
     return topology.mode() == Topology.Mode.IPC ? List.of() : topology.watchdogs();

@@ -7,15 +7,23 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * A wall clock that is checked against the clocks of all hosts in the cluster, including the watchdog's host. It returns this host's time while that agrees with the median of all clocks, and the median otherwise. With an even number of clocks, the median is the earlier of the two middle values. A slow clock can catch up, but a timestamp in the future stays in the journal forever.
+ * A wall clock that is checked against the clocks of all hosts in the cluster, including the
+ * watchdog's host. It returns this host's time while that agrees with the median of all clocks, and
+ * the median otherwise. With an even number of clocks, the median is the earlier of the two middle
+ * values. A slow clock can catch up, but a timestamp in the future stays in the journal forever.
  *
- * <p>Each clock is stored as an offset from this process's monotonic clock. A remote clock therefore keeps counting after its host fails, and a step in the local clock is compared with the other clocks before it reaches any record. Network delay makes remote clocks appear slightly behind, never ahead.
+ * <p>Each clock is stored as an offset from this process's monotonic clock. A remote clock
+ * therefore keeps counting after its host fails, and a step in the local clock is compared with the
+ * other clocks before it reaches any record. Network delay makes remote clocks appear slightly
+ * behind, never ahead.
  *
- * <p>{@link #nanoTime} is thread-safe, does not allocate, and reads only the monotonic clock. Call all other methods on the thread that receives heartbeats.
+ * <p>{@link #nanoTime} is thread-safe, does not allocate, and reads only the monotonic clock. Call
+ * all other methods on the thread that receives heartbeats.
  */
 public final class HostClocks implements EpochNanoClock {
   /**
-   * Clocks agree if they differ by no more than this. A clock synchronized by NTP is never this far off, even around a leap second, which only some servers smear.
+   * Clocks agree if they differ by no more than this. A clock synchronized by NTP is never this far
+   * off, even around a leap second, which only some servers smear.
    */
   public static final long AGREEING_NS = 2_000_000_000;
 
@@ -23,7 +31,8 @@ public final class HostClocks implements EpochNanoClock {
   private static final int TRIES = 5;
 
   /**
-   * A clock reading that takes less than this is accurate enough, because the hosts' clocks differ by more.
+   * A clock reading that takes less than this is accurate enough, because the hosts' clocks differ
+   * by more.
    */
   private static final long READING_NS = 100_000;
 
@@ -38,6 +47,7 @@ public final class HostClocks implements EpochNanoClock {
 
   /**
    * Creates an instance that initially knows only this host's clock.
+   *
    * @param ownId a node id, or {@link Topology#WATCHDOG_ID}
    */
   public HostClocks(int ownId) {
@@ -45,7 +55,8 @@ public final class HostClocks implements EpochNanoClock {
   }
 
   /**
-   * Creates an instance with the given clocks. The host clock may be wrong and may be stepped at any time.
+   * Creates an instance with the given clocks. The host clock may be wrong and may be stepped at
+   * any time.
    */
   public HostClocks(int ownId, EpochNanoClock hostClock, NanoClock nanoClock) {
     this.ownId = ownId;
@@ -61,7 +72,9 @@ public final class HostClocks implements EpochNanoClock {
   }
 
   /**
-   * Returns this host's uncorrected time, which the other hosts compare with their own. Call this regularly, because the call also detects steps in the local clock.
+   * Returns this host's uncorrected time, which the other hosts compare with their own. Call this
+   * regularly, because the call also detects steps in the local clock.
+   *
    * @return nanoseconds since 1970
    */
   public long hostTimeNs() {
@@ -72,9 +85,7 @@ public final class HostClocks implements EpochNanoClock {
     return nowNs + offsetsNs[ownId];
   }
 
-  /**
-   * Records the time that another host reported, in nanoseconds since 1970.
-   */
+  /** Records the time that another host reported, in nanoseconds since 1970. */
   public void onHeard(int id, long hostTimeNs) {
     if (id == ownId) {
       return; // Another process is using this process's id.
@@ -97,7 +108,8 @@ public final class HostClocks implements EpochNanoClock {
   }
 
   /**
-   * Measures the local clock's offset. Uses the first reading that is accurate enough, or else the fastest reading.
+   * Measures the local clock's offset. Uses the first reading that is accurate enough, or else the
+   * fastest reading.
    */
   private long ownOffsetNs() {
     long bestNs = Long.MAX_VALUE;
@@ -135,23 +147,20 @@ public final class HostClocks implements EpochNanoClock {
     return count;
   }
 
-  /**
-   * Returns whether the host has ever reported its time.
-   */
+  /** Returns whether the host has ever reported its time. */
   boolean isKnown(int id) {
     return offsetsNs[id] != UNKNOWN;
   }
 
   /**
-   * Returns how far a host's clock is ahead of the time used for records. The result is negative if the clock is behind.
+   * Returns how far a host's clock is ahead of the time used for records. The result is negative if
+   * the clock is behind.
    */
   long aheadNs(int id) {
     return offsetsNs[id] - offsetNs;
   }
 
-  /**
-   * Returns whether more than half of the known clocks agree with the time used for records.
-   */
+  /** Returns whether more than half of the known clocks agree with the time used for records. */
   boolean isMajority() {
     int agreeing = count(offsetNs - AGREEING_NS, offsetNs + AGREEING_NS);
     return 2 * agreeing > count(UNKNOWN + 1, Long.MAX_VALUE);

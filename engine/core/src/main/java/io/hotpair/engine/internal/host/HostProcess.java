@@ -15,7 +15,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * The resources shared by the replicas or watchdogs in one process: a media driver and, with shared threading, one duty thread. Thread-safe.
+ * The resources shared by the replicas or watchdogs in one process: a media driver and, with shared
+ * threading, one duty thread. Thread-safe.
  */
 public final class HostProcess implements AutoCloseable {
   /** The handler of the component whose agent the current thread is running, or null. */
@@ -26,9 +27,7 @@ public final class HostProcess implements AutoCloseable {
   private boolean isClosed;
   private final MediaDriverLauncher driver;
 
-  /**
-   * The shared duty thread, or null if each replica has its own threads.
-   */
+  /** The shared duty thread, or null if each replica has its own threads. */
   private final DutyThread duties;
 
   private HostProcess(
@@ -42,6 +41,7 @@ public final class HostProcess implements AutoCloseable {
 
   /**
    * Starts the shared resources for replicas.
+   *
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
@@ -55,6 +55,7 @@ public final class HostProcess implements AutoCloseable {
 
   /**
    * Starts the shared resources for watchdogs.
+   *
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
@@ -66,15 +67,15 @@ public final class HostProcess implements AutoCloseable {
         PinnedAgent.ANY_CORE);
   }
 
-  /**
-   * Returns whether all components share one duty thread.
-   */
+  /** Returns whether all components share one duty thread. */
   public boolean hasDutyThread() {
     return duties != null;
   }
 
   /**
-   * Routes an error to the affected components. Aeron passes exceptions from message handlers to the driver's single error handler, but such an exception (a divergence, for example) affects only the component that was polling.
+   * Routes an error to the affected components. Aeron passes exceptions from message handlers to
+   * the driver's single error handler, but such an exception (a divergence, for example) affects
+   * only the component that was polling.
    */
   private void onError(Throwable error) {
     ErrorHandler polling = RUNNING.get();
@@ -95,9 +96,7 @@ public final class HostProcess implements AutoCloseable {
     return new Attributed(agent, errorHandler);
   }
 
-  /**
-   * Returns the media driver, which stays open until this object is closed.
-   */
+  /** Returns the media driver, which stays open until this object is closed. */
   public MediaDriverLauncher driver() {
     return driver;
   }
@@ -120,15 +119,14 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Runs a task that uses the Aeron client, and waits for the result. The task runs on the shared duty thread if there is one, because two threads must not invoke the driver.
+   * Runs a task that uses the Aeron client, and waits for the result. The task runs on the shared
+   * duty thread if there is one, because two threads must not invoke the driver.
    */
   public <T> T call(Callable<T> work) {
     return duties == null ? inPlace(work) : duties.call(work);
   }
 
-  /**
-   * Runs a task on the calling thread. The task is not expected to throw checked exceptions.
-   */
+  /** Runs a task on the calling thread. The task is not expected to throw checked exceptions. */
   public static <T> T inPlace(Callable<T> work) {
     try {
       return work.call();
@@ -141,8 +139,11 @@ public final class HostProcess implements AutoCloseable {
 
   /**
    * Adds an agent to the shared duty thread.
-   * @param errorHandler receives the agent's exceptions; the agent keeps running unless it throws {@link org.agrona.concurrent.AgentTerminationException}
-   * @return a handle that removes the agent; the agent is never called again after the handle is closed
+   *
+   * @param errorHandler receives the agent's exceptions; the agent keeps running unless it throws
+   *     {@link org.agrona.concurrent.AgentTerminationException}
+   * @return a handle that removes the agent; the agent is never called again after the handle is
+   *     closed
    */
   public AutoCloseable start(Agent agent, ErrorHandler errorHandler) {
     Agent attributed = attribute(agent, errorHandler);
@@ -151,7 +152,8 @@ public final class HostProcess implements AutoCloseable {
   }
 
   /**
-   * Releases the resources once the last component has closed. Releasing them earlier would unmap buffers that the component's threads still use.
+   * Releases the resources once the last component has closed. Releasing them earlier would unmap
+   * buffers that the component's threads still use.
    */
   @Override
   public void close() {

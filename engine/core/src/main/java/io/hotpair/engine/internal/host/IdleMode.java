@@ -10,40 +10,34 @@ import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
-/**
- * How a duty thread idles when it has no work.
- */
+/** How a duty thread idles when it has no work. */
 public enum IdleMode {
   /**
-   * Blocks in the kernel until a datagram arrives, for at most a millisecond. A thread that does not run a media driver backs off instead.
+   * Blocks in the kernel until a datagram arrives, for at most a millisecond. A thread that does
+   * not run a media driver backs off instead.
    */
   WAIT,
   /**
-   * Spins briefly, then parks for up to 100 microseconds. The system's wake-up delay can double that time. This mode never yields, because many yielding threads take cores away from threads that have work.
+   * Spins briefly, then parks for up to 100 microseconds. The system's wake-up delay can double
+   * that time. This mode never yields, because many yielding threads take cores away from threads
+   * that have work.
    */
   BACKOFF,
-  /**
-   * Yields to other threads without sleeping.
-   */
+  /** Yields to other threads without sleeping. */
   YIELD,
-  /**
-   * Busy-spins. Use this with dedicated cores.
-   */
+  /** Busy-spins. Use this with dedicated cores. */
   SPIN;
 
   /**
-   * With at least this many processors, a node can afford a thread that never sleeps, in addition to its other threads and those of other processes.
+   * With at least this many processors, a node can afford a thread that never sleeps, in addition
+   * to its other threads and those of other processes.
    */
   private static final int ROOMY_PROCESSORS = 8;
 
-  /**
-   * A duty cycle polls every socket and takes about 10 microseconds, so a few spins are enough.
-   */
+  /** A duty cycle polls every socket and takes about 10 microseconds, so a few spins are enough. */
   private static final long SPINS = 2;
 
-  /**
-   * A selector's timeout has a resolution of one millisecond.
-   */
+  /** A selector's timeout has a resolution of one millisecond. */
   static final long LONGEST_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final long YIELDS = 0;
@@ -52,6 +46,7 @@ public enum IdleMode {
 
   /**
    * Resolves an idle setting for this machine.
+   *
    * @throws io.hotpair.engine.config.SettingsException if the setting names an unknown mode
    */
   public static IdleMode of(Settings settings, Setting setting) {
@@ -64,9 +59,7 @@ public enum IdleMode {
     };
   }
 
-  /**
-   * Creates an idle strategy for a single thread.
-   */
+  /** Creates an idle strategy for a single thread. */
   public IdleStrategy newStrategy() {
     return switch (this) {
       case WAIT, BACKOFF -> new BackoffIdleStrategy(SPINS, YIELDS, MIN_PARK_NS, MAX_PARK_NS);
@@ -76,7 +69,8 @@ public enum IdleMode {
   }
 
   /**
-   * Creates an idle strategy for the thread that invokes the media driver, if the driver is in invoker mode. Otherwise returns an ordinary strategy.
+   * Creates an idle strategy for the thread that invokes the media driver, if the driver is in
+   * invoker mode. Otherwise returns an ordinary strategy.
    */
   public IdleStrategy newStrategy(MediaDriverLauncher driver) {
     IdleStrategy waiting = this == WAIT ? driver.idleStrategy() : null;

@@ -5,7 +5,9 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Wraps a background task that cannot damage the serving state. An exception from the task raises a notice, and the task runs again in the next cycle. A {@link JournalException} still stops the process, because the disk may have lost written data.
+ * Wraps a background task that cannot damage the serving state. An exception from the task raises a
+ * notice, and the task runs again in the next cycle. A {@link JournalException} still stops the
+ * process, because the disk may have lost written data.
  */
 public record IsolatedAgent(Agent agent, IsolatedFaults faults) implements Agent {
   @Override

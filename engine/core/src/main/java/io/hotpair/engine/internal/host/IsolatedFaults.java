@@ -6,7 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reports exceptions that do not affect the serving state. Repeated failures of one source produce a single notice and a single stack trace, until that source has not failed for a minute. Thread-safe.
+ * Reports exceptions that do not affect the serving state. Repeated failures of one source produce
+ * a single notice and a single stack trace, until that source has not failed for a minute.
+ * Thread-safe.
  */
 public final class IsolatedFaults {
   private static final int LOGGED_FRAMES = 20;
@@ -20,6 +22,7 @@ public final class IsolatedFaults {
 
   /**
    * Reports an exception from an application callback.
+   *
    * @param impact one sentence that describes the effect of the failure
    */
   public void onCallbackFailed(String callback, String impact, Throwable error) {
@@ -35,9 +38,7 @@ public final class IsolatedFaults {
     }
   }
 
-  /**
-   * Reports an exception from one of Hotpair's background tasks.
-   */
+  /** Reports an exception from one of Hotpair's background tasks. */
   public void onTaskFailed(String task, Throwable error) {
     String text =
         "The background task "

@@ -32,14 +32,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes key files. A key file contains one or two keys, each as a line of 64 hexadecimal digits. The first key is used for signing. Lines that start with # are comments. In a client's own key file, the client's name precedes each key.
+ * Reads and writes key files. A key file contains one or two keys, each as a line of 64 hexadecimal
+ * digits. The first key is used for signing. Lines that start with # are comments. In a client's
+ * own key file, the client's name precedes each key.
  *
- * <p>Only the file's owner may have write access, and only its owner and group may have read access.
+ * <p>Only the file's owner may have write access, and only its owner and group may have read
+ * access.
  */
 public final class KeyFile {
-  /**
-   * The signing key, plus a second key that is accepted during key rotation.
-   */
+  /** The signing key, plus a second key that is accepted during key rotation. */
   private static final int MOST = 2;
 
   private static final Set<PosixFilePermission> FORBIDDEN =
@@ -49,9 +50,7 @@ public final class KeyFile {
 
   private static final String NAME = "[A-Za-z0-9.-]{1,32}";
 
-  /**
-   * Matches a key, optionally preceded by the name of the client that owns it.
-   */
+  /** Matches a key, optionally preceded by the name of the client that owns it. */
   private static final Pattern KEY =
       Pattern.compile("(?:(" + NAME + ")\\s+)?([0-9a-fA-F]{" + 2 * WireKey.LENGTH + "})");
 
@@ -59,7 +58,9 @@ public final class KeyFile {
 
   /**
    * Reads the keys from the file.
-   * @throws IllegalArgumentException if the file is invalid; the message names the file, the problem and the remedy
+   *
+   * @throws IllegalArgumentException if the file is invalid; the message names the file, the
+   *     problem and the remedy
    */
   public static List<WireKey> read(Path file) {
     List<WireKey> keys = new ArrayList<>();
@@ -128,16 +129,12 @@ public final class KeyFile {
         : error.toString();
   }
 
-  /**
-   * Returns whether the name is a valid client name in a key file.
-   */
+  /** Returns whether the name is a valid client name in a key file. */
   public static boolean isClientName(String name) {
     return name.matches(NAME);
   }
 
-  /**
-   * Parses a line of a key file. Error messages never include the line, because it is secret.
-   */
+  /** Parses a line of a key file. Error messages never include the line, because it is secret. */
   static WireKey key(Path file, String line) {
     Matcher matcher = KEY.matcher(line);
     if (!matcher.matches()) {
@@ -152,26 +149,20 @@ public final class KeyFile {
     return new WireKey(owner, HexFormat.of().parseHex(matcher.group(2)));
   }
 
-  /**
-   * Generates a secure random key, in hexadecimal.
-   */
+  /** Generates a secure random key, in hexadecimal. */
   public static String newKey() {
     byte[] secret = new byte[WireKey.LENGTH];
     new SecureRandom().nextBytes(secret);
     return HexFormat.of().formatHex(secret);
   }
 
-  /**
-   * Validates the file and returns its key lines, starting with the signing key.
-   */
+  /** Validates the file and returns its key lines, starting with the signing key. */
   public static List<String> digits(Path file) {
     read(file);
     return secretLines(file);
   }
 
-  /**
-   * Describes the keys without revealing their secrets.
-   */
+  /** Describes the keys without revealing their secrets. */
   public static String describe(List<WireKey> keys) {
     return new KeyRing(keys).toString();
   }
@@ -220,9 +211,7 @@ public final class KeyFile {
     DurableFiles.forceDirectory(target.getParent());
   }
 
-  /**
-   * Copies the owner, group and mode. {@link Files#copy} tries this too, but ignores failures.
-   */
+  /** Copies the owner, group and mode. {@link Files#copy} tries this too, but ignores failures. */
   private static void copyOwnerAndMode(Path from, Path to) throws IOException {
     PosixFileAttributes attributes = Files.readAttributes(from, PosixFileAttributes.class);
     PosixFileAttributeView view = Files.getFileAttributeView(to, PosixFileAttributeView.class);

@@ -11,6 +11,7 @@ public final class NativeAccess {
 
   /**
    * Loads the library if it is not loaded yet.
+   *
    * @throws UnavailableException if the library cannot be loaded
    */
   public static void require() {

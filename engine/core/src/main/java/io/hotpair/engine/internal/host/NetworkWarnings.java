@@ -8,9 +8,7 @@ import io.hotpair.transport.ClientRoomEvent;
 import io.hotpair.transport.HostNameEvent;
 import io.hotpair.transport.KeyEvent;
 
-/**
- * Writes non-fatal network errors to the event log. Thread-safe.
- */
+/** Writes non-fatal network errors to the event log. Thread-safe. */
 public final class NetworkWarnings {
   private final EventLog log;
   private volatile boolean isMemoryNoted;
@@ -19,9 +17,7 @@ public final class NetworkWarnings {
     this.log = log;
   }
 
-  /**
-   * Logs a warning, and raises or clears the matching notice if there is one.
-   */
+  /** Logs a warning, and raises or clears the matching notice if there is one. */
   public void add(Throwable warning) {
     log.event("warning", "message", warning.getMessage());
     if (StorageSpaceException.isStorageSpaceError(warning)) {
@@ -47,7 +43,8 @@ public final class NetworkWarnings {
   }
 
   /**
-   * Raises a notice for the first shared-memory error only. Later errors differ only in the number of bytes missing.
+   * Raises a notice for the first shared-memory error only. Later errors differ only in the number
+   * of bytes missing.
    */
   private void noteMemory(String message) {
     if (!isMemoryNoted) {

@@ -6,7 +6,8 @@ import io.hotpair.transport.ClusterId;
 import io.hotpair.transport.ClusterListener;
 
 /**
- * Reports, once, that another cluster uses the same multicast group and ports. The two clusters ignore each other's messages.
+ * Reports, once, that another cluster uses the same multicast group and ports. The two clusters
+ * ignore each other's messages.
  */
 public record OtherClusters(EventLog log) implements ClusterListener {
   @Override

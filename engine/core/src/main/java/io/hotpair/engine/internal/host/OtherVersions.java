@@ -5,9 +5,7 @@ import io.hotpair.engine.events.Notices;
 import io.hotpair.transport.FrameRejections;
 import java.util.function.IntConsumer;
 
-/**
- * Reports, once, that another process uses an incompatible wire protocol version.
- */
+/** Reports, once, that another process uses an incompatible wire protocol version. */
 public record OtherVersions(Notices notices) implements IntConsumer {
   @Override
   public void accept(int version) {

@@ -34,9 +34,7 @@ public enum OutOfMemory {
     return message.contains("native thread") ? THREADS : OTHER;
   }
 
-  /**
-   * Describes the cause and the remedy in one line.
-   */
+  /** Describes the cause and the remedy in one line. */
   public static String describe(OutOfMemoryError error) {
     OutOfMemory kind = of(error);
     String limit =

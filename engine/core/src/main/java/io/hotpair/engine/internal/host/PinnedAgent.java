@@ -3,14 +3,13 @@ package io.hotpair.engine.internal.host;
 import net.openhft.affinity.Affinity;
 import org.agrona.concurrent.Agent;
 
-/**
- * Wraps an agent and pins its thread to a core. {@link #ANY_CORE} disables pinning.
- */
+/** Wraps an agent and pins its thread to a core. {@link #ANY_CORE} disables pinning. */
 public record PinnedAgent(Agent agent, int core) implements Agent {
   public static final int ANY_CORE = -1;
 
   /**
-   * Pins the calling thread, and any threads that it starts later, to a core. Does nothing if {@code core} is negative.
+   * Pins the calling thread, and any threads that it starts later, to a core. Does nothing if
+   * {@code core} is negative.
    */
   public static void pin(int core) {
     if (core >= 0) {

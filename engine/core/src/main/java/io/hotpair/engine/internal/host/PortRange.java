@@ -4,18 +4,15 @@ import io.hotpair.engine.config.SettingsException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * The inclusive range in which drills, benchmarks and tests search for free ports.
- */
+/** The inclusive range in which drills, benchmarks and tests search for free ports. */
 public record PortRange(int first, int last) {
   /**
-   * The environment variable that sets the range. Programs that start clusters at the same time need separate ranges, because a search does not reserve the ports.
+   * The environment variable that sets the range. Programs that start clusters at the same time
+   * need separate ranges, because a search does not reserve the ports.
    */
   static final String VARIABLE = "HOTPAIR_PORTS";
 
-  /**
-   * The default range, which is below the ephemeral ports of Linux.
-   */
+  /** The default range, which is below the ephemeral ports of Linux. */
   private static final PortRange DEFAULT = new PortRange(20_000, 31_999);
 
   private static final Pattern FORMAT = Pattern.compile("([0-9]{1,5}) *- *([0-9]{1,5})");

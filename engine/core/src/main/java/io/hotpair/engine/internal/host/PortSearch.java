@@ -7,7 +7,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds free ports for temporary clusters, so that several can run on one host alongside a production cluster.
+ * Finds free ports for temporary clusters, so that several can run on one host alongside a
+ * production cluster.
  */
 public final class PortSearch {
   private static final int STEP = 100;
@@ -15,7 +16,9 @@ public final class PortSearch {
   private PortSearch() {}
 
   /**
-   * Finds a block of free UDP ports. The ports are not reserved, so a concurrent search may find the same block.
+   * Finds a block of free UDP ports. The ports are not reserved, so a concurrent search may find
+   * the same block.
+   *
    * @param pairs the number of clusters to start; each needs 100 ports
    * @return the first port of the block, or empty if no block is free
    */

@@ -10,19 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Reads the cluster's hosts and channels from the settings.
- */
+/** Reads the cluster's hosts and channels from the settings. */
 public final class TopologySettings {
-  /**
-   * Half of the loopback interface's MTU.
-   */
+  /** Half of the loopback interface's MTU. */
   private static final int LOOPBACK_MTU = 32 << 10;
 
   private TopologySettings() {}
 
   /**
    * Builds the topology from the settings.
+   *
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    */
   static Topology topologyOf(Settings settings, int ownWatchdog) {
@@ -48,9 +45,7 @@ public final class TopologySettings {
     }
   }
 
-  /**
-   * Returns whether datagrams are signed.
-   */
+  /** Returns whether datagrams are signed. */
   static boolean hasKeys(Settings settings) {
     return !settings.get(Setting.KEY_FILE).isEmpty();
   }
@@ -63,7 +58,8 @@ public final class TopologySettings {
   }
 
   /**
-   * Returns whether all hosts are loopback addresses. Host names do not count, because a name may later resolve to another host.
+   * Returns whether all hosts are loopback addresses. Host names do not count, because a name may
+   * later resolve to another host.
    */
   private static boolean isOnLoopback(Settings settings) {
     List<String> hosts = new ArrayList<>(nodesOf(settings).values());
@@ -73,16 +69,12 @@ public final class TopologySettings {
     return hosts.stream().allMatch(host -> host.matches("127\\.[0-9./]+"));
   }
 
-  /**
-   * Returns the nodes' hosts by node id, in ascending order.
-   */
+  /** Returns the nodes' hosts by node id, in ascending order. */
   public static Map<Integer, String> nodesOf(Settings settings) {
     return hostsOf(settings, Setting.NODES);
   }
 
-  /**
-   * Returns the observers' hosts by node id, or an empty map if there are no observers.
-   */
+  /** Returns the observers' hosts by node id, or an empty map if there are no observers. */
   public static Map<Integer, String> observersOf(Settings settings) {
     return settings.get(Setting.OBSERVERS).isBlank()
         ? Map.of()

@@ -18,14 +18,16 @@ import java.util.regex.Pattern;
  */
 public final class WatchdogHosts {
   /**
-   * The maximum number of watchdogs, limited by the ports between the first watchdog port and the client ports.
+   * The maximum number of watchdogs, limited by the ports between the first watchdog port and the
+   * client ports.
    */
   private static final int MOST = 10;
 
   private static final int MOST_PORT = 65_535;
 
   /**
-   * Matches {@code host:port}. An IPv6 address contains colons, so it needs brackets when it has a port.
+   * Matches {@code host:port}. An IPv6 address contains colons, so it needs brackets when it has a
+   * port.
    */
   private static final Pattern WITH_PORT =
       Pattern.compile("(\\[[^\\]]*\\]|[^:\\[\\]]+):([0-9]{1,5})");
@@ -33,7 +35,9 @@ public final class WatchdogHosts {
   private WatchdogHosts() {}
 
   /**
-   * Returns the watchdogs' addresses in takeover order. Watchdogs on the same host get consecutive ports.
+   * Returns the watchdogs' addresses in takeover order. Watchdogs on the same host get consecutive
+   * ports.
+   *
    * @throws io.hotpair.engine.config.SettingsException if the setting is invalid
    */
   public static List<InetSocketAddress> of(Settings settings) {
@@ -68,6 +72,7 @@ public final class WatchdogHosts {
 
   /**
    * Returns this process's index in the list of watchdogs.
+   *
    * @throws io.hotpair.engine.config.SettingsException if the index cannot be determined
    */
   public static int own(Settings settings) {

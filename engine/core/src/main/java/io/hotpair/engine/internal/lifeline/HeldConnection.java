@@ -9,28 +9,23 @@ import java.nio.ByteOrder;
 import javax.crypto.Mac;
 
 /**
- * One liveness connection to the watchdog, and the thread that holds it open. The thread identifies the node and then waits for the connection to close.
+ * One liveness connection to the watchdog, and the thread that holds it open. The thread identifies
+ * the node and then waits for the connection to close.
  *
- * <p>The thread has a private file descriptor table, so the socket closes as soon as the thread ends, before the rest of the process has been torn down. With that table the thread cannot load classes, so it runs only code that was loaded beforehand.
+ * <p>The thread has a private file descriptor table, so the socket closes as soon as the thread
+ * ends, before the rest of the process has been torn down. With that table the thread cannot load
+ * classes, so it runs only code that was loaded beforehand.
  */
 final class HeldConnection implements Runnable {
-  /**
-   * The state of the connection.
-   */
+  /** The state of the connection. */
   enum State {
     CONNECTING,
     HELD,
-    /**
-     * The watchdog closed the connection, or the node released it.
-     */
+    /** The watchdog closed the connection, or the node released it. */
     ENDED,
-    /**
-     * The connection could not be established.
-     */
+    /** The connection could not be established. */
     FAILED,
-    /**
-     * The operating system does not allow a thread to have a private file descriptor table.
-     */
+    /** The operating system does not allow a thread to have a private file descriptor table. */
     REFUSED
   }
 
@@ -38,9 +33,7 @@ final class HeldConnection implements Runnable {
   private static final int FAMILY_6 = 10;
   private static final int NO_SOCKET = -1;
 
-  /**
-   * The receive timeout, which bounds how long the thread takes to notice a release.
-   */
+  /** The receive timeout, which bounds how long the thread takes to notice a release. */
   private static final long LOOK_US = 100_000;
 
   /**
@@ -64,9 +57,7 @@ final class HeldConnection implements Runnable {
   private final ByteBuffer numberBytes = bytes(number);
   private final int family;
 
-  /**
-   * The signing MAC, or null if no keys are configured.
-   */
+  /** The signing MAC, or null if no keys are configured. */
   private final Mac mac;
 
   private final long keyId;
@@ -100,7 +91,8 @@ final class HeldConnection implements Runnable {
   }
 
   /**
-   * Encodes an address as {@code struct sockaddr_in} (see ip(7)) or {@code sockaddr_in6} (see ipv6(7)).
+   * Encodes an address as {@code struct sockaddr_in} (see ip(7)) or {@code sockaddr_in6} (see
+   * ipv6(7)).
    */
   private static Memory addressOf(InetAddress host, int port) {
     boolean isV6 = host instanceof Inet6Address;
@@ -151,9 +143,7 @@ final class HeldConnection implements Runnable {
     } while (isThere && !isReleased);
   }
 
-  /**
-   * Sends the {@link Hello}. With keys, first waits for the watchdog's nonce and signs it.
-   */
+  /** Sends the {@link Hello}. With keys, first waits for the watchdog's nonce and signs it. */
   private boolean say(int socket) {
     int length = Hello.LENGTH;
     boolean isAsked = true;
@@ -177,9 +167,7 @@ final class HeldConnection implements Runnable {
     return SocketCalls.setsockopt(socket, level, option, value, (int) value.size()) == 0;
   }
 
-  /**
-   * Closes the connection within 0.1 s. Thread-safe.
-   */
+  /** Closes the connection within 0.1 s. Thread-safe. */
   void release() {
     isReleased = true;
   }

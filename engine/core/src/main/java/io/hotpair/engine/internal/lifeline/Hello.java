@@ -8,9 +8,13 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 
 /**
- * The only message that a node sends on a liveness connection, which identifies the node. It has four big-endian fields of 8 bytes each: magic number with version, cluster id, node id and incarnation.
+ * The only message that a node sends on a liveness connection, which identifies the node. It has
+ * four big-endian fields of 8 bytes each: magic number with version, cluster id, node id and
+ * incarnation.
  *
- * <p>With keys, the watchdog first sends an 8-byte nonce. The node then follows its message with an 8-byte key id and an HMAC-SHA-256 of the message, nonce and key id, truncated to 128 bits. A recorded message therefore cannot be replayed on another connection.
+ * <p>With keys, the watchdog first sends an 8-byte nonce. The node then follows its message with an
+ * 8-byte key id and an HMAC-SHA-256 of the message, nonce and key id, truncated to 128 bits. A
+ * recorded message therefore cannot be replayed on another connection.
  */
 final class Hello {
   static final int LENGTH = 4 * Long.BYTES;
@@ -24,15 +28,14 @@ final class Hello {
 
   private Hello() {}
 
-  /**
-   * Writes the message at the buffer's position.
-   */
+  /** Writes the message at the buffer's position. */
   static void write(ByteBuffer to, long clusterId, int nodeId, long incarnation) {
     to.putLong(MAGIC).putLong(clusterId).putLong(nodeId).putLong(incarnation);
   }
 
   /**
-   * Returns whether the buffer holds a valid message of this version from a node of the given cluster.
+   * Returns whether the buffer holds a valid message of this version from a node of the given
+   * cluster.
    */
   static boolean isSound(ByteBuffer from, long clusterId) {
     long nodeId = from.getLong(2 * Long.BYTES);
@@ -52,6 +55,7 @@ final class Hello {
 
   /**
    * Appends the key id and the signature to the message at the start of the buffer.
+   *
    * @param number the watchdog's nonce
    */
   static void sign(ByteBuffer hello, ByteBuffer number, long keyId, Mac mac) {
@@ -59,9 +63,7 @@ final class Hello {
     hello.put(LENGTH + Long.BYTES, tag(hello, number, mac), 0, TAG_LENGTH);
   }
 
-  /**
-   * Returns whether the message and this connection's nonce were signed with one of the keys.
-   */
+  /** Returns whether the message and this connection's nonce were signed with one of the keys. */
   static boolean isSigned(ByteBuffer from, ByteBuffer number, KeyRing keys) {
     WireKey key = keys.find(from.getLong(LENGTH));
     if (key == null) {

@@ -9,7 +9,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The node's end of the liveness connection. Keeps a connection open whenever the watchdog is reachable. Runs on a background thread.
+ * The node's end of the liveness connection. Keeps a connection open whenever the watchdog is
+ * reachable. Runs on a background thread.
  */
 public final class Lifeline implements Agent {
   private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -22,16 +23,12 @@ public final class Lifeline implements Agent {
   private final LifelineListener listener;
   private final NanoClock clock;
 
-  /**
-   * The keys, or null if none are configured.
-   */
+  /** The keys, or null if none are configured. */
   private final KeyRing keys;
 
   private HeldConnection connection;
 
-  /**
-   * The incarnation sent on the current connection.
-   */
+  /** The incarnation sent on the current connection. */
   private long named;
 
   private long nextNs;
@@ -40,6 +37,7 @@ public final class Lifeline implements Agent {
 
   /**
    * Creates the agent without connecting.
+   *
    * @param clusterId supplies the cluster id, which is known once there is an incarnation
    * @param keys the keys, or null if messages are not signed
    */

@@ -6,12 +6,11 @@ package io.hotpair.engine.internal.lifeline;
 @FunctionalInterface
 public interface LifelineListener {
   /**
-   * Called when there is no connection. It is not called again until a connection has been established.
+   * Called when there is no connection. It is not called again until a connection has been
+   * established.
    */
   void onMissing(String why);
 
-  /**
-   * Called when a connection is established after {@link #onMissing}.
-   */
+  /** Called when a connection is established after {@link #onMissing}. */
   default void onHeld() {}
 }

@@ -14,22 +14,20 @@ import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.agrona.CloseHelper;
 
-/**
- * The watchdog's end of all nodes' liveness connections. Never blocks. Not thread-safe.
- */
+/** The watchdog's end of all nodes' liveness connections. Never blocks. Not thread-safe. */
 public final class Lifelines implements AutoCloseable {
   /**
-   * The polling interval, which bounds the delay in detecting a closed connection. Each poll costs one system call per node.
+   * The polling interval, which bounds the delay in detecting a closed connection. Each poll costs
+   * one system call per node.
    */
   private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-  /**
-   * The interval at which new connections are accepted.
-   */
+  /** The interval at which new connections are accepted. */
   static final long ACCEPT_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * The connection limit. It is far above the number of nodes, so that idle connections cannot lock nodes out.
+   * The connection limit. It is far above the number of nodes, so that idle connections cannot lock
+   * nodes out.
    */
   private static final int MOST = 128;
 
@@ -37,9 +35,7 @@ public final class Lifelines implements AutoCloseable {
   private final long clusterId;
   private final LifelineHandler handler;
 
-  /**
-   * The keys, or null if none are configured.
-   */
+  /** The keys, or null if none are configured. */
   private final KeyRing keys;
 
   private final List<Visitor> visitors = new ArrayList<>();
@@ -56,6 +52,7 @@ public final class Lifelines implements AutoCloseable {
 
   /**
    * Starts listening.
+   *
    * @param keys the keys, or null if the nodes do not sign their messages
    * @throws IOException if the address cannot be bound
    */
@@ -73,9 +70,7 @@ public final class Lifelines implements AutoCloseable {
     }
   }
 
-  /**
-   * Checks for new and closed connections, if the polling interval has passed.
-   */
+  /** Checks for new and closed connections, if the polling interval has passed. */
   public void poll(long nowNs) {
     if (nowNs - lookedAtNs < LOOK_NS) {
       return;
@@ -112,7 +107,8 @@ public final class Lifelines implements AutoCloseable {
   }
 
   /**
-   * Closes the oldest unidentified connection, so that unknown peers cannot displace a node's connection.
+   * Closes the oldest unidentified connection, so that unknown peers cannot displace a node's
+   * connection.
    */
   private void leaveOne() {
     int leaving = 0;
@@ -150,7 +146,8 @@ public final class Lifelines implements AutoCloseable {
   }
 
   /**
-   * Returns whether this is the node's newest connection. A node's new connection may be seen before the close of its previous connection.
+   * Returns whether this is the node's newest connection. A node's new connection may be seen
+   * before the close of its previous connection.
    */
   private boolean isNewest(Visitor visitor, int index) {
     for (int i = index; i < visitors.size(); i++) {
@@ -169,9 +166,7 @@ public final class Lifelines implements AutoCloseable {
     CloseHelper.quietClose(listener);
   }
 
-  /**
-   * An accepted connection. Its peer is known once it has sent a valid {@link Hello}.
-   */
+  /** An accepted connection. Its peer is known once it has sent a valid {@link Hello}. */
   private final class Visitor implements AutoCloseable {
     private final SocketChannel channel;
     private final ByteBuffer said;
@@ -179,14 +174,10 @@ public final class Lifelines implements AutoCloseable {
     private final int length;
     private boolean isKnown;
 
-    /**
-     * Whether the connection broke, as opposed to being closed by the peer's operating system.
-     */
+    /** Whether the connection broke, as opposed to being closed by the peer's operating system. */
     private boolean isLost;
 
-    /**
-     * Wraps the connection and, with keys, immediately sends the nonce.
-     */
+    /** Wraps the connection and, with keys, immediately sends the nonce. */
     Visitor(SocketChannel channel) throws IOException {
       this.channel = channel;
       length = keys == null ? Hello.LENGTH : Hello.SIGNED_LENGTH;
@@ -198,7 +189,8 @@ public final class Lifelines implements AutoCloseable {
     }
 
     /**
-     * Reads any available bytes. Returns false if the connection has ended or the peer has sent invalid data.
+     * Reads any available bytes. Returns false if the connection has ended or the peer has sent
+     * invalid data.
      */
     boolean look() {
       try {

@@ -5,16 +5,15 @@ import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 
 /**
- * The system calls used by {@link HeldConnection}, for 64-bit Linux only. Java's sockets cannot be used, because they are in the file descriptor table that all threads share.
+ * The system calls used by {@link HeldConnection}, for 64-bit Linux only. Java's sockets cannot be
+ * used, because they are in the file descriptor table that all threads share.
  */
 final class SocketCalls {
   static final int STREAM = 1;
   static final int CLOSE_ON_EXEC = 0x80000;
   static final int NO_SIGNAL = 0x4000;
 
-  /**
-   * {@code MSG_WAITALL}: blocks until all requested bytes have arrived.
-   */
+  /** {@code MSG_WAITALL}: blocks until all requested bytes have arrived. */
   static final int WHOLE = 0x100;
 
   static final int SOCKET_LEVEL = 1;
@@ -30,7 +29,8 @@ final class SocketCalls {
   private static final boolean IS_SUPPORTED = Platform.isLinux() && Platform.is64Bit();
 
   /**
-   * The system call number of close_range(2), added in Linux 5.9. It is the same on every architecture.
+   * The system call number of close_range(2), added in Linux 5.9. It is the same on every
+   * architecture.
    */
   private static final long CLOSE_RANGE = 436;
 
@@ -58,15 +58,15 @@ final class SocketCalls {
 
   static native long recv(int socket, Pointer into, long length, int flags);
 
-  /**
-   * Returns whether this platform has these calls. The system may still reject some of them.
-   */
+  /** Returns whether this platform has these calls. The system may still reject some of them. */
   static boolean areSupported() {
     return IS_SUPPORTED;
   }
 
   /**
-   * Gives the calling thread a private file descriptor table that contains only the standard streams. After this call, the thread cannot load any more classes.
+   * Gives the calling thread a private file descriptor table that contains only the standard
+   * streams. After this call, the thread cannot load any more classes.
+   *
    * @return false if the system rejects the call, in which case nothing has changed
    */
   static boolean takeOwnTable() {

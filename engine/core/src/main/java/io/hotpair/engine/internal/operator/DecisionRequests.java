@@ -17,6 +17,7 @@ public final class DecisionRequests extends OperatorRequests {
 
   /**
    * The action that the watchdog would take.
+   *
    * @param nodes the affected nodes, or none if the decision concerns the register
    * @param version the view version for which the plan is valid
    * @param text what the watchdog found, and what would be lost
@@ -37,16 +38,12 @@ public final class DecisionRequests extends OperatorRequests {
     this.done = done;
   }
 
-  /**
-   * Returns the request channel for forced promotions.
-   */
+  /** Returns the request channel for forced promotions. */
   public static DecisionRequests ofPromotions(Path directory) {
     return new DecisionRequests(directory, "PROMOTE", "promoted");
   }
 
-  /**
-   * Returns the request channel for accepting moved directories or a moved register.
-   */
+  /** Returns the request channel for accepting moved directories or a moved register. */
   public static DecisionRequests ofAcceptances(Path directory) {
     return new DecisionRequests(directory, "ACCEPT", "accepted");
   }

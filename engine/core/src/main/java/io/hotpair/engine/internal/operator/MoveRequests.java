@@ -6,22 +6,20 @@ import io.hotpair.engine.protocol.View;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Passes a switchover request from {@code hotpair move} to a watchdog on the same host.
- */
+/** Passes a switchover request from {@code hotpair move} to a watchdog on the same host. */
 public final class MoveRequests extends OperatorRequests {
   /**
-   * Leaves a node unspecified, such as the source of a switchover when any current primary is meant.
+   * Leaves a node unspecified, such as the source of a switchover when any current primary is
+   * meant.
    */
   public static final int ANY = -1;
 
-  /**
-   * Performs a switchover.
-   */
+  /** Performs a switchover. */
   @FunctionalInterface
   public interface Mover {
     /**
-     * Starts the switchover. The future completes with the new view, or with an exception that gives the reason.
+     * Starts the switchover. The future completes with the new view, or with an exception that
+     * gives the reason.
      */
     CompletableFuture<View> move(int from, int to);
   }
@@ -32,15 +30,14 @@ public final class MoveRequests extends OperatorRequests {
 
   /**
    * Requests a switchover and waits for the response, which describes the new primary.
+   *
    * @throws NotDoneException if no switchover took place; the message gives the reason
    */
   public String ask(int from, int to, int seconds) {
     return ask("moved", from + " " + to, seconds);
   }
 
-  /**
-   * Serves the pending request, if there is one.
-   */
+  /** Serves the pending request, if there is one. */
   public void serve(Mover watchdog, EventLog log) {
     serveNumbers(
         "moved",

@@ -15,12 +15,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Passes a request from a command to a process on the same host, usually a watchdog. The command writes a request file in the process's directory, and the process writes a response file. Subclasses define the format of numeric requests for both sides.
+ * Passes a request from a command to a process on the same host, usually a watchdog. The command
+ * writes a request file in the process's directory, and the process writes a response file.
+ * Subclasses define the format of numeric requests for both sides.
  */
 public class OperatorRequests {
-  /**
-   * The prefix of a request to end a host's drain.
-   */
+  /** The prefix of a request to end a host's drain. */
   public static final String END = "end ";
 
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -28,30 +28,25 @@ public class OperatorRequests {
   private final Path request;
   private final Path answer;
 
-  /**
-   * Carries out a request, possibly on another thread, and describes the outcome.
-   */
+  /** Carries out a request, possibly on another thread, and describes the outcome. */
   interface Work {
     String carryOut(long[] numbers) throws ExecutionException, InterruptedException;
   }
 
-  /**
-   * Creates a channel that uses the two named files in the directory.
-   */
+  /** Creates a channel that uses the two named files in the directory. */
   OperatorRequests(Path directory, String requestName, String answerName) {
     request = directory.resolve(requestName);
     answer = directory.resolve(answerName);
   }
 
-  /**
-   * Returns the channel for drain requests, in the directory of a system's watchdog.
-   */
+  /** Returns the channel for drain requests, in the directory of a system's watchdog. */
   public static OperatorRequests ofDrains(Path directory) {
     return new OperatorRequests(directory, "DRAIN", "DRAINED");
   }
 
   /**
    * Sends a request and waits for the response.
+   *
    * @param done a word for the successful outcome, such as "moved", for use in error messages
    * @throws NotDoneException if the request was not carried out; the message gives the reason
    */
@@ -89,15 +84,14 @@ public class OperatorRequests {
   }
 
   /**
-   * Withdraws a pending request. A request is valid only for the process that was running when it was made, so a new process also calls this to discard leftovers.
+   * Withdraws a pending request. A request is valid only for the process that was running when it
+   * was made, so a new process also calls this to discard leftovers.
    */
   public void takeBack() throws IOException {
     Files.deleteIfExists(request);
   }
 
-  /**
-   * Serves the pending request, if there is one.
-   */
+  /** Serves the pending request, if there is one. */
   public void serve(UnaryOperator<String> work, EventLog log) {
     try {
       String text = Files.readString(request, StandardCharsets.UTF_8);
@@ -111,7 +105,8 @@ public class OperatorRequests {
   }
 
   /**
-   * Serves the pending numeric request, if there is one. A failure response starts with "not", followed by {@code done}.
+   * Serves the pending numeric request, if there is one. A failure response starts with "not",
+   * followed by {@code done}.
    */
   void serveNumbers(String done, Work work, EventLog log) {
     serve(text -> carryOut(done, work, text), log);

@@ -5,16 +5,16 @@ import io.hotpair.engine.internal.protocol.RuleVersions;
 import java.nio.file.Path;
 
 /**
- * Passes a request from {@code hotpair rules} to a primary on the same host, to raise the rules version without waiting for absent nodes.
+ * Passes a request from {@code hotpair rules} to a primary on the same host, to raise the rules
+ * version without waiting for absent nodes.
  */
 public final class RulesRequests extends OperatorRequests {
-  /**
-   * Raises the rules version.
-   */
+  /** Raises the rules version. */
   @FunctionalInterface
   public interface Raiser {
     /**
      * Raises the version, provided that it is waiting only for the nodes in {@code without}.
+     *
      * @param without a bit mask of node ids
      * @return the outcome, which starts with "not" if the version was not raised
      */
@@ -27,6 +27,7 @@ public final class RulesRequests extends OperatorRequests {
 
   /**
    * Sends the request and waits for the response.
+   *
    * @param without a bit mask of the node ids not to wait for
    * @throws NotDoneException if the version was not raised; the message gives the reason
    */
@@ -34,9 +35,7 @@ public final class RulesRequests extends OperatorRequests {
     return ask("raised", next.hotpair() + " " + next.service() + " " + without, seconds);
   }
 
-  /**
-   * Serves the pending request, if there is one.
-   */
+  /** Serves the pending request, if there is one. */
   public void serve(Raiser node, EventLog log) {
     serveNumbers(
         "raised",

@@ -2,16 +2,12 @@ package io.hotpair.engine.internal.protocol;
 
 /** The range of node ids. */
 public final class NodeIds {
-  /**
-   * The exclusive upper bound of node ids.
-   */
+  /** The exclusive upper bound of node ids. */
   public static final int MAX = 32;
 
   private NodeIds() {}
 
-  /**
-   * Returns whether an externally supplied number is a valid node id.
-   */
+  /** Returns whether an externally supplied number is a valid node id. */
   public static boolean isValid(int nodeId) {
     return nodeId >= 0 && nodeId < MAX;
   }

@@ -2,28 +2,22 @@ package io.hotpair.engine.internal.protocol;
 
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 
-/**
- * A process's role, which follows from its installed view.
- */
+/** A process's role, which follows from its installed view. */
 public enum NodeRole {
-  /**
-   * This incarnation has not received its role yet.
-   */
+  /** This incarnation has not received its role yet. */
   RECOVERING(ReplicaRole.RECOVERING),
-  /**
-   * A joining replica, which is catching up and is not in the view.
-   */
+  /** A joining replica, which is catching up and is not in the view. */
   CATCHING_UP(ReplicaRole.CATCHING_UP),
   /**
-   * A hot standby, which is in the view. It applies records and sends answers, but does not sequence.
+   * A hot standby, which is in the view. It applies records and sends answers, but does not
+   * sequence.
    */
   HOT(ReplicaRole.HOT),
-  /**
-   * The primary, which is in the view and sequences operations.
-   */
+  /** The primary, which is in the view and sequences operations. */
   PRIMARY(ReplicaRole.PRIMARY),
   /**
-   * An observer, which is never in the view. It tracks the view, applies committed records and answers queries.
+   * An observer, which is never in the view. It tracks the view, applies committed records and
+   * answers queries.
    */
   OBSERVER(ReplicaRole.CATCHING_UP);
 
@@ -34,7 +28,8 @@ public enum NodeRole {
   }
 
   /**
-   * Returns the role reported to applications. {@link ReplicaRole} has no observer constant, because adding one would break applications that handle all its values.
+   * Returns the role reported to applications. {@link ReplicaRole} has no observer constant,
+   * because adding one would break applications that handle all its values.
    */
   public ReplicaRole told() {
     return told;

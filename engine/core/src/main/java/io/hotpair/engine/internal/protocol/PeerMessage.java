@@ -3,39 +3,44 @@ package io.hotpair.engine.internal.protocol;
 import io.hotpair.engine.protocol.Member;
 
 /**
- * An infrequent control message from a replica to another replica or to the watchdog. Each message is represented by one object from sender to receiver. Records and acks are frequent, so they are passed as method calls that allocate nothing. Messages between a standby and its primary carry the epoch of the view that both must have installed.
+ * An infrequent control message from a replica to another replica or to the watchdog. Each message
+ * is represented by one object from sender to receiver. Records and acks are frequent, so they are
+ * passed as method calls that allocate nothing. Messages between a standby and its primary carry
+ * the epoch of the view that both must have installed.
  */
 public sealed interface PeerMessage {
-  /**
-   * The recipient id that denotes the watchdog.
-   */
+  /** The recipient id that denotes the watchdog. */
   int WATCHDOG = -1;
 
-  /**
-   * Returns the recipient's node id, or {@link #WATCHDOG}.
-   */
+  /** Returns the recipient's node id, or {@link #WATCHDOG}. */
   int toId();
 
   /**
-   * Returns whether the message is addressed to the given process. A response is valid only for the incarnation that sent the request.
+   * Returns whether the message is addressed to the given process. A response is valid only for the
+   * incarnation that sent the request.
    */
   default boolean isFor(Member node) {
     return toId() == node.nodeId();
   }
 
   /**
-   * A standby's request for the point at which its journal diverges from the primary's journal (P6). It carries the position of the standby's last record.
+   * A standby's request for the point at which its journal diverges from the primary's journal
+   * (P6). It carries the position of the standby's last record.
    */
   record AlignRequest(Member from, int toId, long epoch, long lastEpoch, long lastSequence)
       implements PeerMessage {}
 
   /**
-   * The primary's response to an {@link AlignRequest}. An unsolicited reply reports only how far back the primary's journal reaches.
+   * The primary's response to an {@link AlignRequest}. An unsolicited reply reports only how far
+   * back the primary's journal reaches.
+   *
    * @param askedEpoch the last epoch given in the request
    * @param askedSequence the last sequence number given in the request
-   * @param prefixEpoch the primary's highest epoch that does not exceed {@code askedEpoch}, or 0 if there is none
+   * @param prefixEpoch the primary's highest epoch that does not exceed {@code askedEpoch}, or 0 if
+   *     there is none
    * @param prefixEnd the last sequence number of {@code prefixEpoch} in the primary's journal
-   * @param firstSequence the first record in the primary's journal; a standby that lacks earlier records needs a snapshot (P8 a)
+   * @param firstSequence the first record in the primary's journal; a standby that lacks earlier
+   *     records needs a snapshot (P8 a)
    */
   record AlignReply(
       int fromId,
@@ -59,19 +64,22 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * A standby's request for records from the primary's journal (P8 a). The range runs from the first record needed to the last record that the standby has room for.
+   * A standby's request for records from the primary's journal (P8 a). The range runs from the
+   * first record needed to the last record that the standby has room for.
    */
   record CatchUpRequest(Member from, int toId, long epoch, long fromSequence, long toSequence)
       implements PeerMessage {}
 
   /**
-   * A joining replica's request for the outputs that precede the snapshot it is about to install (O4). The range covers as many output log records as the replica has room for.
+   * A joining replica's request for the outputs that precede the snapshot it is about to install
+   * (O4). The range covers as many output log records as the replica has room for.
    */
   record OutputsRequest(Member from, int toId, long epoch, long fromPosition, long toPosition)
       implements PeerMessage {}
 
   /**
-   * The primary's response when its output log starts after the requested position. The earlier outputs are no longer available from any node.
+   * The primary's response when its output log starts after the requested position. The earlier
+   * outputs are no longer available from any node.
    */
   record OutputsReply(int fromId, Member to, long epoch, long firstPosition)
       implements PeerMessage {
@@ -87,18 +95,22 @@ public sealed interface PeerMessage {
   }
 
   /**
-   * Sent by the next primary during a switchover. It has received the new view and is waiting for the current primary to stop (P11).
+   * Sent by the next primary during a switchover. It has received the new view and is waiting for
+   * the current primary to stop (P11).
    */
   record Ready(int fromId, int toId, long epoch) implements PeerMessage {}
 
   /**
-   * Sent by the former primary during a switchover. It has assigned its last sequence number, so the next primary can start its epoch (P11).
+   * Sent by the former primary during a switchover. It has assigned its last sequence number, so
+   * the next primary can start its epoch (P11).
    */
   record Stopped(int fromId, int toId, long epoch, long lastSequence) implements PeerMessage {}
 
   /**
    * A joining replica's request for a snapshot, or for more of a snapshot (P8 a).
-   * @param snapshotSequence identifies the snapshot that the replica has partly received, or 0 if there is none
+   *
+   * @param snapshotSequence identifies the snapshot that the replica has partly received, or 0 if
+   *     there is none
    * @param offset the first byte requested
    * @param endOffset the exclusive end of the range that the replica has room for
    */
@@ -107,7 +119,9 @@ public sealed interface PeerMessage {
       implements PeerMessage {}
 
   /**
-   * The primary's request to add a joining replica to the view, sent to the watchdog once that replica has appended its Admit record (P8 c). The version is that of the primary's installed view.
+   * The primary's request to add a joining replica to the view, sent to the watchdog once that
+   * replica has appended its Admit record (P8 c). The version is that of the primary's installed
+   * view.
    */
   record AdmitRequest(Member from, long version, Member newcomer) implements PeerMessage {
     @Override

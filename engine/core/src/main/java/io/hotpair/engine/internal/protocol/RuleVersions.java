@@ -1,24 +1,20 @@
 package io.hotpair.engine.internal.protocol;
 
 /**
- * The versions of the rules that determine how records are applied: Hotpair's rules version and the service version. A node supports every version from 1 up to its highest. A sequenced record raises the versions in effect.
+ * The versions of the rules that determine how records are applied: Hotpair's rules version and the
+ * service version. A node supports every version from 1 up to its highest. A sequenced record
+ * raises the versions in effect.
  */
 public record RuleVersions(int hotpair, int service) {
-  /**
-   * The versions in effect until a record raises them.
-   */
+  /** The versions in effect until a record raises them. */
   public static final RuleVersions FIRST = new RuleVersions(1, 1);
 
-  /**
-   * Returns whether a node that supports these versions also supports {@code other}.
-   */
+  /** Returns whether a node that supports these versions also supports {@code other}. */
   public boolean covers(RuleVersions other) {
     return hotpair >= other.hotpair && service >= other.service;
   }
 
-  /**
-   * Returns the highest versions covered by both this object and {@code other}.
-   */
+  /** Returns the highest versions covered by both this object and {@code other}. */
   public RuleVersions common(RuleVersions other) {
     if (other.covers(this)) {
       return this;
@@ -29,7 +25,8 @@ public record RuleVersions(int hotpair, int service) {
   }
 
   /**
-   * Returns the form that operators use, such as {@code 6.2}: Hotpair's version, then the service version.
+   * Returns the form that operators use, such as {@code 6.2}: Hotpair's version, then the service
+   * version.
    */
   @Override
   public String toString() {

@@ -3,7 +3,8 @@ package io.hotpair.engine.internal.repair;
 import io.hotpair.engine.events.NoticeCode;
 
 /**
- * Thrown when a running node stops because its files are corrupt. The next launch repairs the files.
+ * Thrown when a running node stops because its files are corrupt. The next launch repairs the
+ * files.
  */
 public final class RepairNeededException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -12,6 +13,7 @@ public final class RepairNeededException extends RuntimeException {
 
   /**
    * Creates the exception.
+   *
    * @param isFatal whether the node cannot run without the corrupt data
    */
   public RepairNeededException(Throwable corruption, boolean isFatal) {

@@ -34,6 +34,7 @@ public final class RepairProbe implements ControlHandler {
 
   /**
    * Creates the probe.
+   *
    * @param registerId the register that this node's directory follows
    * @param version the version of the last view stored in the directory; older views prove nothing
    */

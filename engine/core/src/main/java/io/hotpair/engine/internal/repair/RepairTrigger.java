@@ -6,7 +6,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a node for repair after a background reader has found corrupt data, but only while another node can serve. Until then, the node keeps serving from memory. Use this class on the sequencing thread.
+ * Stops a node for repair after a background reader has found corrupt data, but only while another
+ * node can serve. Until then, the node keeps serving from memory. Use this class on the sequencing
+ * thread.
  */
 public final class RepairTrigger {
   private final ReplicaProtocol protocol;
@@ -18,9 +20,11 @@ public final class RepairTrigger {
 
   /**
    * Creates the trigger.
+   *
    * @param corruption supplies the corruption found in the node's current files, or null
    * @param maxSilenceNs the silence after which a peer or the watchdog may be dead
-   * @param primaryDelayNs how much longer a primary waits than a standby; if both find corruption, the standby stops first and the primary stays, so they never stop together
+   * @param primaryDelayNs how much longer a primary waits than a standby; if both find corruption,
+   *     the standby stops first and the primary stays, so they never stop together
    */
   public RepairTrigger(
       ReplicaProtocol protocol,
@@ -54,7 +58,8 @@ public final class RepairTrigger {
   }
 
   /**
-   * Returns whether another node can keep serving. The watchdog must be reachable too, or that node would wait for this one.
+   * Returns whether another node can keep serving. The watchdog must be reachable too, or that node
+   * would wait for this one.
    */
   private boolean canStop(long nowNs) {
     if (protocol.watchdogSilentNs(nowNs) > maxSilenceNs) {

@@ -21,16 +21,12 @@ final class Backoff {
     delayNs = 0;
   }
 
-  /**
-   * Returns whether the last attempt failed.
-   */
+  /** Returns whether the last attempt failed. */
   boolean hasFailed() {
     return delayNs > 0;
   }
 
-  /**
-   * Returns whether it is too early for another attempt.
-   */
+  /** Returns whether it is too early for another attempt. */
   boolean isWaiting(long nowNs) {
     return hasFailed() && nowNs - retryAtNs < 0;
   }

@@ -7,12 +7,12 @@ import java.util.Deque;
 import java.util.function.Supplier;
 
 /**
- * Wraps a user's service factory and rejects any instance that the factory has returned before. Replaying the journal into an instance that is already in use would corrupt its state. Thread-safe.
+ * Wraps a user's service factory and rejects any instance that the factory has returned before.
+ * Replaying the journal into an instance that is already in use would corrupt its state.
+ * Thread-safe.
  */
 public final class CheckedServiceFactory implements Supplier<ReplicatedService> {
-  /**
-   * The number of instances to remember, in addition to the serving instance.
-   */
+  /** The number of instances to remember, in addition to the serving instance. */
   private static final int REMEMBERED = 64;
 
   private final Supplier<ReplicatedService> factory;
@@ -68,7 +68,10 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
   }
 
   /**
-   * Returns the instance that the replica will serve with. Calls the factory twice in total, so that a singleton is rejected at launch. Call this once, before any other thread uses this factory.
+   * Returns the instance that the replica will serve with. Calls the factory twice in total, so
+   * that a singleton is rejected at launch. Call this once, before any other thread uses this
+   * factory.
+   *
    * @param given the instance that the user supplied, or null to get one from the factory
    * @throws IllegalStateException if the factory returns null, or returns the same instance twice
    */
@@ -104,15 +107,14 @@ public final class CheckedServiceFactory implements Supplier<ReplicatedService> 
     return service;
   }
 
-  /**
-   * Returns the approximate heap size of an empty instance, as measured in {@link #launch}.
-   */
+  /** Returns the approximate heap size of an empty instance, as measured in {@link #launch}. */
   public long initialBytes() {
     return initialBytes;
   }
 
   /**
-   * Returns the exception that the factory threw when {@link #launch} requested an extra instance, or null if there was none.
+   * Returns the exception that the factory threw when {@link #launch} requested an extra instance,
+   * or null if there was none.
    */
   public Throwable probeFailure() {
     return probeFailure;

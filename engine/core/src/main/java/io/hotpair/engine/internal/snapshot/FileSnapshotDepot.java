@@ -8,7 +8,9 @@ import java.util.List;
 import org.agrona.CloseHelper;
 
 /**
- * A {@link SnapshotDepot} backed by a node's snapshot directory. The sequencing thread calls the interface methods. A background thread calls {@link #work} for the slow tasks: verifying a snapshot before it is sent, and fsyncing, verifying and restoring a received snapshot.
+ * A {@link SnapshotDepot} backed by a node's snapshot directory. The sequencing thread calls the
+ * interface methods. A background thread calls {@link #work} for the slow tasks: verifying a
+ * snapshot before it is sent, and fsyncing, verifying and restoring a received snapshot.
  */
 public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private static final int REPORTS = 10;
@@ -20,9 +22,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private final Pacer pacer;
   private final SnapshotEvents events;
 
-  /**
-   * The snapshot being served, and earlier snapshots that transfers are still reading.
-   */
+  /** The snapshot being served, and earlier snapshots that transfers are still reading. */
   private final List<ServedFile> open = new ArrayList<>();
 
   private volatile long wantedSequence = Long.MIN_VALUE;
@@ -36,7 +36,9 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
 
   /**
    * Creates the depot and picks up any partial snapshot that an earlier process received.
-   * @param shortcutRecords a joining replica that lacks at least this many records is sent a snapshot even though the journal has the records; 0 to always send the records
+   *
+   * @param shortcutRecords a joining replica that lacks at least this many records is sent a
+   *     snapshot even though the journal has the records; 0 to always send the records
    * @param pacer the pacer of the thread that calls {@link #work}
    */
   public FileSnapshotDepot(
@@ -158,8 +160,10 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
 
   /**
    * Performs the slow tasks. Call this from a single background thread.
+   *
    * @return 0 if there was nothing to do
-   * @throws IllegalStateException if a snapshot from the primary belongs to another service or cluster
+   * @throws IllegalStateException if a snapshot from the primary belongs to another service or
+   *     cluster
    * @throws NewerSnapshotException if a snapshot from the primary has a newer format
    */
   public int work() {
@@ -184,7 +188,8 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   }
 
   /**
-   * Closes files that are no longer needed, because a deleted file occupies disk space until it is closed. Closing can be slow, so the sequencing thread does not do it.
+   * Closes files that are no longer needed, because a deleted file occupies disk space until it is
+   * closed. Closing can be slow, so the sequencing thread does not do it.
    */
   private void closeUnused() {
     for (int i = open.size() - 1; i >= 0; i--) {

@@ -1,8 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
-/**
- * The frame types and the frame layout of a snapshot file: length, kind, checksum, body.
- */
+/** The frame types and the frame layout of a snapshot file: length, kind, checksum, body. */
 final class FrameKind {
   static final int HEADER = 1;
   static final int STATE = 2;
@@ -13,9 +11,7 @@ final class FrameKind {
   static final int CHECKSUM_OFFSET = 8;
   static final int BODY_OFFSET = 12;
 
-  /**
-   * The maximum body length. It fits the longest answer plus its metadata.
-   */
+  /** The maximum body length. It fits the longest answer plus its metadata. */
   static final int MAX_BODY_LENGTH = 16 << 20;
 
   private FrameKind() {}

@@ -10,9 +10,7 @@ import java.util.zip.CRC32C;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Reads frames from a file, and verifies each frame before exposing it. Not thread-safe.
- */
+/** Reads frames from a file, and verifies each frame before exposing it. Not thread-safe. */
 final class FrameReader implements AutoCloseable {
   private static final int INITIAL_CAPACITY = 32 << 10;
 
@@ -36,6 +34,7 @@ final class FrameReader implements AutoCloseable {
 
   /**
    * Advances to the next frame.
+   *
    * @return the frame's kind, or 0 at the end of the file
    * @throws SnapshotException if the frame is incomplete or corrupt
    */
@@ -73,7 +72,8 @@ final class FrameReader implements AutoCloseable {
   }
 
   /**
-   * Buffers {@code wanted} bytes from the start of the next frame, or fewer if the file ends first. Returns the number of bytes available.
+   * Buffers {@code wanted} bytes from the start of the next frame, or fewer if the file ends first.
+   * Returns the number of bytes available.
    */
   private int load(int wanted) throws IOException {
     int available = windowLength - next;
@@ -104,30 +104,22 @@ final class FrameReader implements AutoCloseable {
     return window;
   }
 
-  /**
-   * Returns the offset of the current frame's body in {@link #buffer}.
-   */
+  /** Returns the offset of the current frame's body in {@link #buffer}. */
   int offset() {
     return bodyOffset;
   }
 
-  /**
-   * Returns the length of the current frame's body.
-   */
+  /** Returns the length of the current frame's body. */
   int length() {
     return bodyLength;
   }
 
-  /**
-   * Returns the number of frames before the current frame.
-   */
+  /** Returns the number of frames before the current frame. */
   long framesBefore() {
     return frames - 1;
   }
 
-  /**
-   * Returns the CRC-32C of the headers of all frames before the current frame.
-   */
+  /** Returns the CRC-32C of the headers of all frames before the current frame. */
   long headsChecksumBefore() {
     return frameHeads;
   }

@@ -9,14 +9,14 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Writes frames to a file. Not thread-safe.
- */
+/** Writes frames to a file. Not thread-safe. */
 final class FrameWriter {
   private static final int INITIAL_CAPACITY = 32 << 10;
 
   /**
-   * The number of bytes written between fsyncs. A non-preemptible kernel runs no other thread on the core during an fsync, so flushing tens of megabytes at once would delay those threads by milliseconds.
+   * The number of bytes written between fsyncs. A non-preemptible kernel runs no other thread on
+   * the core during an fsync, so flushing tens of megabytes at once would delay those threads by
+   * milliseconds.
    */
   private static final int FORCE_BYTES = 256 << 10;
 
@@ -65,23 +65,17 @@ final class FrameWriter {
     pacer.onWork();
   }
 
-  /**
-   * Returns the number of frames written.
-   */
+  /** Returns the number of frames written. */
   long frames() {
     return frames;
   }
 
-  /**
-   * Returns the CRC-32C of the headers of all frames written.
-   */
+  /** Returns the CRC-32C of the headers of all frames written. */
   long headsChecksum() {
     return heads.getValue();
   }
 
-  /**
-   * Returns the file's size in bytes, including bytes that are not flushed yet.
-   */
+  /** Returns the file's size in bytes, including bytes that are not flushed yet. */
   long size() {
     return written + length;
   }

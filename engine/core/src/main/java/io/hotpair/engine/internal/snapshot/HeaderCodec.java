@@ -10,9 +10,7 @@ import io.hotpair.journal.EpochTable;
 import java.io.IOException;
 import org.agrona.ExpandableArrayBuffer;
 
-/**
- * Encodes and decodes the first and last frames of a snapshot. Not thread-safe.
- */
+/** Encodes and decodes the first and last frames of a snapshot. Not thread-safe. */
 final class HeaderCodec {
   private final ExpandableArrayBuffer frame = new ExpandableArrayBuffer();
   private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -44,9 +42,7 @@ final class HeaderCodec {
     writer.frame(FrameKind.END, frame, 0, encoder.limit());
   }
 
-  /**
-   * Reads the header. The reader must be positioned on the first frame.
-   */
+  /** Reads the header. The reader must be positioned on the first frame. */
   SnapshotHeader readHeader(FrameReader reader) {
     requireTemplate(reader, SnapshotHeaderDecoder.TEMPLATE_ID);
     SnapshotHeaderDecoder decoder =
@@ -69,7 +65,8 @@ final class HeaderCodec {
   }
 
   /**
-   * Checks the end frame against the preceding frames. The reader must be positioned on the last frame.
+   * Checks the end frame against the preceding frames. The reader must be positioned on the last
+   * frame.
    */
   void checkEnd(FrameReader reader) {
     requireTemplate(reader, SnapshotEndDecoder.TEMPLATE_ID);

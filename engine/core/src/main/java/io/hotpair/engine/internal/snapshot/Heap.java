@@ -2,18 +2,12 @@ package io.hotpair.engine.internal.snapshot;
 
 /** The size and use of the Java heap. No method triggers a garbage collection. */
 interface Heap {
-  /**
-   * Returns the limit set by {@code -Xmx}.
-   */
+  /** Returns the limit set by {@code -Xmx}. */
   long maxBytes();
 
-  /**
-   * Returns the bytes in use, including garbage. This is cheap enough to call for every record.
-   */
+  /** Returns the bytes in use, including garbage. This is cheap enough to call for every record. */
   long usedBytes();
 
-  /**
-   * Returns the bytes that survived the last old-generation collection, or 0 if there was none.
-   */
+  /** Returns the bytes that survived the last old-generation collection, or 0 if there was none. */
   long retainedBytes();
 }

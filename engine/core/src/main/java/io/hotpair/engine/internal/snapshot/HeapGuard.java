@@ -3,9 +3,14 @@ package io.hotpair.engine.internal.snapshot;
 import java.lang.ref.SoftReference;
 
 /**
- * Prevents the second service instance, which is used for snapshots, from taking heap that the serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and both nodes would get the error at the same record.
+ * Prevents the second service instance, which is used for snapshots, from taking heap that the
+ * serving instance needs. An {@link OutOfMemoryError} hits whichever thread allocates next, and
+ * both nodes would get the error at the same record.
  *
- * <p>A snapshot does not start if the second instance is estimated not to fit. The estimate can be too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM frees the reserve before it throws the error in any thread. The serving threads then have room, and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
+ * <p>A snapshot does not start if the second instance is estimated not to fit. The estimate can be
+ * too low, so the guard also keeps a softly referenced reserve when the heap is tight. The JVM
+ * frees the reserve before it throws the error in any thread. The serving threads then have room,
+ * and {@link #check} abandons the snapshot. Use this class only on the snapshot thread.
  */
 public final class HeapGuard {
   private static final int RESERVE_FRACTION = 16;
@@ -15,7 +20,8 @@ public final class HeapGuard {
   private static final int CHUNK_BYTES = 256 << 10;
 
   /**
-   * The assumed maximum ratio of the state's heap size to its snapshot's length. Without this limit, the heap of the embedding application would count as state.
+   * The assumed maximum ratio of the state's heap size to its snapshot's length. Without this
+   * limit, the heap of the embedding application would count as state.
    */
   private static final int MAX_EXPANSION = 32;
 
@@ -27,18 +33,18 @@ public final class HeapGuard {
   /** Null while the heap is not tight. Package-private so that tests can clear it. */
   SoftReference<byte[][]> reserve;
 
-  /**
-   * Whether the last attempt ran out of memory.
-   */
+  /** Whether the last attempt ran out of memory. */
   private boolean wasExhausted;
 
   /**
-   * An outdated value of {@link Heap#retainedBytes}, which includes an instance that has since been dropped.
+   * An outdated value of {@link Heap#retainedBytes}, which includes an instance that has since been
+   * dropped.
    */
   private long staleBytes;
 
   /**
    * Creates the guard. Call this before the serving instance has any state.
+   *
    * @param initialBytes the heap size of an empty instance, or 0 if unknown
    */
   public HeapGuard(long initialBytes) {
@@ -74,7 +80,9 @@ public final class HeapGuard {
 
   /**
    * Checks the heap while the second instance is in use. Call this for each record or frame.
-   * @throws SnapshotException if the heap is exhausted; the caller must drop the instance immediately
+   *
+   * @throws SnapshotException if the heap is exhausted; the caller must drop the instance
+   *     immediately
    */
   void check() {
     if (reserve != null && reserve.get() != null) {
@@ -92,23 +100,17 @@ public final class HeapGuard {
             : null;
   }
 
-  /**
-   * Records why the second instance failed.
-   */
+  /** Records why the second instance failed. */
   void onFailure(Throwable cause) {
     wasExhausted |= cause instanceof OutOfMemoryError;
   }
 
-  /**
-   * Called just before a second instance is created.
-   */
+  /** Called just before a second instance is created. */
   void onCreating() {
     wasExhausted = false;
   }
 
-  /**
-   * Called after the second instance has been dropped.
-   */
+  /** Called after the second instance has been dropped. */
   void onDropped() {
     reserve = null;
     staleBytes = wasExhausted ? 0 : heap.retainedBytes();

@@ -3,17 +3,14 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.journal.Journal;
 
 /**
- * Gives a {@link Snapshotter} the journal to replay and the live digests to compare against. Called on the snapshot thread.
+ * Gives a {@link Snapshotter} the journal to replay and the live digests to compare against. Called
+ * on the snapshot thread.
  */
 public interface JournalSource {
-  /**
-   * Indicates that a digest is unknown.
-   */
+  /** Indicates that a digest is unknown. */
   long NO_DIGEST = 0;
 
-  /**
-   * Returns the journal. Callers may use only its thread-safe methods.
-   */
+  /** Returns the journal. Callers may use only its thread-safe methods. */
   Journal journal();
 
   /**
@@ -22,12 +19,11 @@ public interface JournalSource {
   long committed();
 
   /**
-   * Returns the live state's digest after the given record, or {@link #NO_DIGEST} if that digest is unknown or no longer retained.
+   * Returns the live state's digest after the given record, or {@link #NO_DIGEST} if that digest is
+   * unknown or no longer retained.
    */
   long digest(long sequence);
 
-  /**
-   * Fsyncs the journal up to the given record.
-   */
+  /** Fsyncs the journal up to the given record. */
   void forceUpTo(long sequence);
 }

@@ -6,7 +6,11 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * Lets a stopped node skip an operation that makes its service throw. Applies every earlier operation, skips the failing operation, and writes the result as a snapshot. The node starts from that snapshot next time. Every node computes the same state, so the nodes stay consistent. Not thread-safe.
+ * Lets a stopped node skip an operation that makes its service throw. Applies every earlier
+ * operation, skips the failing operation, and writes the result as a snapshot. The node starts from
+ * that snapshot next time. Every node computes the same state, so the nodes stay consistent. Not
+ * thread-safe.
+ *
  * @param services supplies new, empty instances of the node's service
  */
 public record LeftOutOperation(
@@ -17,7 +21,9 @@ public record LeftOutOperation(
     int sessionWindow) {
   /**
    * Skips an operation and returns the exception that the service throws for it.
-   * @throws SnapshotException if the service does not throw, the journal does not contain the operation, or a disk write fails; nothing is changed in these cases
+   *
+   * @throws SnapshotException if the service does not throw, the journal does not contain the
+   *     operation, or a disk write fails; nothing is changed in these cases
    */
   public RuntimeException leaveOut(long sequence) {
     if (sequence < journal.firstSequence() || sequence > journal.lastSequence()) {
@@ -40,7 +46,8 @@ public record LeftOutOperation(
   }
 
   /**
-   * Reproduces the failure on a throwaway instance, because an instance that has thrown may have partly updated its state.
+   * Reproduces the failure on a throwaway instance, because an instance that has thrown may have
+   * partly updated its state.
    */
   private RuntimeException failureAt(long sequence, SnapshotStore store) {
     ShadowState state = stateBefore(sequence, store);

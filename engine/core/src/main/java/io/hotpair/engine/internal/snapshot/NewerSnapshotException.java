@@ -1,8 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
-/**
- * Thrown when a snapshot was written by a newer build, in a format that this build cannot read.
- */
+/** Thrown when a snapshot was written by a newer build, in a format that this build cannot read. */
 public final class NewerSnapshotException extends SnapshotException {
   private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,8 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Limits a background thread to a share of one core. The thread works in slices of 100 microseconds, so it never delays the threads that serve clients for long. Not thread-safe.
+ * Limits a background thread to a share of one core. The thread works in slices of 100
+ * microseconds, so it never delays the threads that serve clients for long. Not thread-safe.
  */
 public final class Pacer {
   private static final long SLICE_NS = 100_000;
@@ -23,9 +24,7 @@ public final class Pacer {
   private final Runnable check;
   private long sliceStartNs;
 
-  /**
-   * Creates a pacer that allows the given percentage of one core, from 1 to 100.
-   */
+  /** Creates a pacer that allows the given percentage of one core, from 1 to 100. */
   public Pacer(int percent, NanoClock clock) {
     this(percent, clock, LockSupport::parkNanos);
   }
@@ -42,30 +41,22 @@ public final class Pacer {
     sliceStartNs = clock.nanoTime();
   }
 
-  /**
-   * Returns a pacer that never sleeps.
-   */
+  /** Returns a pacer that never sleeps. */
   public static Pacer none() {
     return new Pacer(WHOLE, () -> 0);
   }
 
-  /**
-   * Returns a pacer with a smaller share of a core, for work that is not urgent.
-   */
+  /** Returns a pacer with a smaller share of a core, for work that is not urgent. */
   Pacer leisurely() {
     return new Pacer(Math.max(1, percent * 2 / 5), clock, rest, check);
   }
 
-  /**
-   * Returns a pacer that also runs a check after each step. The check throws to abort the work.
-   */
+  /** Returns a pacer that also runs a check after each step. The check throws to abort the work. */
   Pacer checking(Runnable check) {
     return new Pacer(percent, clock, rest, check);
   }
 
-  /**
-   * Records a step of work, and sleeps if the current slice is used up.
-   */
+  /** Records a step of work, and sleeps if the current slice is used up. */
   public void onWork() {
     check.run();
     long restNs = restNs();
@@ -75,9 +66,7 @@ public final class Pacer {
     }
   }
 
-  /**
-   * Returns how long to sleep now, or 0 to keep working.
-   */
+  /** Returns how long to sleep now, or 0 to keep working. */
   long restNs() {
     long workedNs = Math.min(clock.nanoTime() - sliceStartNs, LONGEST_SLICE_NS);
     return workedNs < SLICE_NS ? 0 : workedNs * (WHOLE - percent) / percent;

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 
 /**
- * A partly received snapshot. The file name identifies the snapshot, so a restarted node can resume the transfer. Not thread-safe.
+ * A partly received snapshot. The file name identifies the snapshot, so a restarted node can resume
+ * the transfer. Not thread-safe.
  */
 final class PartialFile implements AutoCloseable {
   private static final Pattern NAME =
@@ -43,7 +44,8 @@ final class PartialFile implements AutoCloseable {
   }
 
   /**
-   * Returns the newest partial file left by an earlier process, or null. Deletes all other partial files.
+   * Returns the newest partial file left by an earlier process, or null. Deletes all other partial
+   * files.
    */
   static PartialFile find(Path directory) throws IOException {
     PartialFile newest = null;
@@ -85,7 +87,9 @@ final class PartialFile implements AutoCloseable {
 
   /**
    * Fsyncs the file.
-   * @throws SnapshotException if the fsync fails. Discard the file in that case: the data can still be read and a second fsync succeeds, but the data is not on disk.
+   *
+   * @throws SnapshotException if the fsync fails. Discard the file in that case: the data can still
+   *     be read and a second fsync succeeds, but the data is not on disk.
    */
   void force() {
     try {

@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Deletes all but the newest few snapshots, and prunes the journal up to the oldest retained snapshot. Records that a joining replica still needs are kept.
+ * Deletes all but the newest few snapshots, and prunes the journal up to the oldest retained
+ * snapshot. Records that a joining replica still needs are kept.
  *
- * <p>A snapshot from the primary does not count while it is ahead of the journal. Until that snapshot is installed, crash recovery needs the older files. Use this class from a single background thread.
+ * <p>A snapshot from the primary does not count while it is ahead of the journal. Until that
+ * snapshot is installed, crash recovery needs the older files. Use this class from a single
+ * background thread.
  */
 public final class Retention {
-  /**
-   * The value of {@code heldFrom} that disables journal pruning.
-   */
+  /** The value of {@code heldFrom} that disables journal pruning. */
   public static final long KEEP_ALL = 1;
 
   private final SnapshotStore store;
@@ -25,6 +26,7 @@ public final class Retention {
 
   /**
    * Creates the retention policy.
+   *
    * @param keep the number of snapshots to keep; the journal is pruned only once that many exist
    * @param heldFrom supplies the first record that a joining replica still needs
    */
@@ -45,7 +47,9 @@ public final class Retention {
 
   /**
    * Deletes whatever is no longer needed.
-   * @return true if a joining replica still needs some of the records, so the caller should retry later
+   *
+   * @return true if a joining replica still needs some of the records, so the caller should retry
+   *     later
    */
   public boolean run() {
     long last = journal.lastSequence();

@@ -37,7 +37,8 @@ final class ServedFile implements SnapshotDepot.Served, AutoCloseable {
   }
 
   /**
-   * Retires the file unless a transfer is running. Returns true if the file can now be closed. A retired file accepts no more transfers.
+   * Retires the file unless a transfer is running. Returns true if the file can now be closed. A
+   * retired file accepts no more transfers.
    */
   boolean tryRetire() {
     return users.compareAndSet(0, RETIRED);

@@ -12,7 +12,8 @@ import io.hotpair.journal.sbe.RecordKind;
 import java.util.function.LongConsumer;
 
 /**
- * A second instance of the replicated state, which is advanced by replaying the journal. Not thread-safe.
+ * A second instance of the replicated state, which is advanced by replaying the journal. Not
+ * thread-safe.
  */
 final class ShadowState {
   private final ReplicatedState state;
@@ -35,7 +36,9 @@ final class ShadowState {
 
   /**
    * Applies the records up to {@code toSequence}, all of which must be in the journal.
-   * @param check called with each sequence number; throws if the live state had a different digest at that record
+   *
+   * @param check called with each sequence number; throws if the live state had a different digest
+   *     at that record
    */
   void replay(Journal journal, long toSequence, Pacer pacer, LongConsumer check) {
     if (toSequence == sequence) {
@@ -64,7 +67,8 @@ final class ShadowState {
   }
 
   /**
-   * Advances past the next record without passing it to the service. The record must be an operation.
+   * Advances past the next record without passing it to the service. The record must be an
+   * operation.
    */
   void leaveOut(Journal journal) {
     try (JournalCursor cursor = journal.cursor(sequence + 1)) {

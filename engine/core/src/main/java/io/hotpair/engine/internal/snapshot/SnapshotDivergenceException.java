@@ -1,8 +1,6 @@
 package io.hotpair.engine.internal.snapshot;
 
-/**
- * Thrown when two service instances on one node reach different states from the same records.
- */
+/** Thrown when two service instances on one node reach different states from the same records. */
 public final class SnapshotDivergenceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -24,23 +22,17 @@ public final class SnapshotDivergenceException extends RuntimeException {
     this.replayedDigest = replayedDigest;
   }
 
-  /**
-   * Returns the sequence number of the record at which the digests differ.
-   */
+  /** Returns the sequence number of the record at which the digests differ. */
   public long sequence() {
     return sequence;
   }
 
-  /**
-   * Returns the digest of the live state.
-   */
+  /** Returns the digest of the live state. */
   public long liveDigest() {
     return liveDigest;
   }
 
-  /**
-   * Returns the digest of the instance that replayed the journal.
-   */
+  /** Returns the digest of the instance that replayed the journal. */
   public long replayedDigest() {
     return replayedDigest;
   }

@@ -3,53 +3,39 @@ package io.hotpair.engine.internal.snapshot;
 import java.nio.file.Path;
 
 /**
- * Receives infrequent snapshot events, for logging and tests. Methods may be called on any thread and must not block.
+ * Receives infrequent snapshot events, for logging and tests. Methods may be called on any thread
+ * and must not block.
  */
 public interface SnapshotEvents {
-  /**
-   * A listener that ignores all events.
-   */
+  /** A listener that ignores all events. */
   SnapshotEvents NONE = new SnapshotEvents() {};
 
   default void onTaken(Snapshotter.Taken taken) {}
 
-  /**
-   * Called when taking a snapshot fails. The snapshot is retried after a delay.
-   */
+  /** Called when taking a snapshot fails. The snapshot is retried after a delay. */
   default void onNotTaken(long sequence, String why) {}
 
-  /**
-   * Called when the state replayed for a snapshot differs from the live state.
-   */
+  /** Called when the state replayed for a snapshot differs from the live state. */
   default void onDivergence(SnapshotDivergenceException divergence) {}
 
-  /**
-   * Called when a snapshot is skipped because it cannot be used.
-   */
+  /** Called when a snapshot is skipped because it cannot be used. */
   default void onSkipped(Path path, String why) {}
 
-  /**
-   * Reports the progress of a snapshot transfer from the primary.
-   */
+  /** Reports the progress of a snapshot transfer from the primary. */
   default void onReceiving(long sequence, long bytes, long totalBytes) {}
 
-  /**
-   * Called when a snapshot from the primary has been fully received and fsynced.
-   */
+  /** Called when a snapshot from the primary has been fully received and fsynced. */
   default void onReceived(long sequence, long totalBytes) {}
 
-  /**
-   * Called after the journal has been pruned, with its new first sequence number.
-   */
+  /** Called after the journal has been pruned, with its new first sequence number. */
   default void onPruned(long firstSequence) {}
 
   /**
-   * Called when old snapshots or segments cannot be deleted or archived. The work is retried after a delay.
+   * Called when old snapshots or segments cannot be deleted or archived. The work is retried after
+   * a delay.
    */
   default void onRetentionFailed(String why) {}
 
-  /**
-   * Called when deleting and archiving succeed after an earlier failure.
-   */
+  /** Called when deleting and archiving succeed after an earlier failure. */
   default void onRetentionRecovered() {}
 }

@@ -3,7 +3,8 @@ package io.hotpair.engine.internal.snapshot;
 import io.hotpair.journal.JournalException;
 
 /**
- * Thrown when a snapshot cannot be written, read or used. The message names the file and the remedy.
+ * Thrown when a snapshot cannot be written, read or used. The message names the file and the
+ * remedy.
  */
 public class SnapshotException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -17,7 +18,8 @@ public class SnapshotException extends RuntimeException {
   }
 
   /**
-   * Describes a failure in one line. For an unexpected exception, the line includes its type and where it was thrown.
+   * Describes a failure in one line. For an unexpected exception, the line includes its type and
+   * where it was thrown.
    */
   public static String describe(Throwable failure) {
     if (failure instanceof SnapshotException || failure instanceof JournalException) {

@@ -18,7 +18,8 @@ import java.util.function.LongConsumer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * A snapshot file whose frames have all been verified. The state is not kept in memory: restoring it reads the file again. Immutable and thread-safe.
+ * A snapshot file whose frames have all been verified. The state is not kept in memory: restoring
+ * it reads the file again. Immutable and thread-safe.
  */
 public final class SnapshotFile implements StateSnapshot {
   private final Path path;
@@ -33,17 +34,18 @@ public final class SnapshotFile implements StateSnapshot {
     this.sessions = sessions;
   }
 
-  /**
-   * Returns a copy of this object that refers to the file's new path.
-   */
+  /** Returns a copy of this object that refers to the file's new path. */
   SnapshotFile movedTo(Path target) {
     return new SnapshotFile(target, length, header, sessions);
   }
 
   /**
    * Reads and verifies an entire snapshot file.
-   * @throws SnapshotException if the file is corrupt or has a newer format; the message names the file and any corrupt offset
-   * @throws UncheckedIOException if reading fails or the thread is interrupted; the file may still be intact
+   *
+   * @throws SnapshotException if the file is corrupt or has a newer format; the message names the
+   *     file and any corrupt offset
+   * @throws UncheckedIOException if reading fails or the thread is interrupted; the file may still
+   *     be intact
    */
   public static SnapshotFile verify(Path path, Pacer pacer) {
     try (FrameReader reader = new FrameReader(path)) {
@@ -54,7 +56,9 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Verifies a snapshot file. If the file is corrupt, passes the path and the reason to {@code onSkipped} and returns null.
+   * Verifies a snapshot file. If the file is corrupt, passes the path and the reason to {@code
+   * onSkipped} and returns null.
+   *
    * @throws NewerSnapshotException if the file has a newer format
    */
   public static SnapshotFile ifWhole(Path path, BiConsumer<Path, String> onSkipped) {
@@ -97,7 +101,8 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Collects the parts of the state that the sequencing thread needs. Not modified after the file has been read.
+   * Collects the parts of the state that the sequencing thread needs. Not modified after the file
+   * has been read.
    */
   private static final class SessionList {
     private final LongArrayList ids = new LongArrayList();
@@ -142,6 +147,7 @@ public final class SnapshotFile implements StateSnapshot {
 
   /**
    * Checks that the snapshot belongs to the given cluster and service.
+   *
    * @throws SnapshotException if it belongs to another cluster or service
    */
   public void requireOf(String cluster, String service) {
@@ -162,8 +168,11 @@ public final class SnapshotFile implements StateSnapshot {
   }
 
   /**
-   * Replaces all of {@code state} with the snapshot's state. If this method throws, {@code state} must not be used.
-   * @throws SnapshotException if the service rejects the snapshot, or the restored state has the wrong digest
+   * Replaces all of {@code state} with the snapshot's state. If this method throws, {@code state}
+   * must not be used.
+   *
+   * @throws SnapshotException if the service rejects the snapshot, or the restored state has the
+   *     wrong digest
    */
   public void restore(ReplicatedState state, Pacer pacer) {
     try (FrameReader reader = new FrameReader(path)) {
@@ -221,9 +230,7 @@ public final class SnapshotFile implements StateSnapshot {
     return header;
   }
 
-  /**
-   * Returns the sequence number of the last record in the snapshot.
-   */
+  /** Returns the sequence number of the last record in the snapshot. */
   public long sequence() {
     return header.sequence();
   }

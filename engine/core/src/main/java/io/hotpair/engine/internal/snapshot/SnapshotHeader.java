@@ -4,9 +4,11 @@ import io.hotpair.journal.EpochTable;
 
 /**
  * The metadata of a snapshot.
+ *
  * @param sequence the sequence number of the last record in the snapshot
  * @param epoch the epoch of the last record
- * @param timestampNs the timestamp of the last record, in nanoseconds since 1970-01-01T00:00Z on the primary's clock
+ * @param timestampNs the timestamp of the last record, in nanoseconds since 1970-01-01T00:00Z on
+ *     the primary's clock
  * @param digest the digest of the state, including the answers
  * @param epochs the epochs of all records, up to and including the last record
  */
@@ -19,7 +21,8 @@ public record SnapshotHeader(
     long digest,
     EpochTable epochs) {
   /**
-   * Checks that the snapshot covers at least one record, and that the epoch table ends at its last record.
+   * Checks that the snapshot covers at least one record, and that the epoch table ends at its last
+   * record.
    */
   public SnapshotHeader {
     if (sequence <= 0 || epochs.lastSequence() != sequence || epochs.lastEpoch() != epoch) {

@@ -9,21 +9,27 @@ import java.util.function.IntSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Takes snapshots when they are due or when a {@link #REQUEST_NAME} file requests one, and then deletes the files that have become obsolete. This work never touches the serving state, so failures are reported and retried instead of thrown. Use this class from a single background thread.
+ * Takes snapshots when they are due or when a {@link #REQUEST_NAME} file requests one, and then
+ * deletes the files that have become obsolete. This work never touches the serving state, so
+ * failures are reported and retried instead of thrown. Use this class from a single background
+ * thread.
  */
 public final class SnapshotKeeper {
   /**
-   * Creating a file of this name in the snapshot directory requests a snapshot. The file is deleted when the snapshot is complete.
+   * Creating a file of this name in the snapshot directory requests a snapshot. The file is deleted
+   * when the snapshot is complete.
    */
   public static final String REQUEST_NAME = "REQUEST";
 
   /**
-   * The request file is renamed to this name if the snapshot fails. The file then contains the reason.
+   * The request file is renamed to this name if the snapshot fails. The file then contains the
+   * reason.
    */
   public static final String FAILED_REQUEST_NAME = "REQUEST.failed";
 
   /**
-   * The number of records replayed per call, which takes a fraction of a second. Other tasks on this thread run between calls.
+   * The number of records replayed per call, which takes a fraction of a second. Other tasks on
+   * this thread run between calls.
    */
   private static final long PIECE_RECORDS = 1 << 16;
 
@@ -46,18 +52,19 @@ public final class SnapshotKeeper {
   private boolean isRetentionDue = true;
 
   /**
-   * Whether deleting the request file failed. The leftover file must not trigger snapshots endlessly.
+   * Whether deleting the request file failed. The leftover file must not trigger snapshots
+   * endlessly.
    */
   private boolean isRequestStuck;
 
-  /**
-   * The snapshot in progress, with the live state's digest at its last record.
-   */
+  /** The snapshot in progress, with the live state's digest at its last record. */
   private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isPressing) {}
 
   /**
    * Creates the keeper.
-   * @param factor supplies a multiplier for the snapshot intervals, which depends on the node's role; 0 disables scheduled snapshots
+   *
+   * @param factor supplies a multiplier for the snapshot intervals, which depends on the node's
+   *     role; 0 disables scheduled snapshots
    */
   public SnapshotKeeper(
       Snapshotter snapshotter,
@@ -82,9 +89,7 @@ public final class SnapshotKeeper {
     lastNs = clock.nanoTime();
   }
 
-  /**
-   * Performs part of the work that is due. Call this repeatedly until it returns 0.
-   */
+  /** Performs part of the work that is due. Call this repeatedly until it returns 0. */
   public int work() {
     int count = 0;
     snapshotter.keepAlive();
@@ -127,7 +132,9 @@ public final class SnapshotKeeper {
   }
 
   /**
-   * Returns whether a snapshot is due under a configured interval, and not merely to speed up the next start. If the replay falls behind under load, this eventually becomes true, which keeps the journal bounded.
+   * Returns whether a snapshot is due under a configured interval, and not merely to speed up the
+   * next start. If the replay falls behind under load, this eventually becomes true, which keeps
+   * the journal bounded.
    */
   private boolean isPressing() {
     long bytes = source.journal().appendedBytes() - lastBytes;
@@ -136,7 +143,8 @@ public final class SnapshotKeeper {
   }
 
   /**
-   * Returns the last committed record at which the live node computed a digest. Before the first digest, returns the last committed record.
+   * Returns the last committed record at which the live node computed a digest. Before the first
+   * digest, returns the last committed record.
    */
   private long target() {
     long committed = source.committed();
@@ -217,7 +225,8 @@ public final class SnapshotKeeper {
   }
 
   /**
-   * Called after a snapshot from the primary has been installed. The next snapshot is built from it.
+   * Called after a snapshot from the primary has been installed. The next snapshot is built from
+   * it.
    */
   public void onInstalled(long sequence) {
     lastSequence = Math.max(lastSequence, sequence);

@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * A chunk of a snapshot file that is being sent to a joining replica (P8 a).
+ *
  * @param sequence the sequence number of the last record in the snapshot
  * @param epoch the epoch of the last record
  * @param totalLength the file's length in bytes

@@ -60,9 +60,7 @@ public final class SnapshotPositions {
     return sessions.getOrDefault(sessionId, 0L);
   }
 
-  /**
-   * Returns the number of the last output on a stream, or 0 if there is none.
-   */
+  /** Returns the number of the last output on a stream, or 0 if there is none. */
   public long lastNumber(long streamId) {
     return streams.getOrDefault(streamId, 0L);
   }

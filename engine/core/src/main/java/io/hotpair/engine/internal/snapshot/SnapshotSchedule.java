@@ -2,6 +2,7 @@ package io.hotpair.engine.internal.snapshot;
 
 /**
  * Determines when snapshots are due. A value of 0 disables the corresponding trigger.
+ *
  * @param operations the number of records between snapshots
  * @param bytes the number of journal bytes between snapshots
  * @param intervalNs the time between snapshots, provided that records were appended
@@ -26,7 +27,8 @@ public record SnapshotSchedule(long operations, long bytes, long intervalNs, lon
   }
 
   /**
-   * Returns whether replaying this many records at startup would be slow enough to justify another snapshot.
+   * Returns whether replaying this many records at startup would be slow enough to justify another
+   * snapshot.
    */
   public boolean isReplayLong(long records, SnapshotStore.Newest newest) {
     return replayRecords > 0 && records >= replayRecords && newest.isWorth(records);

@@ -20,26 +20,24 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 
 /**
- * Manages a node's {@code snapshots} directory. The names of unfinished snapshots start with a dot. Only one process may use the directory. Not thread-safe.
+ * Manages a node's {@code snapshots} directory. The names of unfinished snapshots start with a dot.
+ * Only one process may use the directory. Not thread-safe.
  */
 public final class SnapshotStore {
-  /**
-   * The name of the snapshot directory within the node's directory.
-   */
+  /** The name of the snapshot directory within the node's directory. */
   public static final String DIRECTORY_NAME = "snapshots";
 
   private static final String ASIDE_PREFIX = ".tmp-";
   private static final Pattern NAME = Pattern.compile("s(\\d{1,18})-e(\\d{1,18})");
 
   /**
-   * The free space that a snapshot must leave. It is well above the journal's minimum, at which a node stops.
+   * The free space that a snapshot must leave. It is well above the journal's minimum, at which a
+   * node stops.
    */
   private static final long MIN_FREE_BYTES =
       ChronicleJournal.Context.DEFAULT_MIN_FREE_BYTES + (64 << 20);
 
-  /**
-   * The number of bytes written between checks of the free space.
-   */
+  /** The number of bytes written between checks of the free space. */
   private static final long CHECK_BYTES = 1 << 20;
 
   private final Path directory;
@@ -53,28 +51,27 @@ public final class SnapshotStore {
 
   /**
    * Cached information about the newest snapshot.
+   *
    * @param sequence the sequence number of its last record, or 0 if there is no snapshot
    * @param length the file's length in bytes
    */
   public record Newest(long sequence, long length) {
     private static final Newest NONE = new Newest(0, 0);
 
-    /**
-     * A low estimate of a record's cost, less than half of its size in the journal.
-     */
+    /** A low estimate of a record's cost, less than half of its size in the journal. */
     private static final int BYTES_PER_RECORD = 64;
 
     /**
-     * Returns whether a snapshot of this length is cheaper than sending or replaying the given number of records. A snapshot has costs too: restoring it takes time, and writing it wears the disk.
+     * Returns whether a snapshot of this length is cheaper than sending or replaying the given
+     * number of records. A snapshot has costs too: restoring it takes time, and writing it wears
+     * the disk.
      */
     boolean isWorth(long records) {
       return records * BYTES_PER_RECORD >= length;
     }
   }
 
-  /**
-   * Creates a store for the given node directory. Does not access the disk.
-   */
+  /** Creates a store for the given node directory. Does not access the disk. */
   public SnapshotStore(Path nodeDirectory) {
     this(nodeDirectory, () -> nodeDirectory.toFile().getUsableSpace());
   }
@@ -84,15 +81,14 @@ public final class SnapshotStore {
     this.freeBytes = freeBytes;
   }
 
-  /**
-   * Returns the snapshot directory, which may not exist.
-   */
+  /** Returns the snapshot directory, which may not exist. */
   public Path directory() {
     return directory;
   }
 
   /**
    * Lists the snapshots, newest first.
+   *
    * @throws SnapshotException if the directory cannot be read
    */
   public List<Entry> list() {
@@ -115,9 +111,7 @@ public final class SnapshotStore {
     return entries;
   }
 
-  /**
-   * Lists the files in the directory. In a backup, only files named in the manifest count.
-   */
+  /** Lists the files in the directory. In a backup, only files named in the manifest count. */
   private List<Path> files() throws IOException {
     Path parent = directory.toAbsolutePath().getParent();
     return BackupManifests.isBackup(parent)
@@ -128,7 +122,8 @@ public final class SnapshotStore {
   }
 
   /**
-   * Returns the newest snapshot as of the last change. Thread-safe after {@link #prepare} has been called.
+   * Returns the newest snapshot as of the last change. Thread-safe after {@link #prepare} has been
+   * called.
    */
   public Newest newest() {
     return newest;
@@ -142,18 +137,19 @@ public final class SnapshotStore {
             .orElse(Newest.NONE);
   }
 
-  /**
-   * Renames a complete, fsynced file to its final snapshot name.
-   */
+  /** Renames a complete, fsynced file to its final snapshot name. */
   void add(Path file, long sequence, long epoch) throws IOException {
     DurableFiles.rename(file, path(sequence, epoch));
     look();
   }
 
   /**
-   * Returns the newest intact snapshot that the journal continues from. Returns null if there is none and the journal starts at the first record.
+   * Returns the newest intact snapshot that the journal continues from. Returns null if there is
+   * none and the journal starts at the first record.
+   *
    * @param onSkipped receives each unusable snapshot and the reason
-   * @throws SnapshotException if a snapshot is required but missing, has a newer format, or belongs to another cluster, service or history
+   * @throws SnapshotException if a snapshot is required but missing, has a newer format, or belongs
+   *     to another cluster, service or history
    */
   public SnapshotFile baseOf(
       long firstSequence,
@@ -197,9 +193,7 @@ public final class SnapshotStore {
     }
   }
 
-  /**
-   * Creates the directory and deletes any half-written files left by a crash.
-   */
+  /** Creates the directory and deletes any half-written files left by a crash. */
   public void prepare() {
     try {
       DurableFiles.createDirectories(directory);
@@ -215,7 +209,9 @@ public final class SnapshotStore {
   }
 
   /**
-   * Checks that the given number of bytes can be written without bringing the node close to its free-space limit.
+   * Checks that the given number of bytes can be written without bringing the node close to its
+   * free-space limit.
+   *
    * @throws SnapshotException if there is too little space
    */
   void requireSpace(long bytes) {
@@ -232,7 +228,9 @@ public final class SnapshotStore {
   }
 
   /**
-   * Writes a snapshot atomically, fsyncs it, and returns its length. The state must not change during the call.
+   * Writes a snapshot atomically, fsyncs it, and returns its length. The state must not change
+   * during the call.
+   *
    * @throws SnapshotException if a write fails or the disk is nearly full
    */
   public long write(SnapshotHeader header, ReplicatedState state, Pacer pacer) {
@@ -272,9 +270,7 @@ public final class SnapshotStore {
     }
   }
 
-  /**
-   * Returns the path for the snapshot at the given record. The file may not exist.
-   */
+  /** Returns the path for the snapshot at the given record. The file may not exist. */
   Path path(long sequence, long epoch) {
     return directory.resolve("s" + sequence + "-e" + epoch);
   }

@@ -6,7 +6,10 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Takes snapshots in the background. Replays the node's own journal into a second service instance, compares its digests with the live digests, and writes the resulting state. The live state is never touched, and each snapshot also checks that the service is deterministic. Use this class from a single background thread.
+ * Takes snapshots in the background. Replays the node's own journal into a second service instance,
+ * compares its digests with the live digests, and writes the resulting state. The live state is
+ * never touched, and each snapshot also checks that the service is deterministic. Use this class
+ * from a single background thread.
  */
 public final class Snapshotter {
   final SnapshotStore store;
@@ -21,7 +24,8 @@ public final class Snapshotter {
   private final HeapGuard heap;
 
   /**
-   * The second service instance, or null. Between calls, the JVM may collect the instance to avoid running out of memory. The instance is then rebuilt from the newest snapshot.
+   * The second service instance, or null. Between calls, the JVM may collect the instance to avoid
+   * running out of memory. The instance is then rebuilt from the newest snapshot.
    */
   private SoftReference<ShadowState> retained;
 
@@ -31,6 +35,7 @@ public final class Snapshotter {
 
   /**
    * Describes a completed snapshot.
+   *
    * @param sequence the sequence number of its last record
    * @param epoch the epoch of its last record
    * @param bytes the file's length
@@ -43,6 +48,7 @@ public final class Snapshotter {
 
   /**
    * Creates a snapshotter. Nothing is read until the first snapshot.
+   *
    * @param services supplies new, empty instances of the service
    */
   public Snapshotter(
@@ -57,7 +63,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Creates a snapshotter with a heap guard. The guard must have been created before the serving instance had any state.
+   * Creates a snapshotter with a heap guard. The guard must have been created before the serving
+   * instance had any state.
    */
   public Snapshotter(
       SnapshotStore store,
@@ -81,7 +88,9 @@ public final class Snapshotter {
   }
 
   /**
-   * Checks that the snapshot is likely to fit on disk, and that the second instance is likely to fit in the heap.
+   * Checks that the snapshot is likely to fit on disk, and that the second instance is likely to
+   * fit in the heap.
+   *
    * @throws SnapshotException if either is unlikely to fit
    */
   void requireRoom() {
@@ -93,6 +102,7 @@ public final class Snapshotter {
 
   /**
    * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
+   *
    * @param isPressing whether to use the pacer's full share of a core
    * @return the sequence number reached
    * @throws SnapshotDivergenceException if the second instance's state differs from the live state
@@ -121,6 +131,7 @@ public final class Snapshotter {
 
   /**
    * Takes a snapshot at the given record, which must be committed.
+   *
    * @throws SnapshotDivergenceException if the second instance's state differs from the live state
    * @throws SnapshotException if the snapshot cannot be taken; the next call starts over
    * @throws io.hotpair.journal.JournalException if the journal cannot be read
@@ -130,7 +141,9 @@ public final class Snapshotter {
   }
 
   /**
-   * Takes a snapshot using a live digest that the caller saved earlier, because the node may have discarded that digest by now.
+   * Takes a snapshot using a live digest that the caller saved earlier, because the node may have
+   * discarded that digest by now.
+   *
    * @param liveDigest the live digest after the record, or {@link JournalSource#NO_DIGEST}
    */
   Taken take(long sequence, long liveDigest) {
@@ -179,9 +192,7 @@ public final class Snapshotter {
     return shadow;
   }
 
-  /**
-   * Returns the newest intact snapshot from which a replay can reach {@code sequence}, or null.
-   */
+  /** Returns the newest intact snapshot from which a replay can reach {@code sequence}, or null. */
   private SnapshotFile newestUpTo(long sequence) {
     CorruptSnapshotException corrupt = null;
     for (SnapshotStore.Entry entry : store.list()) {
@@ -203,7 +214,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Returns the corruption that would prevent the node from restarting from its snapshots, or null. Thread-safe.
+   * Returns the corruption that would prevent the node from restarting from its snapshots, or null.
+   * Thread-safe.
    */
   public CorruptSnapshotException corruption() {
     return corruption;
@@ -233,7 +245,8 @@ public final class Snapshotter {
   }
 
   /**
-   * Discards the second service instance. The next snapshot is built from the newest snapshot on disk.
+   * Discards the second service instance. The next snapshot is built from the newest snapshot on
+   * disk.
    */
   public void forget() {
     if (retained != null) {

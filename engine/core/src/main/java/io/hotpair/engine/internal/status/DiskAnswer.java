@@ -7,16 +7,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/**
- * Runs a query that accesses the disk, without hanging if the disk is stalled.
- */
+/** Runs a query that accesses the disk, without hanging if the disk is stalled. */
 public final class DiskAnswer {
   private static final long PATIENCE_S = 5;
 
   private DiskAnswer() {}
 
   /**
-   * Runs the query on a new thread. If it does not finish within a few seconds, abandons the thread and returns empty.
+   * Runs the query on a new thread. If it does not finish within a few seconds, abandons the thread
+   * and returns empty.
    */
   public static <T> Optional<T> to(Supplier<T> question) {
     FutureTask<T> task = new FutureTask<>(question::get);

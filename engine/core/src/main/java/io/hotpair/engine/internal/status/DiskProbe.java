@@ -12,12 +12,13 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * Detects a stalled disk. A thread that is blocked on the disk cannot report it, and an idle process would not notice at all. This agent therefore does a small periodic write on its own thread. It raises a delayed notice before each write, and clears the notice when the write returns.
+ * Detects a stalled disk. A thread that is blocked on the disk cannot report it, and an idle
+ * process would not notice at all. This agent therefore does a small periodic write on its own
+ * thread. It raises a delayed notice before each write, and clears the notice when the write
+ * returns.
  */
 public final class DiskProbe implements Agent {
-  /**
-   * The sleep between duty cycles. It is short so that the agent stops promptly.
-   */
+  /** The sleep between duty cycles. It is short so that the agent stops promptly. */
   public static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
@@ -32,6 +33,7 @@ public final class DiskProbe implements Agent {
 
   /**
    * Creates the probe. Raises a notice immediately if the directory is on a network file system.
+   *
    * @param waitsSinceNs set to the start time of the current write, and to 0 between writes
    * @param notices the process's notices, which are published without using the disk
    */

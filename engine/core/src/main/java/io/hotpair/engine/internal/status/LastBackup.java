@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A node's last successful backup, as recorded in the file LAST-BACKUP in the node's directory. It is used only for status and metrics.
+ * A node's last successful backup, as recorded in the file LAST-BACKUP in the node's directory. It
+ * is used only for status and metrics.
+ *
  * @param time the time up to which the backup contains every committed record
  * @param sequence the sequence number of the last record in the backup
  * @param target the backup's directory

@@ -10,17 +10,18 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A node's current status, from its own counters or from the watchdog's counters for that node.
- * @param role one of primary, hot, catching up, recovering, observer, dropped (removed from the view), silent (no recent activity) or unknown (never seen)
+ *
+ * @param role one of primary, hot, catching up, recovering, observer, dropped (removed from the
+ *     view), silent (no recent activity) or unknown (never seen)
  * @param counters the counter values by name, excluding the role counter
  */
 public record NodeStatus(String role, Map<String, Long> counters) {
-  /**
-   * The role of a node that has shown no recent activity.
-   */
+  /** The role of a node that has shown no recent activity. */
   public static final String SILENT = "silent";
 
   /**
-   * The silence after which a process counts as silent. It exceeds the scheduling delays of a busy host.
+   * The silence after which a process counts as silent. It exceeds the scheduling delays of a busy
+   * host.
    */
   static final long SILENT_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -38,23 +39,17 @@ public record NodeStatus(String role, Map<String, Long> counters) {
 
   private static final NodeState[] STATES = NodeState.values();
 
-  /**
-   * Copies the counters without validating them.
-   */
+  /** Copies the counters without validating them. */
   public NodeStatus {
     counters = Collections.unmodifiableMap(new TreeMap<>(counters));
   }
 
-  /**
-   * Creates the status from a node's own counters, which include their age.
-   */
+  /** Creates the status from a node's own counters, which include their age. */
   static NodeStatus ofItself(Map<String, Long> counters) {
     return new NodeStatus(isSilent(counters) ? SILENT : role(counters), without("role", counters));
   }
 
-  /**
-   * Creates the status from the watchdog's counters for a node.
-   */
+  /** Creates the status from the watchdog's counters for a node. */
   static NodeStatus ofHeard(Map<String, Long> counters) {
     return new NodeStatus(heardRole(counters), without("role", counters));
   }
@@ -88,14 +83,16 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   }
 
   /**
-   * Returns whether the node is an active member: it is the primary or a hot standby, and is not silent.
+   * Returns whether the node is an active member: it is the primary or a hot standby, and is not
+   * silent.
    */
   public boolean isServing() {
     return role.equals(PRIMARY) || role.equals(HOT);
   }
 
   /**
-   * Returns the node's state from its own counters, such as "catching up". Returns an empty string if the counters do not include a state.
+   * Returns the node's state from its own counters, such as "catching up". Returns an empty string
+   * if the counters do not include a state.
    */
   public String state() {
     int number = (int) value("state");
@@ -105,21 +102,24 @@ public record NodeStatus(String role, Map<String, Long> counters) {
   }
 
   /**
-   * Returns whether the node is an observer. This applies only to a status from the watchdog's counters.
+   * Returns whether the node is an observer. This applies only to a status from the watchdog's
+   * counters.
    */
   public boolean isObserver() {
     return role.equals(OBSERVER) || !counters.containsKey("patience ns");
   }
 
   /**
-   * Returns a counter's value, or 0 if there is no such counter. The name excludes the process prefix.
+   * Returns a counter's value, or 0 if there is no such counter. The name excludes the process
+   * prefix.
    */
   public long value(String name) {
     return counters.getOrDefault(name, 0L);
   }
 
   /**
-   * Returns a counter's value for display. The result is empty if the counter has no value yet, or the process's build lacks the counter.
+   * Returns a counter's value for display. The result is empty if the counter has no value yet, or
+   * the process's build lacks the counter.
    */
   public OptionalLong known(String name) {
     long value = counters.getOrDefault(name, NO_VALUE);

@@ -23,9 +23,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A small file through which tools find a running process from its directory. It lists the locations of the process's counters and event log, and its current notices.
+ * A small file through which tools find a running process from its directory. It lists the
+ * locations of the process's counters and event log, and its current notices.
  *
- * <p>The file is in shared memory, so a full or stalled disk cannot block writing or reading it. The process deletes the file when it exits. A file left by a killed process is recognized by its pid and start time.
+ * <p>The file is in shared memory, so a full or stalled disk cannot block writing or reading it.
+ * The process deletes the file when it exits. A file left by a killed process is recognized by its
+ * pid and start time.
  */
 public final class ProcessFile implements AutoCloseable {
   private static final String PREFIX = "hotpair.process-";
@@ -35,7 +38,8 @@ public final class ProcessFile implements AutoCloseable {
   private static final Duration LEFT_BEHIND = Duration.ofDays(1);
 
   /**
-   * The index of the start time in {@code /proc/PID/stat}, counted after the command name, which may contain spaces.
+   * The index of the start time in {@code /proc/PID/stat}, counted after the command name, which
+   * may contain spaces.
    */
   private static final int START_FIELD = 19;
 
@@ -50,6 +54,7 @@ public final class ProcessFile implements AutoCloseable {
 
   /**
    * Describes a process, or the part of a process that serves one component.
+   *
    * @param name the process's name, such as node-0 or watchdog
    * @param isAlive false if the process was killed or crashed
    * @param directory the value of {@code hotpair.dir}
@@ -69,7 +74,9 @@ public final class ProcessFile implements AutoCloseable {
       SortedMap<String, String> notices) {}
 
   /**
-   * Writes the file and keeps its notices up to date. A write failure does not stop the process. Close the result when the process exits. See {@link Entry} for {@code counters} and {@code group}.
+   * Writes the file and keeps its notices up to date. A write failure does not stop the process.
+   * Close the result when the process exits. See {@link Entry} for {@code counters} and {@code
+   * group}.
    */
   public static ProcessFile write(
       Settings settings, String name, String counters, String group, EventLog log) {
@@ -110,9 +117,7 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns a process's start time in ticks since boot, which is unaffected by clock changes.
-   */
+  /** Returns a process's start time in ticks since boot, which is unaffected by clock changes. */
   private static String startOf(String pid) {
     try {
       String stat = Files.readString(Path.of("/proc", pid, "stat"));
@@ -167,9 +172,7 @@ public final class ProcessFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the live processes that use the given {@code hotpair.dir}, sorted by name.
-   */
+  /** Returns the live processes that use the given {@code hotpair.dir}, sorted by name. */
   public static List<Entry> running(Path directory) {
     return of(directory).stream().filter(Entry::isAlive).toList();
   }
@@ -206,9 +209,7 @@ public final class ProcessFile implements AutoCloseable {
     Files.deleteIfExists(file);
   }
 
-  /**
-   * An existing process file, written by any process.
-   */
+  /** An existing process file, written by any process. */
   private record Written(Path file, Properties properties) {
     static List<Written> all() {
       List<Written> all = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * A process's current state: its counters and its notices.
+ *
  * @param process the process, or the part of a process that serves one component
  * @param own the process's own counters and, for a node, its role
  * @param nodes for a watchdog, the status of each node by id; empty for a node
@@ -41,7 +42,8 @@ public record ProcessState(
   }
 
   /**
-   * Reads the state of the live and killed processes that use the given {@code hotpair.dir}, sorted by name.
+   * Reads the state of the live and killed processes that use the given {@code hotpair.dir}, sorted
+   * by name.
    */
   public static List<ProcessState> of(Path directory) {
     List<ProcessState> states = new ArrayList<>();
@@ -81,7 +83,8 @@ public record ProcessState(
   }
 
   /**
-   * Builds the state from raw counters. Separates the process's own counters from the per-node counters, and computes their age.
+   * Builds the state from raw counters. Separates the process's own counters from the per-node
+   * counters, and computes their age.
    */
   public static ProcessState of(ProcessFile.Entry process, Map<String, Long> counters, long nowNs) {
     Map<String, Long> own = new TreeMap<>();
@@ -129,7 +132,8 @@ public record ProcessState(
   }
 
   /**
-   * Removes and returns a counter. Returns 0 if the process runs an earlier build that lacks the counter.
+   * Removes and returns a counter. Returns 0 if the process runs an earlier build that lacks the
+   * counter.
    */
   private static long taken(Map<String, Long> from, String name) {
     Long value = from.remove(name);
@@ -137,7 +141,8 @@ public record ProcessState(
   }
 
   /**
-   * Builds the per-node statuses. If the watchdog is stalled, its data is stale, so the stall is added to each node's silence.
+   * Builds the per-node statuses. If the watchdog is stalled, its data is stale, so the stall is
+   * added to each node's silence.
    */
   private static SortedMap<Integer, NodeStatus> heard(
       SortedMap<Integer, Map<String, Long>> nodes, long ageNs) {
@@ -156,23 +161,21 @@ public record ProcessState(
     return states;
   }
 
-  /**
-   * Returns true for a node and false for a watchdog.
-   */
+  /** Returns true for a node and false for a watchdog. */
   public boolean isNode() {
     return !process.name().equals("watchdog");
   }
 
-  /**
-   * Returns how long the process's disk has been stalled, or 0 if the disk is responding.
-   */
+  /** Returns how long the process's disk has been stalled, or 0 if the disk is responding. */
   public long diskWaitNs() {
     long waitNs = own.value("disk wait ns");
     return waitNs >= NodeStatus.SILENT_NS ? waitNs : 0;
   }
 
   /**
-   * Returns one sentence for each reason why the cluster is not fully redundant, as far as this process knows. In a fully redundant cluster, the watchdog and all nodes are running, connected and serving.
+   * Returns one sentence for each reason why the cluster is not fully redundant, as far as this
+   * process knows. In a fully redundant cluster, the watchdog and all nodes are running, connected
+   * and serving.
    */
   public List<String> troubles() {
     List<String> troubles = new ArrayList<>();
@@ -241,7 +244,8 @@ public record ProcessState(
   }
 
   /**
-   * Returns the state as printed by {@code status --json}. Keys are in camel case, and values are numbers, strings or collections of them. A counter that has no value yet is null.
+   * Returns the state as printed by {@code status --json}. Keys are in camel case, and values are
+   * numbers, strings or collections of them. A counter that has no value yet is null.
    */
   public Map<String, Object> toJson() {
     Map<String, Object> object = new LinkedHashMap<>();
@@ -261,9 +265,7 @@ public record ProcessState(
     return object;
   }
 
-  /**
-   * Returns the code of each current notice, by the notice's key.
-   */
+  /** Returns the code of each current notice, by the notice's key. */
   public SortedMap<String, String> noticeCodes() {
     SortedMap<String, String> codes = new TreeMap<>();
     process.notices().forEach((key, text) -> codes.put(key, NoticeCode.of(text).name()));
@@ -278,9 +280,7 @@ public record ProcessState(
     return named;
   }
 
-  /**
-   * Returns null for a counter that has no value yet.
-   */
+  /** Returns null for a counter that has no value yet. */
   private static Long orNull(long value) {
     return value == NodeStatus.NO_VALUE ? null : value;
   }

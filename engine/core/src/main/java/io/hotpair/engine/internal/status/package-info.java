@@ -1,5 +1,7 @@
 /**
- * Reports the state of a host's processes to {@code hotpair status} and to programs that display or export it. The serving processes publish their state. Readers only read it: they never contact a process, and never block on a stalled disk.
+ * Reports the state of a host's processes to {@code hotpair status} and to programs that display or
+ * export it. The serving processes publish their state. Readers only read it: they never contact a
+ * process, and never block on a stalled disk.
  *
  * <pre>{@code
  * for (ProcessState process : ProcessState.of(Path.of(settings.get(Setting.DIR)))) {

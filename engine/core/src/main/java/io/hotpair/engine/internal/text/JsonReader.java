@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses JSON (RFC 8259), such as a line of an event log. Objects become maps, arrays become lists, integers become {@link Long}, and other numbers become {@link Double}. Not thread-safe.
+ * Parses JSON (RFC 8259), such as a line of an event log. Objects become maps, arrays become lists,
+ * integers become {@link Long}, and other numbers become {@link Double}. Not thread-safe.
  */
 public final class JsonReader {
-  /**
-   * Limits the recursion, so that no input can overflow the stack.
-   */
+  /** Limits the recursion, so that no input can overflow the stack. */
   private static final int MAX_DEPTH = 64;
 
   private final String text;
@@ -25,7 +24,9 @@ public final class JsonReader {
 
   /**
    * Parses a text that contains exactly one JSON object, and returns its members in order.
-   * @throws IllegalArgumentException if the text is not a JSON object; the message gives the position
+   *
+   * @throws IllegalArgumentException if the text is not a JSON object; the message gives the
+   *     position
    */
   public static Map<String, Object> object(String text) {
     JsonReader reader = new JsonReader(text);

@@ -9,9 +9,7 @@ import java.util.stream.DoubleStream;
 public final class JsonText {
   private JsonText() {}
 
-  /**
-   * Returns a value as JSON text, in the format of {@link #append}.
-   */
+  /** Returns a value as JSON text, in the format of {@link #append}. */
   public static String of(Object value) {
     StringBuilder out = new StringBuilder();
     append(out, value);
@@ -19,7 +17,8 @@ public final class JsonText {
   }
 
   /**
-   * Appends a value as JSON. Supports numbers, booleans, null, {@code double[]}, {@link Iterable} and {@link Map}. Any other object is written as a string. NaN and infinity are written as null.
+   * Appends a value as JSON. Supports numbers, booleans, null, {@code double[]}, {@link Iterable}
+   * and {@link Map}. Any other object is written as a string. NaN and infinity are written as null.
    */
   public static void append(StringBuilder out, Object value) {
     if (value == null || value instanceof Boolean) {

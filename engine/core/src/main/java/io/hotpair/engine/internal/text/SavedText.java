@@ -9,7 +9,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Normalizes text files to plain UTF-8. Accepts UTF-16, and UTF-8 with a byte-order mark as written by Windows programs and spreadsheets.
+ * Normalizes text files to plain UTF-8. Accepts UTF-16, and UTF-8 with a byte-order mark as written
+ * by Windows programs and spreadsheets.
  */
 public final class SavedText {
   private static final int LOOK_LENGTH = 4;
@@ -19,7 +20,9 @@ public final class SavedText {
   private SavedText() {}
 
   /**
-   * Returns the content with any byte-order mark removed and UTF-16 converted to UTF-8. Other content is passed through without validation.
+   * Returns the content with any byte-order mark removed and UTF-16 converted to UTF-8. Other
+   * content is passed through without validation.
+   *
    * @throws IOException if the content cannot be read
    */
   public static InputStream utf8(InputStream content) throws IOException {

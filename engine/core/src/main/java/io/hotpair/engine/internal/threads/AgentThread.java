@@ -27,9 +27,7 @@ public final class AgentThread implements AutoCloseable {
     this(agent, idle, errors, Thread::new);
   }
 
-  /**
-   * Returns whether the caller is running on this thread.
-   */
+  /** Returns whether the caller is running on this thread. */
   public boolean isCurrent() {
     return thread == Thread.currentThread();
   }
@@ -54,9 +52,7 @@ public final class AgentThread implements AutoCloseable {
     }
   }
 
-  /**
-   * Handles a close timeout. Throwing is the only way to leave the runner's retry loop.
-   */
+  /** Handles a close timeout. Throwing is the only way to leave the runner's retry loop. */
   private void onTimeout(Thread late) {
     if (isExiting()) {
       throw new CancellationException();

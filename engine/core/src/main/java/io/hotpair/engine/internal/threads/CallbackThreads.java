@@ -10,7 +10,8 @@ public final class CallbackThreads {
   private CallbackThreads() {}
 
   /**
-   * Runs a task with the current thread marked as one that {@code close()} waits for. Use this for tasks that may call application code.
+   * Runs a task with the current thread marked as one that {@code close()} waits for. Use this for
+   * tasks that may call application code.
    */
   public static void runMarked(Runnable task) {
     boolean wasMarked = IS_MARKED.get();
@@ -23,14 +24,17 @@ public final class CallbackThreads {
   }
 
   /**
-   * Returns whether the calling thread is inside {@link #runMarked}, and so must not wait for a close.
+   * Returns whether the calling thread is inside {@link #runMarked}, and so must not wait for a
+   * close.
    */
   static boolean isCurrentMarked() {
     return IS_MARKED.get();
   }
 
   /**
-   * Returns whether a thread is inside {@code System.exit}. Such a thread waits for the shutdown hooks and never returns, so a hook must treat it as ended. The JDK has no direct way to check this.
+   * Returns whether a thread is inside {@code System.exit}. Such a thread waits for the shutdown
+   * hooks and never returns, so a hook must treat it as ended. The JDK has no direct way to check
+   * this.
    */
   public static boolean isExiting(Thread thread) {
     return Arrays.stream(thread.getStackTrace())
@@ -62,7 +66,8 @@ public final class CallbackThreads {
   }
 
   /**
-   * Runs a task on a new non-daemon thread. If no thread can be created, the calling thread runs the task.
+   * Runs a task on a new non-daemon thread. If no thread can be created, the calling thread runs
+   * the task.
    */
   public static void start(String name, Runnable task) {
     Thread thread = new Thread(task, name);

@@ -8,9 +8,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Implements {@code close()} for a public component, so that it can be called from any thread, repeatedly and concurrently.
+ * Implements {@code close()} for a public component, so that it can be called from any thread,
+ * repeatedly and concurrently.
  *
- * <p>The release action runs once, on its own thread, for two reasons. First, the caller may be one of the threads that the action has to stop. Second, the caller may be interrupted. Agrona would then not wait for an agent, and the agent's buffers would be unmapped while it runs.
+ * <p>The release action runs once, on its own thread, for two reasons. First, the caller may be one
+ * of the threads that the action has to stop. Second, the caller may be interrupted. Agrona would
+ * then not wait for an agent, and the agent's buffers would be unmapped while it runs.
  */
 public final class CloseOnce {
   private static final long CHECK_INTERVAL_MS = 50;
@@ -19,16 +22,16 @@ public final class CloseOnce {
   private final Consumer<Throwable> onUnawaitedFailure;
   private final AtomicBoolean isStarted = new AtomicBoolean();
 
-  /**
-   * Completes with the release action's exception, or with null on success.
-   */
+  /** Completes with the release action's exception, or with null on success. */
   private final CompletableFuture<Throwable> outcome = new CompletableFuture<>();
 
   private volatile Thread releasing;
 
   /**
    * Creates an instance.
-   * @param onUnawaitedFailure receives the release action's exception if the first caller did not wait for the action
+   *
+   * @param onUnawaitedFailure receives the release action's exception if the first caller did not
+   *     wait for the action
    */
   public CloseOnce(Runnable release, Consumer<Throwable> onUnawaitedFailure) {
     this.release = release;
@@ -36,14 +39,16 @@ public final class CloseOnce {
   }
 
   /**
-   * Creates an instance that prints the release action's exception to standard error if no caller waits for it.
+   * Creates an instance that prints the release action's exception to standard error if no caller
+   * waits for it.
    */
   public CloseOnce(Runnable release) {
     this(release, failure -> System.err.println("hotpair: close() failed: " + failure));
   }
 
   /**
-   * Starts the release action if it has not started yet, and waits for it unless the caller is a callback. The call that started the action rethrows any exception from it.
+   * Starts the release action if it has not started yet, and waits for it unless the caller is a
+   * callback. The call that started the action rethrows any exception from it.
    */
   public void close() {
     closeWithin(Long.MAX_VALUE);

@@ -17,7 +17,8 @@ public final class UseGuard {
   private int depth;
 
   /**
-   * Begins a call, which may be nested. If this returns true, the caller must call {@link #exit} afterwards.
+   * Begins a call, which may be nested. If this returns true, the caller must call {@link #exit}
+   * afterwards.
    */
   public boolean enter() {
     // The write comes before the read of isShut, and the reverse in shut() and awaitIdle(), so at
@@ -39,16 +40,12 @@ public final class UseGuard {
     }
   }
 
-  /**
-   * Rejects all further calls. Thread-safe.
-   */
+  /** Rejects all further calls. Thread-safe. */
   public void shut() {
     isShut = true;
   }
 
-  /**
-   * Returns whether {@link #shut} has been called. Thread-safe.
-   */
+  /** Returns whether {@link #shut} has been called. Thread-safe. */
   public boolean isShut() {
     return isShut;
   }

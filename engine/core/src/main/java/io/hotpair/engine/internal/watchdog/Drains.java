@@ -21,7 +21,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.Agent;
 
 /**
- * Serves {@code hotpair drain} in any program that hosts a system's watchdogs. The drained hosts are stored in a file in the watchdog's directory, so they stay drained across watchdog restarts.
+ * Serves {@code hotpair drain} in any program that hosts a system's watchdogs. The drained hosts
+ * are stored in a file in the watchdog's directory, so they stay drained across watchdog restarts.
  */
 public final class Drains implements Agent {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -35,9 +36,7 @@ public final class Drains implements Agent {
   private final EventLog log;
   private Map<String, Map<String, Long>> kept;
 
-  /**
-   * Restores the drains that were in effect when the watchdog last stopped.
-   */
+  /** Restores the drains that were in effect when the watchdog last stopped. */
   Drains(Path directory, SharedWatch watch, EventLog log) throws IOException {
     file = directory.resolve(FILE);
     this.watch = watch;
@@ -49,7 +48,8 @@ public final class Drains implements Agent {
   }
 
   /**
-   * Returns the drained hosts recorded in a watchdog's directory. The watchdog may be another process.
+   * Returns the drained hosts recorded in a watchdog's directory. The watchdog may be another
+   * process.
    */
   public static List<String> of(Path directory) throws IOException {
     return List.copyOf(read(directory.resolve(FILE)).keySet());
@@ -106,9 +106,7 @@ public final class Drains implements Agent {
     return outcome;
   }
 
-  /**
-   * Saves the drained hosts if they have changed.
-   */
+  /** Saves the drained hosts if they have changed. */
   private void keep() throws IOException {
     Map<String, Map<String, Long>> drained = watch.ask(PrimaryScheduler::drained);
     if (drained.equals(kept)) {
@@ -131,7 +129,8 @@ public final class Drains implements Agent {
   }
 
   /**
-   * Moves all primaries off a host and waits for the switchovers. Returns the outcome, which starts with "drained" on success.
+   * Moves all primaries off a host and waits for the switchovers. Returns the outcome, which starts
+   * with "drained" on success.
    */
   private String drain(String host) {
     try {

@@ -24,9 +24,15 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
 /**
- * A {@link Register} stored in a local file. The file has a header and two slots, which are overwritten alternately and fsynced. The file never grows, so an fsync writes no metadata. A lock file and a {@link LastSeenFile} are stored next to it. Only one process may open the register. Not thread-safe.
+ * A {@link Register} stored in a local file. The file has a header and two slots, which are
+ * overwritten alternately and fsynced. The file never grows, so an fsync writes no metadata. A lock
+ * file and a {@link LastSeenFile} are stored next to it. Only one process may open the register.
+ * Not thread-safe.
  *
- * <p>If the process or the host dies during a write, that slot may be torn, and the other slot still holds the previous view. This is safe because a view is sent only after its fsync has returned, so no node has seen the torn view. After a view has been sent, {@link #mirror()} copies it to the other slot. Later corruption of one slot therefore cannot bring back an old view.
+ * <p>If the process or the host dies during a write, that slot may be torn, and the other slot
+ * still holds the previous view. This is safe because a view is sent only after its fsync has
+ * returned, so no node has seen the torn view. After a view has been sent, {@link #mirror()} copies
+ * it to the other slot. Later corruption of one slot therefore cannot bring back an old view.
  */
 public final class FileRegister implements Register, AutoCloseable {
   private final Path file;
@@ -49,15 +55,14 @@ public final class FileRegister implements Register, AutoCloseable {
     this.finder = finder;
   }
 
-  /**
-   * Creates the register of a new cluster, without recording the host's address.
-   */
+  /** Creates the register of a new cluster, without recording the host's address. */
   public static void create(Path file, String cluster, SortedSet<Integer> nodeIds) {
     create(file, cluster, nodeIds, finder("", false));
   }
 
   /**
    * Atomically creates the register of a new cluster, with view version 0.
+   *
    * @param cluster the cluster's name, 1 to 64 bytes in UTF-8
    * @throws RegisterException if the file exists or cannot be written
    */
@@ -67,7 +72,9 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Creates an empty register, for a standby watchdog or to replace a permanently lost register. The watchdog later rebuilds the content from the nodes.
+   * Creates an empty register, for a standby watchdog or to replace a permanently lost register.
+   * The watchdog later rebuilds the content from the nodes.
+   *
    * @param clusterId the cluster's id, or 0 to learn it from the nodes too
    * @throws RegisterException if the file exists or cannot be written
    */
@@ -109,15 +116,16 @@ public final class FileRegister implements Register, AutoCloseable {
     }
   }
 
-  /**
-   * Opens a register, without taking the host's address into account.
-   */
+  /** Opens a register, without taking the host's address into account. */
   public static FileRegister open(Path file, String cluster, SortedSet<Integer> nodeIds) {
     return open(file, cluster, nodeIds, finder("", false));
   }
 
   /**
-   * Opens a register, or creates an empty one if the file is missing. Migrates a file of an older format. If the file lists other nodes than {@code nodeIds}, the list is replaced, provided that no required node is removed.
+   * Opens a register, or creates an empty one if the file is missing. Migrates a file of an older
+   * format. If the file lists other nodes than {@code nodeIds}, the list is replaced, provided that
+   * no required node is removed.
+   *
    * @throws RegisterException if the register is corrupt, is in use, or belongs to another cluster
    */
   static FileRegister open(
@@ -144,6 +152,7 @@ public final class FileRegister implements Register, AutoCloseable {
 
   /**
    * Creates a private register for the warm-up. It does not need to survive the process.
+   *
    * @throws RegisterException if the file cannot be written
    */
   static FileRegister rehearsed(Path file, SortedSet<Integer> nodeIds) {
@@ -162,14 +171,17 @@ public final class FileRegister implements Register, AutoCloseable {
 
   /**
    * Returns a function that reads the storage identity of a register on this host.
-   * @param isVolumeSingle whether the platform guarantees that the volume is attached to one host at a time
+   *
+   * @param isVolumeSingle whether the platform guarantees that the volume is attached to one host
+   *     at a time
    */
   static HomeFinder finder(String address, boolean isVolumeSingle) {
     return (path, id) -> HomeReader.read(path, address, id, isVolumeSingle);
   }
 
   /**
-   * Acquires a separate lock file that nothing else opens. Reading or copying the register therefore cannot release the lock.
+   * Acquires a separate lock file that nothing else opens. Reading or copying the register
+   * therefore cannot release the lock.
    */
   private static LockFile lock(Path file) throws IOException {
     return LockFile.acquire(
@@ -244,9 +256,7 @@ public final class FileRegister implements Register, AutoCloseable {
     return former;
   }
 
-  /**
-   * {@inheritDoc} The change becomes durable at the next {@link #mirror}.
-   */
+  /** {@inheritDoc} The change becomes durable at the next {@link #mirror}. */
   @Override
   public void forgetFormer() {
     former = List.of();
@@ -286,9 +296,7 @@ public final class FileRegister implements Register, AutoCloseable {
     return current.kept().registerId();
   }
 
-  /**
-   * Returns whether the register is empty and does not even have a cluster id.
-   */
+  /** Returns whether the register is empty and does not even have a cluster id. */
   boolean isBlank() {
     return id() == 0 && clusterId() == ClusterId.UNKNOWN;
   }
@@ -313,9 +321,7 @@ public final class FileRegister implements Register, AutoCloseable {
     isMoved = false;
   }
 
-  /**
-   * Rewrites an empty register with the cluster id that it has just learned.
-   */
+  /** Rewrites an empty register with the cluster id that it has just learned. */
   private void belongTo(long clusterId, RegisterSlot content) {
     isBroken = true;
     try {
@@ -362,15 +368,15 @@ public final class FileRegister implements Register, AutoCloseable {
     }
   }
 
-  /**
-   * Returns the file that {@link #note} writes to, or null during the warm-up.
-   */
+  /** Returns the file that {@link #note} writes to, or null during the warm-up. */
   LastSeenFile notes() {
     return notes;
   }
 
   /**
-   * Copies the current content to the other slot, unless it is already there. Call this after the view has been sent, when nothing is urgent.
+   * Copies the current content to the other slot, unless it is already there. Call this after the
+   * view has been sent, when nothing is urgent.
+   *
    * @throws RegisterException if the write fails
    */
   public void mirror() {
@@ -379,9 +385,7 @@ public final class FileRegister implements Register, AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether both slots hold the current content.
-   */
+  /** Returns whether both slots hold the current content. */
   public boolean isMirrored() {
     return slots[0] != null
         && slots[1] != null
@@ -419,15 +423,14 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   /**
-   * Returns the slot (0 or 1) that was found corrupt and repaired on opening, or -1 if both were intact. The most likely cause is an interrupted write.
+   * Returns the slot (0 or 1) that was found corrupt and repaired on opening, or -1 if both were
+   * intact. The most likely cause is an interrupted write.
    */
   public int damagedSlot() {
     return damagedSlot;
   }
 
-  /**
-   * Returns the duration of the last write, including its fsync.
-   */
+  /** Returns the duration of the last write, including its fsync. */
   public long lastForceNs() {
     return lastForceNs;
   }

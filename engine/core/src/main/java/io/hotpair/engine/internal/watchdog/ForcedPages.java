@@ -11,15 +11,15 @@ import java.nio.file.StandardOpenOption;
 /**
  * Writes whole pages synchronously to a preallocated file. Not thread-safe.
  *
- * <p>Writes bypass the page cache (O_DIRECT with O_DSYNC) if the file system allows it. An fsync through the cache waits for all other writeback on the host, and takes milliseconds instead of tens of microseconds. That wait would delay a failover.
+ * <p>Writes bypass the page cache (O_DIRECT with O_DSYNC) if the file system allows it. An fsync
+ * through the cache waits for all other writeback on the host, and takes milliseconds instead of
+ * tens of microseconds. That wait would delay a failover.
  */
 final class ForcedPages implements AutoCloseable {
   private final FileChannel channel;
   private final ByteBuffer page;
 
-  /**
-   * Opens the file. The page length must be a power of two.
-   */
+  /** Opens the file. The page length must be a power of two. */
   ForcedPages(Path file, int pageLength) throws IOException {
     page = ByteBuffer.allocateDirect(2 * pageLength).alignedSlice(pageLength).slice(0, pageLength);
     channel = openChannel(file, pageLength);
@@ -46,7 +46,9 @@ final class ForcedPages implements AutoCloseable {
   }
 
   /**
-   * Writes a whole page, which is durable when this method returns. The offset must be a multiple of the page length.
+   * Writes a whole page, which is durable when this method returns. The offset must be a multiple
+   * of the page length.
+   *
    * @throws IOException if the write fails; the page's content is then undefined
    */
   void write(ByteBuffer bytes, long offset) throws IOException {

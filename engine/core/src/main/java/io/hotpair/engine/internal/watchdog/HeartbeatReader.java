@@ -4,17 +4,13 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.transport.sbe.HeartbeatDecoder;
 
-/**
- * Decodes heartbeat frames into a {@link NodeReport}, without allocating.
- */
+/** Decodes heartbeat frames into a {@link NodeReport}, without allocating. */
 final class HeartbeatReader {
   private static final NodeRole[] ROLES = NodeRole.values();
 
   private final NodeReport report = new NodeReport();
 
-  /**
-   * Decodes a heartbeat. The returned report is valid only until the next call.
-   */
+  /** Decodes a heartbeat. The returned report is valid only until the next call. */
   NodeReport read(HeartbeatDecoder heartbeat) {
     report
         .from(heartbeat.nodeId(), ROLES[heartbeat.roleRaw() - 1], heartbeat.incarnation())

@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The part of a register slot other than the view: the register's id, its storage identity, and the cluster metadata. The constructor encodes it in advance, so that a failover, which changes only the view, does not pay for the encoding. Immutable.
+ * The part of a register slot other than the view: the register's id, its storage identity, and the
+ * cluster metadata. The constructor encodes it in advance, so that a failover, which changes only
+ * the view, does not pay for the encoding. Immutable.
  */
 final class KeptLedger {
   private static final Home NOWHERE = new Home("", "", "", 0, 0, 0, false, "");
@@ -19,7 +21,9 @@ final class KeptLedger {
 
   /**
    * Creates and encodes the content.
-   * @param home the storage identity with which the register was created, or which an operator confirmed
+   *
+   * @param home the storage identity with which the register was created, or which an operator
+   *     confirmed
    * @throws RegisterException if the content does not fit in a slot
    */
   KeptLedger(long registerId, Home home, Ledger ledger) {
@@ -29,9 +33,7 @@ final class KeptLedger {
     bytes = LedgerCodec.encode(this);
   }
 
-  /**
-   * Returns the content for a new register whose storage identity is not known yet.
-   */
+  /** Returns the content for a new register whose storage identity is not known yet. */
   static KeptLedger ofNew(long registerId, Ledger ledger) {
     return new KeptLedger(registerId, NOWHERE, ledger);
   }

@@ -15,9 +15,13 @@ import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Stores each node's last reported positions in a file next to the register. The file is separate so that its errors do not affect the register, and losing it is tolerated. Each entry fits in one sector and has a checksum and the cluster id. An entry that is torn or belongs to another cluster reads as empty.
+ * Stores each node's last reported positions in a file next to the register. The file is separate
+ * so that its errors do not affect the register, and losing it is tolerated. Each entry fits in one
+ * sector and has a checksum and the cluster id. An entry that is torn or belongs to another cluster
+ * reads as empty.
  *
- * <p>Recording a position does no I/O: a background thread writes it in {@link #flush}. If there is no such thread, the position is written immediately, without an fsync.
+ * <p>Recording a position does no I/O: a background thread writes it in {@link #flush}. If there is
+ * no such thread, the position is written immediately, without an fsync.
  */
 final class LastSeenFile implements Flushable, AutoCloseable {
   private static final int NOTE_LENGTH = 256;
@@ -29,9 +33,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   private final int[] nodeIds;
   private final AtomicReferenceArray<LastSeen> latest;
 
-  /**
-   * The entries known to be in the file. Guarded by {@code this}.
-   */
+  /** The entries known to be in the file. Guarded by {@code this}. */
   private final LastSeen[] written;
 
   private volatile boolean isFlushed;
@@ -44,9 +46,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     written = new LastSeen[nodeIds.length];
   }
 
-  /**
-   * Opens the file, creating it if necessary.
-   */
+  /** Opens the file, creating it if necessary. */
   static LastSeenFile open(Path file, long clusterId, SortedSet<Integer> nodeIds)
       throws IOException {
     FileChannel channel =
@@ -109,7 +109,8 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   }
 
   /**
-   * Sets the cluster id once the register has learned it. The existing entries are rewritten with that id.
+   * Sets the cluster id once the register has learned it. The existing entries are rewritten with
+   * that id.
    */
   synchronized void belongTo(long id) {
     clusterId = id;
@@ -137,7 +138,8 @@ final class LastSeenFile implements Flushable, AutoCloseable {
   }
 
   /**
-   * Stops writing entries immediately. From now on, a background thread must call {@link #flush} regularly.
+   * Stops writing entries immediately. From now on, a background thread must call {@link #flush}
+   * regularly.
    */
   void flushInBackground() {
     isFlushed = true;
@@ -145,6 +147,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
 
   /**
    * Writes and fsyncs the entries that have changed since the last flush.
+   *
    * @throws IOException if that fails; the next flush writes the entries again
    */
   @Override
@@ -160,9 +163,7 @@ final class LastSeenFile implements Flushable, AutoCloseable {
     }
   }
 
-  /**
-   * Writes the changed entries without an fsync. Returns false if none had changed.
-   */
+  /** Writes the changed entries without an fsync. Returns false if none had changed. */
   private synchronized boolean write() throws IOException {
     boolean isNew = false;
     for (int i = 0; i < nodeIds.length; i++) {

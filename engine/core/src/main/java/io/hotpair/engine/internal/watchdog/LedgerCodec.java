@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encodes and decodes a {@link KeptLedger} in a register slot. A repeated string is stored as a reference to its first occurrence. Processes on one host share most of their strings, so this makes room for 16 nodes.
+ * Encodes and decodes a {@link KeptLedger} in a register slot. A repeated string is stored as a
+ * reference to its first occurrence. Processes on one host share most of their strings, so this
+ * makes room for 16 nodes.
  */
 final class LedgerCodec {
   /**
-   * The offset in the slot, which leaves room for the largest possible lists of members and former members.
+   * The offset in the slot, which leaves room for the largest possible lists of members and former
+   * members.
    */
   static final int OFFSET = 512;
 
@@ -42,6 +45,7 @@ final class LedgerCodec {
 
   /**
    * Encodes the content.
+   *
    * @throws RegisterException if it does not fit in a slot even without labels
    */
   static byte[] encode(KeptLedger kept) {
@@ -103,9 +107,7 @@ final class LedgerCodec {
     }
   }
 
-  /**
-   * Decodes the content from a slot's page.
-   */
+  /** Decodes the content from a slot's page. */
   static KeptLedger read(ByteBuffer slot) {
     ByteBuffer bytes =
         slot.position(OFFSET).limit(RegisterLayout.end(slot)).slice().order(slot.order());

@@ -10,7 +10,9 @@ import java.util.function.ObjLongConsumer;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Passes operator requests from other threads to the watchdog's thread. Completing a request wakes the caller, so completion is delayed briefly. Clients are waiting while a new primary starts, and that primary needs the cores.
+ * Passes operator requests from other threads to the watchdog's thread. Completing a request wakes
+ * the caller, so completion is delayed briefly. Clients are waiting while a new primary starts, and
+ * that primary needs the cores.
  */
 final class OperatorQueue {
   private static final int CAPACITY = 16;
@@ -26,9 +28,7 @@ final class OperatorQueue {
       new ManyToOneConcurrentArrayQueue<>(CAPACITY);
   private Request current;
 
-  /**
-   * The view that resulted from the current request, or null while the request is incomplete.
-   */
+  /** The view that resulted from the current request, or null while the request is incomplete. */
   private View reached;
 
   private long startedAtNs;
@@ -38,9 +38,7 @@ final class OperatorQueue {
   /** Work for the watchdog's thread that may take several steps. */
   @FunctionalInterface
   interface Steps {
-    /**
-     * Takes the next step, and returns whether the work is complete.
-     */
+    /** Takes the next step, and returns whether the work is complete. */
     boolean take(WatchdogProtocol protocol, long nowNs);
   }
 
@@ -52,9 +50,7 @@ final class OperatorQueue {
 
   private record Request(Steps steps, CompletableFuture<View> answer) {}
 
-  /**
-   * Submits an action that takes a single step. Thread-safe.
-   */
+  /** Submits an action that takes a single step. Thread-safe. */
   CompletableFuture<View> ask(ObjLongConsumer<WatchdogProtocol> action) {
     return askUntilDone(
         (protocol, nowNs) -> {
@@ -63,9 +59,7 @@ final class OperatorQueue {
         });
   }
 
-  /**
-   * Submits work that may take several steps, such as a forced promotion. Thread-safe.
-   */
+  /** Submits work that may take several steps, such as a forced promotion. Thread-safe. */
   CompletableFuture<View> askUntilDone(Steps steps) {
     CompletableFuture<View> answer = new CompletableFuture<>();
     // isClosed is read after the offer: close() may have drained the queue just before it.
@@ -75,18 +69,14 @@ final class OperatorQueue {
     return answer;
   }
 
-  /**
-   * Computes a result on the watchdog's thread. Thread-safe.
-   */
+  /** Computes a result on the watchdog's thread. Thread-safe. */
   <T> CompletableFuture<T> query(Query<T> query) {
     AtomicReference<T> result = new AtomicReference<>();
     return ask((protocol, nowNs) -> result.set(query.apply(protocol, nowNs)))
         .thenApply(view -> result.get());
   }
 
-  /**
-   * Requests a switchover. A {@code toId} of -1 selects any other member. Thread-safe.
-   */
+  /** Requests a switchover. A {@code toId} of -1 selects any other member. Thread-safe. */
   CompletableFuture<View> move(int fromId, int toId) {
     return ask((protocol, nowNs) -> protocol.move(fromId, toId, nowNs));
   }
@@ -98,9 +88,7 @@ final class OperatorQueue {
     return ask((protocol, nowNs) -> protocol.raiseWire(next, without, nowNs));
   }
 
-  /**
-   * Runs the next step of a request, and returns the amount of work done.
-   */
+  /** Runs the next step of a request, and returns the amount of work done. */
   int serve(WatchdogProtocol protocol, long nowNs) {
     if (current != null && nowNs - servedAtNs < ANSWER_DELAY_NS) {
       return 0;

@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Discovers the cluster id by cluster name, for a watchdog whose register is empty. Waits briefly before choosing, in case two clusters have the same name. Not thread-safe.
+ * Discovers the cluster id by cluster name, for a watchdog whose register is empty. Waits briefly
+ * before choosing, in case two clusters have the same name. Not thread-safe.
  */
 final class PairByName {
 
@@ -28,9 +29,7 @@ final class PairByName {
     this.discoveryNs = discoveryNs;
   }
 
-  /**
-   * Returns whether a responding node is known to belong to this watchdog's cluster.
-   */
+  /** Returns whether a responding node is known to belong to this watchdog's cluster. */
   boolean isOfPair(long clusterId, long nowNs) {
     if (cluster.get() != ClusterId.UNKNOWN) {
       return cluster.get() == clusterId;

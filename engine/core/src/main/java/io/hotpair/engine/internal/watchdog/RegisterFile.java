@@ -25,7 +25,8 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * An open register file and its decoded content. This class also creates and replaces register files atomically.
+ * An open register file and its decoded content. This class also creates and replaces register
+ * files atomically.
  */
 final class RegisterFile implements AutoCloseable {
   private final Path path;
@@ -38,9 +39,7 @@ final class RegisterFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /**
-   * Determines a register's storage identity from its file and its id.
-   */
+  /** Determines a register's storage identity from its file and its id. */
   @FunctionalInterface
   interface HomeFinder {
     Home find(Path file, long registerId);
@@ -48,6 +47,7 @@ final class RegisterFile implements AutoCloseable {
 
   /**
    * Opens and reads a register file.
+   *
    * @throws RegisterException if the file is in use, is corrupt, or is not a register
    */
   static RegisterFile open(Path path) throws IOException {
@@ -64,9 +64,7 @@ final class RegisterFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Locks the register file itself, because releases that use the old format rely on that lock.
-   */
+  /** Locks the register file itself, because releases that use the old format rely on that lock. */
   private void lock() throws IOException {
     boolean isLocked;
     try {
@@ -89,7 +87,9 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Reads the header and both slots. A page with a correct checksum was written completely, and the nodes may have acted on it. If such a page cannot be decoded, falling back to the other slot would be unsafe.
+   * Reads the header and both slots. A page with a correct checksum was written completely, and the
+   * nodes may have acted on it. If such a page cannot be decoded, falling back to the other slot
+   * would be unsafe.
    */
   private void read() throws IOException {
     try {
@@ -143,23 +143,17 @@ final class RegisterFile implements AutoCloseable {
     return header;
   }
 
-  /**
-   * Returns the corrupt slot (0 or 1), or -1 if both are intact.
-   */
+  /** Returns the corrupt slot (0 or 1), or -1 if both are intact. */
   int damagedSlot() {
     return slots[0] == null ? 0 : slots[1] == null ? 1 : -1;
   }
 
-  /**
-   * Returns both slots. A corrupt slot is null.
-   */
+  /** Returns both slots. A corrupt slot is null. */
   RegisterSlot[] slots() {
     return slots;
   }
 
-  /**
-   * Returns the most recently written intact slot.
-   */
+  /** Returns the most recently written intact slot. */
   RegisterSlot newest() {
     boolean isSecond =
         slots[0] == null || (slots[1] != null && slots[1].sequence() > slots[0].sequence());
@@ -167,7 +161,9 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Migrates a file of the old format. The new file gets new ids and its current storage identity. Closes this file, and returns the replacement already open.
+   * Migrates a file of the old format. The new file gets new ids and its current storage identity.
+   * Closes this file, and returns the replacement already open.
+   *
    * @throws IOException if the migration fails; either the old or the new file is left intact
    */
   RegisterFile migrate(HomeFinder finder) throws IOException {
@@ -185,7 +181,10 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Replaces the list of nodes, which may change between runs of the watchdog, and returns the replacement file. The list of a moved register cannot be changed: that register may be a copy, so none of its nodes may be ignored.
+   * Replaces the list of nodes, which may change between runs of the watchdog, and returns the
+   * replacement file. The list of a moved register cannot be changed: that register may be a copy,
+   * so none of its nodes may be ignored.
+   *
    * @throws RegisterException if the register has been moved, or a required node would be removed
    */
   RegisterFile list(SortedSet<Integer> nodeIds, boolean isMoved, HomeFinder finder)
@@ -218,6 +217,7 @@ final class RegisterFile implements AutoCloseable {
 
   /**
    * Replaces this file with a new file, and closes this file.
+   *
    * @throws IOException if that fails; either the old or the new file is left intact
    */
   RegisterFile replace(Header next, RegisterSlot content, HomeFinder finder) throws IOException {
@@ -229,7 +229,9 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /**
-   * Writes a temporary file, fsyncs it, and renames it to {@code path}, replacing any existing file.
+   * Writes a temporary file, fsyncs it, and renames it to {@code path}, replacing any existing
+   * file.
+   *
    * @throws IOException if that fails; an existing file is left unchanged
    */
   static void make(Path path, Header header, RegisterSlot content, HomeFinder finder)
@@ -243,9 +245,7 @@ final class RegisterFile implements AutoCloseable {
     DurableFiles.rename(draft, path);
   }
 
-  /**
-   * Creates a register file without an fsync, for use only while this process runs.
-   */
+  /** Creates a register file without an fsync, for use only while this process runs. */
   static void makeBrief(Path path, Header header, RegisterSlot content) throws IOException {
     try (FileChannel channel = DurableFiles.create(path)) {
       write(channel, header, content);
@@ -269,9 +269,7 @@ final class RegisterFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Fills the buffer from the file. Returns false if the file ends first.
-   */
+  /** Fills the buffer from the file. Returns false if the file ends first. */
   static boolean readFully(FileChannel channel, ByteBuffer bytes, long offset) throws IOException {
     while (bytes.hasRemaining()) {
       if (channel.read(bytes, offset + bytes.position()) < 0) {

@@ -10,9 +10,13 @@ import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 /**
- * The format of the register file: a fixed header page, followed by two pages with one slot each. All numbers are little-endian. Each checksum is a CRC-32C (RFC 3720) of the part's length field and body.
+ * The format of the register file: a fixed header page, followed by two pages with one slot each.
+ * All numbers are little-endian. Each checksum is a CRC-32C (RFC 3720) of the part's length field
+ * and body.
  *
- * <p>Format 3 extends format 2 with fields after the header's node list and after a slot's members. The file length is the same, so a release that reads only format 2 reports an unknown format instead of corruption.
+ * <p>Format 3 extends format 2 with fields after the header's node list and after a slot's members.
+ * The file length is the same, so a release that reads only format 2 reports an unknown format
+ * instead of corruption.
  */
 final class RegisterLayout {
   static final int PAGE_LENGTH = 4_096;
@@ -21,9 +25,7 @@ final class RegisterLayout {
   static final int MAX_NODES = 16;
   static final int FORMAT = 3;
 
-  /**
-   * The previous format, which has no ids, storage identity or cluster metadata.
-   */
+  /** The previous format, which has no ids, storage identity or cluster metadata. */
   static final int OLD_FORMAT = 2;
 
   private static final long MAGIC = 0x52_54_4E_50_54_4F_48_00L;
@@ -33,9 +35,7 @@ final class RegisterLayout {
 
   private RegisterLayout() {}
 
-  /**
-   * The content of the header page. The cluster id is random, and is 0 in the old format.
-   */
+  /** The content of the header page. The cluster id is random, and is 0 in the old format. */
   record Header(int format, String cluster, SortedSet<Integer> nodeIds, long clusterId) {
     ByteBuffer toPage() {
       ByteBuffer page = body(PAGE_LENGTH);
@@ -48,7 +48,9 @@ final class RegisterLayout {
 
   /**
    * Returns the header for a new register.
-   * @throws IllegalArgumentException if the cluster name's length or the number of nodes is out of range
+   *
+   * @throws IllegalArgumentException if the cluster name's length or the number of nodes is out of
+   *     range
    */
   static Header header(String cluster, SortedSet<Integer> nodeIds, long clusterId) {
     int length = cluster.getBytes(StandardCharsets.UTF_8).length;
@@ -62,9 +64,7 @@ final class RegisterLayout {
     return new Header(FORMAT, cluster, new TreeSet<>(nodeIds), clusterId);
   }
 
-  /**
-   * Generates a random, non-zero id that distinguishes a cluster from all others.
-   */
+  /** Generates a random, non-zero id that distinguishes a cluster from all others. */
   static long newClusterId() {
     long id;
     do {
@@ -73,16 +73,12 @@ final class RegisterLayout {
     return id;
   }
 
-  /**
-   * Generates the non-zero id of a cluster's first register.
-   */
+  /** Generates the non-zero id of a cluster's first register. */
   static long newRegisterId() {
     return 1 + (long) draw();
   }
 
-  /**
-   * Returns a non-negative random number.
-   */
+  /** Returns a non-negative random number. */
   static int draw() {
     return RANDOM.nextInt(Integer.MAX_VALUE);
   }
@@ -91,15 +87,14 @@ final class RegisterLayout {
     return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
   }
 
-  /**
-   * Returns an empty buffer, positioned at the start of the body.
-   */
+  /** Returns an empty buffer, positioned at the start of the body. */
   static ByteBuffer body(int length) {
     return buffer(length).position(BODY);
   }
 
   /**
-   * Writes the length and checksum in front of the body. The buffer's position marks the end of the body.
+   * Writes the length and checksum in front of the body. The buffer's position marks the end of the
+   * body.
    */
   static ByteBuffer seal(ByteBuffer part) {
     int end = part.position();
@@ -109,7 +104,8 @@ final class RegisterLayout {
   }
 
   /**
-   * Returns whether the part's checksum is correct. If so, the buffer is positioned at the start of the body.
+   * Returns whether the part's checksum is correct. If so, the buffer is positioned at the start of
+   * the body.
    */
   static boolean isSound(ByteBuffer part) {
     int length = part.getInt(CHECKED_FROM);
@@ -120,9 +116,7 @@ final class RegisterLayout {
     return part.getInt(0) == checksum(part, BODY + length);
   }
 
-  /**
-   * Returns the offset just past the last byte of a verified part.
-   */
+  /** Returns the offset just past the last byte of a verified part. */
   static int end(ByteBuffer part) {
     return BODY + part.getInt(CHECKED_FROM);
   }
@@ -135,6 +129,7 @@ final class RegisterLayout {
 
   /**
    * Decodes a verified header page. Returns null if the file is not a register.
+   *
    * @throws RegisterException if the register has an unsupported format
    */
   static Header readHeader(ByteBuffer page) {

@@ -9,14 +9,13 @@ import java.util.List;
 
 /**
  * One of the two slots that hold the mutable content of the register file.
+ *
  * @param sequence the write counter; the intact slot with the higher value is current
  * @param former the former members that may be needed in addition to the view's members
  * @param kept the content other than the view, or null in the old format
  */
 record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger kept) {
-  /**
-   * Returns the slot for a new register whose storage identity is not known yet.
-   */
+  /** Returns the slot for a new register whose storage identity is not known yet. */
   static RegisterSlot ofNew(long registerId) {
     return new RegisterSlot(0, View.NONE, List.of(), KeptLedger.ofNew(registerId, Ledger.NEW));
   }
@@ -38,9 +37,7 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     }
   }
 
-  /**
-   * Decodes a slot. Returns null if the page is corrupt.
-   */
+  /** Decodes a slot. Returns null if the page is corrupt. */
   static RegisterSlot fromPage(ByteBuffer page, int format) {
     if (!RegisterLayout.isSound(page)) {
       return null;
@@ -69,9 +66,7 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
     return new RegisterSlot(sequence, view, former, next);
   }
 
-  /**
-   * Returns whether the other slot has the same content, ignoring the write counter.
-   */
+  /** Returns whether the other slot has the same content, ignoring the write counter. */
   boolean saysAs(RegisterSlot other) {
     return view.equals(other.view) && former.equals(other.former) && kept.saysAs(other.kept);
   }

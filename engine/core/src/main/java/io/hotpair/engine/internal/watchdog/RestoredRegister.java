@@ -30,7 +30,8 @@ public final class RestoredRegister {
   public static final Set<String> LEFTOVERS = Set.of(SEEN, REGISTER + ".new");
 
   /**
-   * The position that at least one node must have. Otherwise no node was restored, and the cold start is refused (I2).
+   * The position that at least one node must have. Otherwise no node was restored, and the cold
+   * start is refused (I2).
    */
   private static final LastSeen FIRST_RECORD =
       new LastSeen("", Position.START, new Position(1, 1), 0);

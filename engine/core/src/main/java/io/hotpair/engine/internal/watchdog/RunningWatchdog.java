@@ -26,7 +26,9 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * A running watchdog, which receives the nodes' heartbeats, maintains the register and sends views. That work runs on one duty thread, which may be shared with other watchdogs. Work that blocks on the disk runs in the background. Thread-safe.
+ * A running watchdog, which receives the nodes' heartbeats, maintains the register and sends views.
+ * That work runs on one duty thread, which may be shared with other watchdogs. Work that blocks on
+ * the disk runs in the background. Thread-safe.
  */
 public final class RunningWatchdog implements AutoCloseable {
   private static final String REGISTER = "register";
@@ -39,6 +41,7 @@ public final class RunningWatchdog implements AutoCloseable {
 
   /**
    * Creates the watchdog.
+   *
    * @param parts the resources to close with the watchdog, in closing order; elements may be null
    */
   RunningWatchdog(WatchdogAgent agent, MediaDriverLauncher driver, AutoCloseable... parts) {
@@ -47,24 +50,23 @@ public final class RunningWatchdog implements AutoCloseable {
     this.parts = parts;
   }
 
-  /**
-   * Starts a watchdog, either standalone or in a shared process.
-   */
+  /** Starts a watchdog, either standalone or in a shared process. */
   @FunctionalInterface
   public interface Launcher {
     /**
-     * Opens the register (or creates it, if requested), the media driver and the channels, and starts the watchdog.
+     * Opens the register (or creates it, if requested), the media driver and the channels, and
+     * starts the watchdog.
+     *
      * @param log the event log, which is not closed with the watchdog
      * @param errors receives errors from the watchdog's threads, and must not throw
      * @throws RegisterException if the register cannot be used; the message names the file
-     * @throws io.hotpair.transport.TransportException if a channel or the driver fails; the message names which
+     * @throws io.hotpair.transport.TransportException if a channel or the driver fails; the message
+     *     names which
      */
     RunningWatchdog launch(WatchdogSettings settings, EventLog log, ErrorHandler errors);
   }
 
-  /**
-   * Launches a watchdog with its own media driver and duty thread. See {@link Launcher#launch}.
-   */
+  /** Launches a watchdog with its own media driver and duty thread. See {@link Launcher#launch}. */
   public static RunningWatchdog launch(
       WatchdogSettings settings, EventLog log, ErrorHandler errors) {
     return launch(settings, log, errors, null, SuccessorPreference.NONE);
@@ -72,6 +74,7 @@ public final class RunningWatchdog implements AutoCloseable {
 
   /**
    * Launches a watchdog that may share its process with other watchdogs.
+   *
    * @param process the shared resources, or null for a standalone watchdog
    * @param preference chooses the successor of a failed primary
    */
@@ -177,50 +180,48 @@ public final class RunningWatchdog implements AutoCloseable {
         register.damagedSlot());
   }
 
-  /**
-   * Returns the register's view, which may be about a millisecond old.
-   */
+  /** Returns the register's view, which may be about a millisecond old. */
   public View view() {
     return agent.view();
   }
 
-  /**
-   * Returns the media driver's directory, which contains the counters.
-   */
+  /** Returns the media driver's directory, which contains the counters. */
   public String driverDirectory() {
     return driver.directory();
   }
 
-  /**
-   * Returns the id of the watched cluster. Every frame of the cluster carries this id.
-   */
+  /** Returns the id of the watched cluster. Every frame of the cluster carries this id. */
   public long clusterId() {
     return agent.clusterId();
   }
 
   /**
-   * Runs {@link WatchdogProtocol#force} on the watchdog's thread. The future completes with the new view, or with the exception thrown.
+   * Runs {@link WatchdogProtocol#force} on the watchdog's thread. The future completes with the new
+   * view, or with the exception thrown.
    */
   public CompletableFuture<View> force(int nodeId) {
     return agent.operators().askUntilDone((protocol, nowNs) -> protocol.force(nodeId, nowNs));
   }
 
   /**
-   * Runs {@link WatchdogProtocol#move} on the watchdog's thread. The future completes with the new view, or with the exception thrown.
+   * Runs {@link WatchdogProtocol#move} on the watchdog's thread. The future completes with the new
+   * view, or with the exception thrown.
    */
   public CompletableFuture<View> move(int fromId, int toId) {
     return agent.operators().move(fromId, toId);
   }
 
   /**
-   * Runs {@link WatchdogProtocol#carryOut} on the watchdog's thread. The future completes with the new view, or with the exception thrown.
+   * Runs {@link WatchdogProtocol#carryOut} on the watchdog's thread. The future completes with the
+   * new view, or with the exception thrown.
    */
   public CompletableFuture<View> carryOut(OperatorDecision decision) {
     return agent.operators().askUntilDone((protocol, nowNs) -> protocol.carryOut(decision, nowNs));
   }
 
   /**
-   * Returns whether the watchdog is still running. It stops itself if the register or the media driver fails.
+   * Returns whether the watchdog is still running. It stops itself if the register or the media
+   * driver fails.
    */
   public boolean isRunning() {
     return !agent.isClosed();

@@ -26,7 +26,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SleepingIdleStrategy;
 
 /**
- * The resources shared by the watchdogs of a system's components: a media driver, one duty thread, and the scheduler that places the primaries. Thread-safe.
+ * The resources shared by the watchdogs of a system's components: a media driver, one duty thread,
+ * and the scheduler that places the primaries. Thread-safe.
  */
 public final class SharedWatch implements AutoCloseable {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -42,6 +43,7 @@ public final class SharedWatch implements AutoCloseable {
 
   /**
    * Starts the shared resources, initially without any watchdogs.
+   *
    * @param errorHandler receives exceptions from the scheduler
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started
@@ -64,7 +66,8 @@ public final class SharedWatch implements AutoCloseable {
   }
 
   /**
-   * Returns a launcher that starts a component's watchdog in this process. The scheduler then uses the new watchdog in place of any earlier watchdog for that component.
+   * Returns a launcher that starts a component's watchdog in this process. The scheduler then uses
+   * the new watchdog in place of any earlier watchdog for that component.
    */
   public RunningWatchdog.Launcher launcher(String component) {
     SuccessorPreference preference = scheduler.successors(component);
@@ -82,7 +85,9 @@ public final class SharedWatch implements AutoCloseable {
   }
 
   /**
-   * Restores the saved drains and starts serving operator requests. Call this once, after all watchdogs have been launched.
+   * Restores the saved drains and starts serving operator requests. Call this once, after all
+   * watchdogs have been launched.
+   *
    * @throws io.hotpair.engine.config.SettingsException if the directory cannot be used
    */
   public void serveOperators() {
@@ -97,16 +102,12 @@ public final class SharedWatch implements AutoCloseable {
     }
   }
 
-  /**
-   * Queries the scheduler on its thread, and waits for the result.
-   */
+  /** Queries the scheduler on its thread, and waits for the result. */
   public <T> T ask(Function<PrimaryScheduler, T> question) {
     return process.call(() -> question.apply(scheduler));
   }
 
-  /**
-   * Runs an action on the scheduler's thread, and waits for it to finish.
-   */
+  /** Runs an action on the scheduler's thread, and waits for it to finish. */
   public void tell(Consumer<PrimaryScheduler> order) {
     process.call(Executors.callable(() -> order.accept(scheduler)));
   }
@@ -116,9 +117,7 @@ public final class SharedWatch implements AutoCloseable {
     CloseHelper.quietCloseAll(drains, log, process);
   }
 
-  /**
-   * Requests the switchovers that the scheduler proposes. Runs on the shared duty thread.
-   */
+  /** Requests the switchovers that the scheduler proposes. Runs on the shared duty thread. */
   private final class Scheduling implements Agent {
     private final Map<String, View> seen = new HashMap<>();
     private long nextNs = System.nanoTime();

@@ -18,9 +18,7 @@ import java.util.Objects;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 
-/**
- * Encodes and sends views and responses to registration requests.
- */
+/** Encodes and sends views and responses to registration requests. */
 public final class ViewWriter implements ViewSender {
   private static final int ATTEMPTS = 3;
 
@@ -38,6 +36,7 @@ public final class ViewWriter implements ViewSender {
 
   /**
    * Creates the writer.
+   *
    * @param flush transmits the frames that have been buffered
    */
   public ViewWriter(
@@ -70,9 +69,7 @@ public final class ViewWriter implements ViewSender {
     send();
   }
 
-  /**
-   * Notifies every node that was sent a view that this watchdog is shutting down.
-   */
+  /** Notifies every node that was sent a view that this watchdog is shutting down. */
   void end() {
     if (kept != null) {
       for (Member node : told.values()) {
@@ -84,9 +81,7 @@ public final class ViewWriter implements ViewSender {
     }
   }
 
-  /**
-   * Rebuilds the {@link KeptView} for the nodes, but only if its content has changed.
-   */
+  /** Rebuilds the {@link KeptView} for the nodes, but only if its content has changed. */
   private void update(View view) {
     if (kept == null
         || kept.view() != view

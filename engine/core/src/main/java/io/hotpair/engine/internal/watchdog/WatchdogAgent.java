@@ -31,13 +31,16 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * The watchdog's duty cycle: receives messages, detects failures and sends views. Allocates nothing in the steady state.
+ * The watchdog's duty cycle: receives messages, detects failures and sends views. Allocates nothing
+ * in the steady state.
  */
 final class WatchdogAgent implements Agent, LifelineHandler {
   private static final int POLL_LIMIT = 256;
 
   /**
-   * The maximum number of polling rounds before failure detection runs anyway. A round takes about 20 microseconds on shared cores, so the total stays well below the watchdog's own stall threshold.
+   * The maximum number of polling rounds before failure detection runs anyway. A round takes about
+   * 20 microseconds on shared cores, so the total stays well below the watchdog's own stall
+   * threshold.
    */
   private static final int HEAR_LIMIT = 16;
 
@@ -76,7 +79,9 @@ final class WatchdogAgent implements Agent, LifelineHandler {
 
   /**
    * Creates the agent.
-   * @param group distinguishes this watchdog's counters if several watchdogs share the driver; empty otherwise
+   *
+   * @param group distinguishes this watchdog's counters if several watchdogs share the driver;
+   *     empty otherwise
    */
   WatchdogAgent(
       WatchdogSettings settings,
@@ -147,7 +152,8 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * Starts listening for liveness connections once the cluster id is known, because each connection names its cluster.
+   * Starts listening for liveness connections once the cluster id is known, because each connection
+   * names its cluster.
    */
   private void listenOnce() {
     if (!isListening && cluster.get() != ClusterId.UNKNOWN) {
@@ -157,7 +163,8 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * Listens for liveness connections. Returns null if that is impossible, in which case failures are detected by timeout only.
+   * Listens for liveness connections. Returns null if that is impossible, in which case failures
+   * are detected by timeout only.
    */
   private Lifelines listen() {
     if (topology.mode() == Topology.Mode.IPC) {
@@ -216,7 +223,8 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * Transmits buffered frames now, so that logging, notices or idling do not delay them. This is unnecessary while receiving, because that loop invokes the media driver anyway.
+   * Transmits buffered frames now, so that logging, notices or idling do not delay them. This is
+   * unnecessary while receiving, because that loop invokes the media driver anyway.
    */
   private void flush() {
     if (!isHearing) {
@@ -225,7 +233,10 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * Drains the sockets before failure detection runs. The media driver reads only one datagram per socket per invocation. With one invocation per cycle, heartbeats that queued while this thread was descheduled would be processed seconds late, and a dead node would appear alive for that long.
+   * Drains the sockets before failure detection runs. The media driver reads only one datagram per
+   * socket per invocation. With one invocation per cycle, heartbeats that queued while this thread
+   * was descheduled would be processed seconds late, and a dead node would appear alive for that
+   * long.
    */
   private int hear() {
     int work = 0;
@@ -266,9 +277,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     protocol.onProcess(nodeId, incarnation, !isHeld, System.nanoTime());
   }
 
-  /**
-   * Returns the queue through which other threads submit operator requests to the duty thread.
-   */
+  /** Returns the queue through which other threads submit operator requests to the duty thread. */
   OperatorQueue operators() {
     return operators;
   }
@@ -278,7 +287,8 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   }
 
   /**
-   * Returns the counter in which the disk probe's thread publishes when its current disk wait began.
+   * Returns the counter in which the disk probe's thread publishes when its current disk wait
+   * began.
    */
   AtomicCounter diskWaitsSinceNs() {
     return counters.diskWaitsSinceNs();

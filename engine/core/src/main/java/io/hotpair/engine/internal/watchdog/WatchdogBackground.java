@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import org.agrona.concurrent.Agent;
 
 /**
- * Runs the watchdog's disk-bound work on a separate thread: flushing the recorded commit positions, and serving operator commands.
+ * Runs the watchdog's disk-bound work on a separate thread: flushing the recorded commit positions,
+ * and serving operator commands.
  */
 final class WatchdogBackground implements Agent {
   private final Flushable notes;

@@ -81,7 +81,8 @@ final class WatchdogCounters implements AutoCloseable {
   }
 
   /**
-   * Returns the counter in which the disk probe's thread publishes when its current disk wait began.
+   * Returns the counter in which the disk probe's thread publishes when its current disk wait
+   * began.
    */
   AtomicCounter diskWaitsSinceNs() {
     return diskWaitsSinceNs;
@@ -92,9 +93,7 @@ final class WatchdogCounters implements AutoCloseable {
     counters.close();
   }
 
-  /**
-   * The counters for one node or observer.
-   */
+  /** The counters for one node or observer. */
   private abstract class Row {
     final int nodeId;
     private final Counter role;
@@ -156,7 +155,8 @@ final class WatchdogCounters implements AutoCloseable {
   }
 
   /**
-   * The counters for an observer. Also raises a notice while the observer is silent, because nothing else would reveal its absence.
+   * The counters for an observer. Also raises a notice while the observer is silent, because
+   * nothing else would reveal its absence.
    */
   private final class ObserverRow extends Row {
     private boolean isMissed;

@@ -9,7 +9,8 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
- * Handles the errors of a running watchdog. Network errors are logged, and any other error is fatal.
+ * Handles the errors of a running watchdog. Network errors are logged, and any other error is
+ * fatal.
  */
 public final class WatchdogErrors implements ErrorHandler {
   private final NetworkWarnings warnings;
@@ -18,6 +19,7 @@ public final class WatchdogErrors implements ErrorHandler {
 
   /**
    * Creates the handler.
+   *
    * @param failureHandler called once, with the first fatal error
    */
   public WatchdogErrors(EventLog log, Consumer<Throwable> failureHandler) {

@@ -20,12 +20,13 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * Warms up the failover code by letting two simulated nodes join, die and be replaced. The first real failover may come months after startup, and would otherwise have to load classes and run interpreted. The warm-up uses a separate register file, so it also exercises writing and fsyncing. Time is simulated. Not thread-safe.
+ * Warms up the failover code by letting two simulated nodes join, die and be replaced. The first
+ * real failover may come months after startup, and would otherwise have to load classes and run
+ * interpreted. The warm-up uses a separate register file, so it also exercises writing and
+ * fsyncing. Time is simulated. Not thread-safe.
  */
 final class WatchdogRehearsal implements ViewSender, AutoCloseable {
-  /**
-   * The JIT compiles a method after a few hundred invocations.
-   */
+  /** The JIT compiles a method after a few hundred invocations. */
   static final int FAILOVERS = 250;
 
   private static final int A = 0;
@@ -42,9 +43,7 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   private long nowNs;
   private long failovers;
 
-  /**
-   * Starts two simulated nodes.
-   */
+  /** Starts two simulated nodes. */
   private WatchdogRehearsal(Path file, WatchdogTimings timings) {
     this.file = file;
     this.timings = timings;
@@ -57,7 +56,10 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   }
 
   /**
-   * Runs at least one simulated failover, using a temporary file next to the real register. No further failover starts after {@code longestNs}, so a slow disk does not hold up the watchdog's start.
+   * Runs at least one simulated failover, using a temporary file next to the real register. No
+   * further failover starts after {@code longestNs}, so a slow disk does not hold up the watchdog's
+   * start.
+   *
    * @throws RegisterException if the temporary register cannot be written
    */
   static View run(Path register, WatchdogTimings timings, long longestNs) {
@@ -71,9 +73,7 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
     }
   }
 
-  /**
-   * Lets the standby join, kills the primary, and runs until the standby is promoted.
-   */
+  /** Lets the standby join, kills the primary, and runs until the standby is promoted. */
   private void failOver() {
     int dead = watchdog.view().primaryId();
     int survivor = A + B - dead;
@@ -115,7 +115,8 @@ final class WatchdogRehearsal implements ViewSender, AutoCloseable {
   }
 
   /**
-   * Sends heartbeats while the condition holds, from both nodes or from the standby only. Gives up after a time limit, because the watchdog must start even if its warm-up fails.
+   * Sends heartbeats while the condition holds, from both nodes or from the standby only. Gives up
+   * after a time limit, because the watchdog must start even if its warm-up fails.
    */
   private void beatWhile(boolean isPrimaryBeating, BooleanSupplier condition) {
     long endNs = nowNs + 4 * timings.startPatienceNs();

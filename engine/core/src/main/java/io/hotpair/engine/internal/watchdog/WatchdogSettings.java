@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The validated settings of a watchdog. They are read before anything is written, so invalid settings leave no files behind.
- * @param lostClusterId the id of a cluster whose register is permanently lost and must be replaced by an empty register, or 0
+ * The validated settings of a watchdog. They are read before anything is written, so invalid
+ * settings leave no files behind.
+ *
+ * @param lostClusterId the id of a cluster whose register is permanently lost and must be replaced
+ *     by an empty register, or 0
  */
 public record WatchdogSettings(
     Settings all,
@@ -28,21 +31,22 @@ public record WatchdogSettings(
     boolean isVolumeSingle,
     long lostClusterId) {
   /**
-   * The gap between duty cycles that counts as a stall of the watchdog itself, if the failure-detection timeout is long enough.
+   * The gap between duty cycles that counts as a stall of the watchdog itself, if the
+   * failure-detection timeout is long enough.
    */
   private static final long MOST_STALL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
    * Reads and validates the settings.
-   * @throws SettingsException if a setting is invalid, or two explicit settings contradict each other
+   *
+   * @throws SettingsException if a setting is invalid, or two explicit settings contradict each
+   *     other
    */
   public static WatchdogSettings read(Settings settings) {
     return read(settings, 0);
   }
 
-  /**
-   * Reads and validates the settings for a cluster whose register is lost.
-   */
+  /** Reads and validates the settings for a cluster whose register is lost. */
   public static WatchdogSettings read(Settings settings, long lostClusterId) {
     Host host = Host.ofWatchdog(settings);
     WatchdogTimings timings = timingsOf(settings);
@@ -64,7 +68,8 @@ public record WatchdogSettings(
   }
 
   /**
-   * Reads the timings. Defaults are adjusted to fit the other settings, and explicit values that do not fit are rejected.
+   * Reads the timings. Defaults are adjusted to fit the other settings, and explicit values that do
+   * not fit are rejected.
    */
   static WatchdogTimings timingsOf(Settings settings) {
     long heartbeatNs = HeartbeatInterval.ofNs(settings);

@@ -9,7 +9,8 @@ import io.hotpair.transport.sbe.JoinDecoder;
 import io.hotpair.transport.sbe.JoinEncoder;
 
 /**
- * Encodes and decodes a registration request as a Join frame, together with the sender's configured cluster name.
+ * Encodes and decodes a registration request as a Join frame, together with the sender's configured
+ * cluster name.
  */
 public record ClaimFrame(String clusterName, Claim claim) {
   private static final int NAME_MAX_LENGTH = 128;
@@ -18,15 +19,14 @@ public record ClaimFrame(String clusterName, Claim claim) {
   private static final int OBSERVER = 2;
 
   /**
-   * Returns whether the request is for the named cluster. Only the start of a very long name is transmitted and compared.
+   * Returns whether the request is for the named cluster. Only the start of a very long name is
+   * transmitted and compared.
    */
   public boolean isFor(String name) {
     return Texts.cut(name, NAME_MAX_LENGTH).equals(Texts.cut(clusterName, NAME_MAX_LENGTH));
   }
 
-  /**
-   * Encodes the request. The label is only for display, and is truncated if it does not fit.
-   */
+  /** Encodes the request. The label is only for display, and is truncated if it does not fit. */
   public void encode(JoinEncoder encoder, int maxBodyLength) {
     Home home = claim.home();
     encoder
@@ -65,9 +65,7 @@ public record ClaimFrame(String clusterName, Claim claim) {
         .label(Texts.cut(home.label(), room));
   }
 
-  /**
-   * Decodes a frame. Its string fields must not have been read yet.
-   */
+  /** Decodes a frame. Its string fields must not have been read yet. */
   public static ClaimFrame decode(JoinDecoder decoder) {
     String clusterName = decoder.clusterName();
     String machineId = decoder.machineId();

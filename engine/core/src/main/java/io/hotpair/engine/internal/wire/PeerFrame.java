@@ -25,13 +25,9 @@ import io.hotpair.transport.sbe.StoppedEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/**
- * Encodes and decodes {@link PeerMessage} frames.
- */
+/** Encodes and decodes {@link PeerMessage} frames. */
 public final class PeerFrame {
-  /**
-   * The maximum length of a frame.
-   */
+  /** The maximum length of a frame. */
   public static final int MAX_LENGTH = 128;
 
   private PeerFrame() {}
@@ -144,7 +140,8 @@ public final class PeerFrame {
   }
 
   /**
-   * Decodes a frame passed to {@link io.hotpair.transport.ControlHandler#onPeerMessage}. The offset points to the first field, just after the header.
+   * Decodes a frame passed to {@link io.hotpair.transport.ControlHandler#onPeerMessage}. The offset
+   * points to the first field, just after the header.
    */
   public static PeerMessage decode(int templateId, DirectBuffer buffer, int offset) {
     MessageHeaderDecoder header = new MessageHeaderDecoder();

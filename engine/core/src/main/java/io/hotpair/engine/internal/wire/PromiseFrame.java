@@ -21,16 +21,15 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/**
- * Encodes and decodes a {@link Promise} frame, which includes the node's stored view.
- */
+/** Encodes and decodes a {@link Promise} frame, which includes the node's stored view. */
 public final class PromiseFrame {
   private static final int NOBODY = -1;
 
   private PromiseFrame() {}
 
   /**
-   * Encodes a promise. If the frame would be too long, registrations are dropped from the end of the list. The sender's own registration is always kept.
+   * Encodes a promise. If the frame would be too long, registrations are dropped from the end of
+   * the list. The sender's own registration is always kept.
    */
   public static void encode(PromiseEncoder encoder, int maxBodyLength, Promise promise) {
     Claim claim = promise.claim();
@@ -64,15 +63,14 @@ public final class PromiseFrame {
   }
 
   /**
-   * Returns the key of the sender's own registration. An unregistered process uses an incarnation that is never assigned.
+   * Returns the key of the sender's own registration. An unregistered process uses an incarnation
+   * that is never assigned.
    */
   private static Member ownSeat(Claim claim) {
     return new Member(claim.nodeId(), claim.incarnation() == 0 ? NOBODY : claim.incarnation());
   }
 
-  /**
-   * Encodes a stored view as a View frame with its header, and returns the frame's length.
-   */
+  /** Encodes a stored view as a View frame with its header, and returns the frame's length. */
   public static int encode(MutableDirectBuffer buffer, KeptView kept, Member target) {
     ViewEncoder view = new ViewEncoder();
     view.wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
@@ -82,9 +80,7 @@ public final class PromiseFrame {
     return length;
   }
 
-  /**
-   * Decodes a view written by {@link #encode(MutableDirectBuffer, KeptView, Member)}.
-   */
+  /** Decodes a view written by {@link #encode(MutableDirectBuffer, KeptView, Member)}. */
   public static KeptView decode(byte[] kept) {
     ViewDecoder view = new ViewDecoder();
     view.wrapAndApplyHeader(new UnsafeBuffer(kept), 0, new MessageHeaderDecoder());
@@ -92,7 +88,8 @@ public final class PromiseFrame {
   }
 
   /**
-   * Decodes a frame whose variable-length data has not been read yet. Returns null if that data is corrupt, which is harmless because the node resends its promise.
+   * Decodes a frame whose variable-length data has not been read yet. Returns null if that data is
+   * corrupt, which is harmless because the node resends its promise.
    */
   public static Promise decode(PromiseDecoder decoder) {
     try {

@@ -4,20 +4,17 @@ import io.hotpair.engine.internal.protocol.identity.WireVersions;
 import io.hotpair.transport.ControlPublisher;
 import io.hotpair.transport.FrameRejections;
 
-/**
- * Encodes the frame in which a process reports its supported wire versions to the watchdogs.
- */
+/** Encodes the frame in which a process reports its supported wire versions to the watchdogs. */
 public final class SpeaksFrame {
-  /**
-   * The versions that this build supports.
-   */
+  /** The versions that this build supports. */
   public static final WireVersions OWN =
       new WireVersions(FrameRejections.oldestSpoken(), FrameRejections.newestSpoken());
 
   private SpeaksFrame() {}
 
   /**
-   * Sends the frame without allocating. A lost frame is harmless, because the frame is resent periodically.
+   * Sends the frame without allocating. A lost frame is harmless, because the frame is resent
+   * periodically.
    */
   public static void send(
       ControlPublisher publisher, int speakerId, long incarnation, WireVersions wire) {

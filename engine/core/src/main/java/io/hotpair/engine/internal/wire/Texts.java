@@ -5,15 +5,11 @@ import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/**
- * Truncates strings so that their frames fit in one datagram.
- */
+/** Truncates strings so that their frames fit in one datagram. */
 final class Texts {
   private Texts() {}
 
-  /**
-   * Returns the longest prefix of the text that takes at most {@code maxBytes} bytes in UTF-8.
-   */
+  /** Returns the longest prefix of the text that takes at most {@code maxBytes} bytes in UTF-8. */
   static String cut(String text, int maxBytes) {
     CharBuffer characters = CharBuffer.wrap(text);
     StandardCharsets.UTF_8

@@ -11,18 +11,12 @@ import io.hotpair.transport.sbe.ViewEncoder;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Encodes and decodes the frame in which the watchdog sends a view.
- */
+/** Encodes and decodes the frame in which the watchdog sends a view. */
 public final class ViewFrame {
-  /**
-   * A special edition value: the watchdog is shutting down cleanly.
-   */
+  /** A special edition value: the watchdog is shutting down cleanly. */
   public static final int LAST_WORD = Integer.MIN_VALUE;
 
-  /**
-   * A special edition value: the view was relayed by a member, not sent by the watchdog.
-   */
+  /** A special edition value: the view was relayed by a member, not sent by the watchdog. */
   public static final int PASSED_ON = LAST_WORD + 1;
 
   private static final int MEMBER = 0;
@@ -36,6 +30,7 @@ public final class ViewFrame {
 
   /**
    * Encodes a view and the related content that the nodes store with it.
+   *
    * @param edition identifies the revision of the related content
    * @param timestampNs the time on the sender's monotonic clock
    * @param hostTimeNs the time on the sender's wall clock, since 1970
@@ -84,7 +79,8 @@ public final class ViewFrame {
   }
 
   /**
-   * Returns the view with only as many registrations as fit in one frame. Members and former members are always kept.
+   * Returns the view with only as many registrations as fit in one frame. Members and former
+   * members are always kept.
    */
   public static KeptView fit(KeptView kept, int maxBodyLength) {
     int room = maxBodyLength - ViewEncoder.BLOCK_LENGTH - ViewEncoder.MembersEncoder.HEADER_SIZE;
@@ -115,16 +111,12 @@ public final class ViewFrame {
         .volumeId(home.volumeId());
   }
 
-  /**
-   * Decodes the view from a frame whose members have not been read yet.
-   */
+  /** Decodes the view from a frame whose members have not been read yet. */
   public static View decode(ViewDecoder decoder) {
     return decodeKept(decoder).view();
   }
 
-  /**
-   * Decodes the view and its related content from a frame whose members have not been read yet.
-   */
+  /** Decodes the view and its related content from a frame whose members have not been read yet. */
   public static KeptView decodeKept(ViewDecoder decoder) {
     List<Member> members = new ArrayList<>();
     List<Member> former = new ArrayList<>();

@@ -6,17 +6,13 @@ import io.hotpair.engine.internal.protocol.identity.Welcome;
 import io.hotpair.transport.sbe.WelcomeDecoder;
 import io.hotpair.transport.sbe.WelcomeEncoder;
 
-/**
- * Encodes and decodes the watchdog's response to a registration request.
- */
+/** Encodes and decodes the watchdog's response to a registration request. */
 public final class WelcomeFrame {
   private static final Terms NONE = new Terms(0, 0, 0);
 
   private WelcomeFrame() {}
 
-  /**
-   * Encodes the response. The reason is truncated if it does not fit.
-   */
+  /** Encodes the response. The reason is truncated if it does not fit. */
   public static void encode(
       WelcomeEncoder encoder, int maxBodyLength, Claim claim, Welcome answer) {
     Terms terms = answer.terms() == null ? NONE : answer.terms();
@@ -34,7 +30,8 @@ public final class WelcomeFrame {
   }
 
   /**
-   * Decodes a frame whose reason has not been read yet. The frame's {@code targetId} and {@code processId} identify the request that it responds to.
+   * Decodes a frame whose reason has not been read yet. The frame's {@code targetId} and {@code
+   * processId} identify the request that it responds to.
    */
   public static Welcome decode(WelcomeDecoder decoder) {
     Terms terms =

@@ -58,7 +58,7 @@ class ClientKeysFileTest {
     String owners = refusal("retail " + key + " 1..9");
     assertTrue(owners.contains("'1..9' for client retail"), owners);
     assertFalse(owners.contains(key), owners);
-    // Both have the same hash, by which sessions are told apart.
+    // Both names have the same hash, which is what separates their session ids.
     assertTrue(refusal("Aa " + key, "BB " + KeyFile.newKey()).contains("Rename one of them"));
   }
 }

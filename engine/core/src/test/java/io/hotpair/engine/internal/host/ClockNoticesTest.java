@@ -26,7 +26,7 @@ final class ClockNoticesTest {
               .build());
   private long nowNs = System.nanoTime();
 
-  /** What operators are told once it has lasted. */
+  /** Returns the notices that are raised once the settling delay has passed. */
   private List<String> told() {
     nowNs += TimeUnit.SECONDS.toNanos(1);
     looking.onDuty(nowNs);

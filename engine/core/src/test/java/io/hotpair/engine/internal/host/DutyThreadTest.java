@@ -23,7 +23,7 @@ class DutyThreadTest {
     thread.close();
   }
 
-  /** Counts its turns, and throws what it is given instead. */
+  /** An agent that counts its duty cycles, or throws the given exception. */
   private static final class Counting implements Agent {
     private final RuntimeException failure;
     private final CountDownLatch turns = new CountDownLatch(3);

@@ -8,7 +8,7 @@ import io.hotpair.transport.Topology;
 import org.agrona.concurrent.SystemEpochNanoClock;
 import org.junit.jupiter.api.Test;
 
-/** What time records get, whichever host's clock is wrong, and whenever it is set. */
+/** Tests the time used for records when a host's clock is wrong or is stepped. */
 final class HostClocksTest {
   private static final long TOLERANCE_NS = 10_000_000;
   private static final long MS = 1_000_000;
@@ -21,13 +21,13 @@ final class HostClocksTest {
   private long ownAheadNs;
   private final HostClocks clocks = clocks(0);
 
-  /** Of a node whose own clock is wrong from the start. */
+  /** Returns the clocks of a node whose own clock is wrong from the start. */
   private HostClocks clocks(long aheadNs) {
     ownAheadNs = aheadNs;
     return new HostClocks(0, () -> trueNs + ownAheadNs, () -> trueNs - 5 * MONTH_NS);
   }
 
-  /** Time passes, and the node beats. */
+  /** Advances time and reads the host clock, as a heartbeat does. */
   private void pass(HostClocks of, long ns) {
     trueNs += ns;
     of.hostTimeNs();
@@ -53,7 +53,7 @@ final class HostClocksTest {
   @Test
   void shouldGoByItsOwnClockWhereOthersDifferByLittle() {
     clocks.onHeard(PEER, trueNs - 300 * MS);
-    clocks.onHeard(WATCHDOG, trueNs + 1_000 * MS); // it spreads a leap second
+    clocks.onHeard(WATCHDOG, trueNs + 1_000 * MS); // It is smearing a leap second.
     pass(clocks, HOUR_NS);
     assertEquals(0, aheadNs(clocks));
     ownAheadNs = 7 * MS;
@@ -98,7 +98,7 @@ final class HostClocksTest {
     assertEquals(0, aheadNs(clocks));
   }
 
-  /** What is behind can be caught up with; a record that is ahead stays so. */
+  /** A slow clock can catch up, but a timestamp in the future is permanent. */
   @Test
   void shouldGoByTheEarlierOfTwo() {
     clocks.onHeard(WATCHDOG, trueNs + HOUR_NS);
@@ -109,7 +109,10 @@ final class HostClocksTest {
     assertEquals(0, aheadNs(clocks));
   }
 
-  /** The first synchronisation of a host, or a resumed one that nobody else knows. */
+  /**
+   * Covers a host's first synchronization, and a resumed host that has no other clock to compare
+   * with.
+   */
   @Test
   void shouldFollowItsOwnClockWhileItKnowsNoOther() {
     ownAheadNs = MONTH_NS;
@@ -120,7 +123,7 @@ final class HostClocksTest {
     assertEquals(0, aheadNs(clocks));
   }
 
-  /** All hosts were resumed, and learn one after the other what time it is. */
+  /** All hosts were resumed, and their clocks are corrected one after another. */
   @Test
   void shouldJumpOnceTheMostHaveBeenSet() {
     clocks.onHeard(PEER, trueNs);
@@ -132,7 +135,7 @@ final class HostClocksTest {
     assertEquals(8 * HOUR_NS, aheadNs(clocks));
   }
 
-  /** What was said long ago and waited in a socket is no reason to run ahead. */
+  /** An old report that was delayed in a socket must not move the time forward. */
   @Test
   void shouldNotRunAheadBecauseOthersAreHeardLate() {
     clocks.onHeard(PEER, trueNs - 10_000 * MS);

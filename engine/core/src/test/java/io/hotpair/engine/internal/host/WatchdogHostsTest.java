@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class WatchdogHostsTest {
-  /** Of a range for documentation: no host has them. */
+  /** Addresses from a range reserved for documentation, which no host has. */
   private static final String ELSEWHERE = "192.0.2.3, 192.0.2.4";
 
   private static Settings settings(String watchdogs) {

@@ -7,7 +7,7 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A process that holds a lifeline and an ordinary connection until it is killed. */
+/** A process that holds a liveness connection and an ordinary connection until it is killed. */
 final class HoldingProcess {
   private HoldingProcess() {}
 

@@ -14,13 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Real processes with much memory that are killed. */
+/** Tests killing real processes that use a lot of memory. */
 class KilledProcessIT {
   private static final int KILLS = 5;
 
   /**
-   * Whoever polls here may lose his core for as long as the system takes to end the process, and
-   * then finds both closed: once in five he does not.
+   * The polling thread may be descheduled for the whole teardown of the process, and then finds
+   * both connections closed. The liveness connection therefore has to close first in only one of
+   * five kills.
    */
   @Test
   void shouldHearOfTheEndBeforeTheSystemIsThroughWithTheProcess() throws Exception {

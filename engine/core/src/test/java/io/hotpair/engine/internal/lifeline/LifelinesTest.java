@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Both ends over loopback, driven by one thread. */
+/** Tests both ends of a liveness connection over loopback, driven by one thread. */
 class LifelinesTest {
   private static final long SECOND_NS = 1_000_000_000;
   private static final long CLUSTER = 0x5ED;
@@ -210,7 +210,7 @@ class LifelinesTest {
       try {
         return socket.getInputStream().read();
       } catch (SocketTimeoutException e) {
-        // it has not looked yet
+        // It has not polled yet.
       }
     }
   }
@@ -221,14 +221,14 @@ class LifelinesTest {
     try (Socket broken = new Socket(address.getAddress(), address.getPort())) {
       broken.getOutputStream().write(hello(CLUSTER, 5, 1));
       runUntil(() -> heard.contains("5.1 held"));
-      broken.setSoLinger(true, 0); // closing resets it, as a host does that was started again
+      broken.setSoLinger(true, 0); // Closing now resets the connection, as a rebooted host does.
     }
     long atNs = nowNs.get();
     runUntil(() -> nowNs.get() > atNs + SECOND_NS);
     assertFalse(heard.contains("5.1 ended"), heard::toString);
   }
 
-  /** Without a word from a host that lost its power, both systems have to ask. */
+  /** A host that loses power sends nothing, so both ends need keepalive probes. */
   @Test
   void shouldAskSoonWhetherTheOtherHostIsStillThere() throws IOException {
     listen();

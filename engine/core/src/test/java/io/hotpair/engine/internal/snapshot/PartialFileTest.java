@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 class PartialFileTest {
   @TempDir private Path directory;
 
-  /** Its user begins anew then, where it tries again if it only cannot give the file its name. */
+  /**
+   * After a failed fsync the caller must restart the transfer, whereas it can retry a failed
+   * rename.
+   */
   @Test
   void shouldCallItselfUselessOnceItCannotBeForced() throws IOException {
     PartialFile file = PartialFile.begin(directory, 7, 1, 8);

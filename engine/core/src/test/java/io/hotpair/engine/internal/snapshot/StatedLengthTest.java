@@ -24,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A text in a snapshot states a length that its frame cannot hold, though the checksum is right.
- */
+/** Tests snapshot frames with a correct checksum and a string length that exceeds the frame. */
 class StatedLengthTest {
   private final UnsafeBuffer frame = new UnsafeBuffer(new byte[256]);
 

@@ -21,7 +21,7 @@ import io.hotpair.transport.sbe.WireRole;
 import java.lang.reflect.Proxy;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A node that does nothing but beat and adopt views, over the real wire. */
+/** A node that only sends heartbeats and installs views, using the real wire protocol. */
 final class BeatingNode implements ControlHandler, AutoCloseable {
   final int id;
   final long incarnation;
@@ -31,7 +31,7 @@ final class BeatingNode implements ControlHandler, AutoCloseable {
   private long beatsAtFollowing;
   View view = View.NONE;
 
-  /** What its next heartbeats say. */
+  /** The applied position reported in the next heartbeats. */
   long applied;
 
   BeatingNode(Aeron aeron, Topology topology, long clusterId, int id, long incarnation) {
@@ -111,7 +111,8 @@ final class BeatingNode implements ControlHandler, AutoCloseable {
   }
 
   /**
-   * Whether the watchdog has heard that this node follows its register: the beat before the last.
+   * Returns whether the watchdog has received a heartbeat that follows its register. Allows for the
+   * latest heartbeat still being in flight.
    */
   boolean isFollowing() {
     return registerId != 0 && beats >= beatsAtFollowing + 2;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A register's nodes become more, and fewer. */
+/** Tests adding nodes to a register and removing them. */
 class NodeListTest {
   private static final View VIEW = new View(7, 3, 1, List.of(new Member(1, 77), new Member(2, 78)));
   private static final Member FORMER = new Member(3, 79);

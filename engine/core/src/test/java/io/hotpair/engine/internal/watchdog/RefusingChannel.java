@@ -10,7 +10,7 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file whose disk refuses forces when it is told to. */
+/** A file channel whose fsync can be made to fail. */
 final class RefusingChannel extends FileChannel {
   private final FileChannel file;
   boolean isRefusing;

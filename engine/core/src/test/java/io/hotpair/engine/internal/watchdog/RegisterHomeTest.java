@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A register knows its place, and whether it was opened in another one. */
+/** Tests that a register records its storage identity and detects being opened elsewhere. */
 class RegisterHomeTest {
   private static final SortedSet<Integer> NODES = new TreeSet<>(Set.of(0, 1));
 
@@ -35,7 +35,9 @@ class RegisterHomeTest {
     return FileRegister.open(path, "demo", NODES, FileRegister.finder("10.0.0.1", false));
   }
 
-  /** Opens it as after a boot of some host. */
+  /**
+   * Opens the register as if on the given host and boot, and returns whether it counts as moved.
+   */
   private boolean isMovedOn(String machineId, String bootId, String address, boolean isSingle) {
     try (FileRegister register =
         FileRegister.open(

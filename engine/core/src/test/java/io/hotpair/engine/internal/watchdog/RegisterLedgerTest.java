@@ -64,7 +64,7 @@ class RegisterLedgerTest {
     return new Ledger(Long.MAX_VALUE, new Terms(4096, 1024, 64), seats, 1L << 40, 1, 5);
   }
 
-  /** What the disk has now: a copy that nobody closed. */
+  /** Copies the open register, to capture what is on disk now. */
   private Path image() throws IOException {
     Path image = directory.resolve("image");
     Files.deleteIfExists(image);

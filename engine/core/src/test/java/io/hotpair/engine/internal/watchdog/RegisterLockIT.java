@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two processes: a lock is the whole process's, and any of its threads may let it go unawares. */
+/**
+ * Tests the register's lock from a second process. A file lock belongs to the whole process, so any
+ * thread can release it by accident.
+ */
 class RegisterLockIT {
   private static final SortedSet<Integer> NODES = new TreeSet<>(Set.of(0, 1));
 
@@ -53,7 +56,7 @@ class RegisterLockIT {
     return said;
   }
 
-  /** The other process. */
+  /** The entry point of the second process. */
   public static void main(String[] arguments) {
     try (FileRegister register = FileRegister.open(Path.of(arguments[0]), "demo", NODES)) {
       System.out.print(register.cluster().equals("demo") ? "opened" : "another one");

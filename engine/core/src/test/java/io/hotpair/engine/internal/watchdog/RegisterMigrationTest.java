@@ -27,11 +27,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A register of format 2 opens whole, and is one of format 3 from then on. */
+/** Tests that a register of format 2 is migrated to format 3 without loss. */
 class RegisterMigrationTest {
   private static final SortedSet<Integer> NODES = new TreeSet<>(Set.of(0, 1));
 
-  /** The pages of a register that a watchdog wrote in a failover, each without its last zeros. */
+  /**
+   * The pages of a register that a watchdog wrote during a failover, without their trailing zeros.
+   */
   private static final List<String> PAGES =
       List.of(
           "de3102bb2300000000484f54504e54520200000007000000686f7470616972020000000000000001",

@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Heartbeats wait in a socket while the watchdog has no core. One thread drives it all. */
+/**
+ * Tests heartbeats that queue in a socket while the watchdog is descheduled. One thread drives
+ * everything.
+ */
 class WatchdogBacklogTest {
   private static final Settings SETTINGS =
       Settings.defaults()
@@ -21,10 +24,15 @@ class WatchdogBacklogTest {
           .with(Setting.NODES, "0=127.0.0.1,1=127.0.0.1")
           .with(Setting.WATCHDOG_HOST, "127.0.0.1");
 
-  /** Of each node; many times what one turn hears at most. Each is a datagram of its own. */
+  /**
+   * The number of queued heartbeats per node, each in its own datagram. It is many times what one
+   * duty cycle can receive.
+   */
   private static final int WAITING = 256;
 
-  /** The turns that this many take, and some to spare for what the media drivers say themselves. */
+  /**
+   * The duty cycles needed for those heartbeats, plus a margin for the media drivers' own traffic.
+   */
   private static final int TURNS = 64;
 
   @TempDir private Path directory;
@@ -45,7 +53,8 @@ class WatchdogBacklogTest {
       }
       long told = 0;
       do {
-        // Tried again where a node of a slow machine was suspected: then it rightly stays awake.
+        // Retry if a slow machine caused a suspicion, because the watchdog then correctly does not
+        // idle.
         assertTrue(System.nanoTime() < deadlineNs, "it idles while heartbeats wait");
         for (int i = 0; i < WAITING; i++) {
           told++;
@@ -65,7 +74,7 @@ class WatchdogBacklogTest {
         driver.aeron(), Host.of(SETTINGS).topology(), rig.watchdog.clusterId(), id, 5 + id);
   }
 
-  /** Counters are shown once a millisecond, by a turn. */
+  /** Waits until the next duty cycle will update the counters, which happens once a millisecond. */
   private static void awaitShowing() {
     long untilNs = System.nanoTime() + 2_000_000;
     while (System.nanoTime() < untilNs) {

@@ -27,7 +27,7 @@ final class WatchdogRig implements AutoCloseable {
   private final Settings settings;
   private final Consumer<WatchdogTimings> timings;
 
-  /** With other timings than the settings can say, where there are any. */
+  /** Creates the rig. The consumer can set timings that have no setting. */
   WatchdogRig(Settings settings, Consumer<WatchdogTimings> timings) throws IOException {
     this.settings = settings.with(Setting.CLUSTER, "demo");
     this.timings = timings;
@@ -52,7 +52,7 @@ final class WatchdogRig implements AutoCloseable {
     watchdog = new RunningWatchdog(agent, driver, turns);
   }
 
-  /** One round of work; 0 if the watchdog may idle. */
+  /** Runs one duty cycle. Returns 0 if the watchdog may idle. */
   int turn() {
     return turns.invoke();
   }
@@ -64,7 +64,7 @@ final class WatchdogRig implements AutoCloseable {
         .errorHandler(errors::add);
   }
 
-  /** Another one with the rig's directory, on a thread and driver of its own. */
+  /** Launches another watchdog in the rig's directory, with its own thread and media driver. */
   RunningWatchdog launch(boolean create) {
     return launch(settings.with(Setting.REGISTER_CREATE, create));
   }
@@ -84,7 +84,7 @@ final class WatchdogRig implements AutoCloseable {
     start(false);
   }
 
-  /** What the watchdog shows; -1 if there is no such counter. */
+  /** Returns the value of one of the watchdog's counters, or -1 if there is no such counter. */
   long counter(String label) {
     long[] value = {-1};
     driver

@@ -37,7 +37,7 @@ class WatchdogSettingsTest {
     assertEquals(stallNs, WatchdogSettings.timingsOf(settings).ownStallNs());
   }
 
-  /** What is not said follows from what is. */
+  /** Defaults adjust to the explicit settings. */
   @ParameterizedTest
   @CsvSource({
     "PATIENCE_FLOOR_US, 150000, 200, 150000, 150, 3000, 1000",

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One thread drives the watchdog and two nodes over the real wire, in shared memory. */
+/**
+ * Tests the watchdog and two nodes on one thread, using the real wire protocol over shared memory.
+ */
 class WatchdogTest {
   private static final Settings SETTINGS =
       Settings.defaults()
@@ -214,7 +216,7 @@ class WatchdogTest {
     BeatingNode a = startNode(0, 5);
     BeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1);
-    rig.log.close(); // writes what is left
+    rig.log.close(); // Flushes the remaining events.
     String events = Files.readString(rig.log.file());
     assertTrue(events.contains("notRehearsed") && events.contains("register.rehearsal"), events);
   }

@@ -1,7 +1,8 @@
 package io.hotpair.engine.internal.protocol.identity;
 
 /**
- * Hashes strings that are only ever compared, so that the storage identities of all nodes fit in one datagram. {@link #isSame} treats a string and its short form as equal.
+ * Hashes strings that are only ever compared, so that the storage identities of all nodes fit in
+ * one datagram. {@link #isSame} treats a string and its short form as equal.
  */
 public final class Digest {
   private static final char MARK = '#';
@@ -12,7 +13,8 @@ public final class Digest {
   private Digest() {}
 
   /**
-   * Returns the hash of a string. A string and its short form have the same hash, and only the empty string hashes to 0.
+   * Returns the hash of a string. A string and its short form have the same hash, and only the
+   * empty string hashes to 0.
    */
   public static long of(String text) {
     if (text.isEmpty()) {
@@ -28,9 +30,7 @@ public final class Digest {
     return digest | 1;
   }
 
-  /**
-   * Returns the short form for a hash, or an empty string for 0.
-   */
+  /** Returns the short form for a hash, or an empty string for 0. */
   public static String text(long digest) {
     String digits = Long.toHexString(digest);
     return digest == 0 ? "" : MARK + "0".repeat(LENGTH - 1 - digits.length()) + digits;

@@ -5,11 +5,14 @@ import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
- * A view as each node stores it, together with the related content of the register. A standby watchdog uses it to take over without access to the register's disk (W4).
+ * A view as each node stores it, together with the related content of the register. A standby
+ * watchdog uses it to take over without access to the register's disk (W4).
+ *
  * @param registerId the register that issued the view, or 0 if there is none
  * @param former the former members that may be needed in addition to the view's members
  * @param seats the registrations of the members, former members and other registered processes
- * @param forcedNodeId the node that an operator last force-promoted without naming a view version, or -1
+ * @param forcedNodeId the node that an operator last force-promoted without naming a view version,
+ *     or -1
  * @param wireVersion the cluster's wire version, or 0 if unknown
  */
 public record KeptView(
@@ -19,14 +22,10 @@ public record KeptView(
     List<Seat> seats,
     int forcedNodeId,
     int wireVersion) {
-  /**
-   * The value for a directory that has never received a view.
-   */
+  /** The value for a directory that has never received a view. */
   public static final KeptView NONE = new KeptView(0, View.NONE, List.of(), List.of(), -1, 0);
 
-  /**
-   * Returns a copy with the given view.
-   */
+  /** Returns a copy with the given view. */
   public KeptView with(View other) {
     return new KeptView(registerId, other, former, seats, forcedNodeId, wireVersion);
   }
@@ -36,15 +35,14 @@ public record KeptView(
   }
 
   /**
-   * Returns whether a process is a member of the view, or a former member that a cold start waits for.
+   * Returns whether a process is a member of the view, or a former member that a cold start waits
+   * for.
    */
   public boolean needs(Member process) {
     return view.names(process.nodeId(), process.incarnation()) || former.contains(process);
   }
 
-  /**
-   * Returns a process's storage identity, or null if it is unknown.
-   */
+  /** Returns a process's storage identity, or null if it is unknown. */
   public Home home(Member member) {
     return Seat.homeOf(member, seats);
   }

@@ -1,16 +1,13 @@
 package io.hotpair.engine.internal.protocol.identity;
 
-/**
- * Identifies a journal record by epoch and sequence number. Sequence number 0 means no record.
- */
+/** Identifies a journal record by epoch and sequence number. Sequence number 0 means no record. */
 public record Position(long epoch, long sequence) implements Comparable<Position> {
-  /**
-   * The position before the first record.
-   */
+  /** The position before the first record. */
   public static final Position START = new Position(0, 0);
 
   /**
-   * Orders by epoch, then by sequence number. Of two divergent histories, the one with the later epoch is the surviving history.
+   * Orders by epoch, then by sequence number. Of two divergent histories, the one with the later
+   * epoch is the surviving history.
    */
   @Override
   public int compareTo(Position other) {

@@ -12,18 +12,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Proposes switchovers that move each component's primary to the host that the policy prefers. A primary on a drained host is moved immediately. Any other primary is moved only after its component has been fully redundant for a while. Switchovers are proposed one at a time, so each takes the previous result into account.
+ * Proposes switchovers that move each component's primary to the host that the policy prefers. A
+ * primary on a drained host is moved immediately. Any other primary is moved only after its
+ * component has been fully redundant for a while. Switchovers are proposed one at a time, so each
+ * takes the previous result into account.
  */
 public final class PrimaryScheduler {
-  /**
-   * How long to wait for a switchover to take effect before proposing it again.
-   */
+  /** How long to wait for a switchover to take effect before proposing it again. */
   private static final long PATIENCE_NS = 1_000_000_000;
 
   private final Map<String, PlacedComponent> components = new LinkedHashMap<>();
 
   /**
-   * For each drained host, the incarnation of each component's replica when the drain began. A replica's drain ends when it returns with a later incarnation.
+   * For each drained host, the incarnation of each component's replica when the drain began. A
+   * replica's drain ends when it returns with a later incarnation.
    */
   private final Map<String, Map<String, Long>> drained = new TreeMap<>();
 
@@ -32,14 +34,14 @@ public final class PrimaryScheduler {
   private Move underWay;
   private long underWayUntilNs;
 
-  /**
-   * A proposed switchover of a component's primary to the given node and host.
-   */
+  /** A proposed switchover of a component's primary to the given node and host. */
   public record Move(String component, int nodeId, String host) {}
 
   /**
    * Creates the scheduler.
-   * @param returnAfterNs how long a component must be fully redundant before its primary moves to a preferred host, or {@link Long#MAX_VALUE} for never
+   *
+   * @param returnAfterNs how long a component must be fully redundant before its primary moves to a
+   *     preferred host, or {@link Long#MAX_VALUE} for never
    */
   public PrimaryScheduler(PlacementPolicy policy, long returnAfterNs) {
     this.policy = policy;
@@ -48,6 +50,7 @@ public final class PrimaryScheduler {
 
   /**
    * Adds a component.
+   *
    * @param hosts the hosts of its replicas, by node id
    * @param preferred the preferred hosts for its primary, best first, or empty for no preference
    */
@@ -55,9 +58,7 @@ public final class PrimaryScheduler {
     components.put(name, new PlacedComponent(name, hosts, preferred));
   }
 
-  /**
-   * Updates a component's current view.
-   */
+  /** Updates a component's current view. */
   public void onView(String component, View view, long nowNs) {
     PlacedComponent placed = components.get(component);
     boolean isOwnMove =
@@ -78,9 +79,7 @@ public final class PrimaryScheduler {
     drained.values().removeIf(Map::isEmpty);
   }
 
-  /**
-   * Returns the next switchover, or null if none is needed or one is in progress.
-   */
+  /** Returns the next switchover, or null if none is needed or one is in progress. */
   public Move next(long nowNs) {
     if (underWay != null && nowNs - underWayUntilNs < 0) {
       return null;
@@ -123,7 +122,8 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Returns the preference for choosing the successor of a component's primary. It also rejects switchovers to drained hosts.
+   * Returns the preference for choosing the successor of a component's primary. It also rejects
+   * switchovers to drained hosts.
    */
   public SuccessorPreference successors(String component) {
     PlacedComponent placed = components.get(component);
@@ -150,7 +150,9 @@ public final class PrimaryScheduler {
   }
 
   /**
-   * Keeps primaries off a host, for example for a reboot or an upgrade. The drain lasts until the host's replicas have been restarted or {@link #endDrain} is called.
+   * Keeps primaries off a host, for example for a reboot or an upgrade. The drain lasts until the
+   * host's replicas have been restarted or {@link #endDrain} is called.
+   *
    * @throws IllegalArgumentException if no component has a replica on the host
    */
   public void drain(String host) {
@@ -166,15 +168,14 @@ public final class PrimaryScheduler {
     drained.put(host, incarnations);
   }
 
-  /**
-   * Allows a host to run primaries again.
-   */
+  /** Allows a host to run primaries again. */
   public void endDrain(String host) {
     drained.remove(host);
   }
 
   /**
-   * Returns the drained hosts, each with the incarnation of each component's replica when the drain began.
+   * Returns the drained hosts, each with the incarnation of each component's replica when the drain
+   * began.
    */
   public Map<String, Map<String, Long>> drained() {
     Map<String, Map<String, Long>> copy = new TreeMap<>();
@@ -182,16 +183,12 @@ public final class PrimaryScheduler {
     return copy;
   }
 
-  /**
-   * Restores drains that an earlier scheduler returned from {@link #drained}.
-   */
+  /** Restores drains that an earlier scheduler returned from {@link #drained}. */
   public void restore(Map<String, Map<String, Long>> former) {
     former.forEach((host, incarnations) -> drained.put(host, new TreeMap<>(incarnations)));
   }
 
-  /**
-   * Returns the components whose primary is on the given host.
-   */
+  /** Returns the components whose primary is on the given host. */
   public List<String> primariesOn(String host) {
     return components.values().stream()
         .filter(component -> host.equals(component.primaryHost()))
@@ -199,9 +196,7 @@ public final class PrimaryScheduler {
         .toList();
   }
 
-  /**
-   * A component's possible hosts and its current view.
-   */
+  /** A component's possible hosts and its current view. */
   private static final class PlacedComponent {
     private final String name;
     private final Map<Integer, String> hosts;
@@ -210,7 +205,8 @@ public final class PrimaryScheduler {
     private long changedNs;
 
     /**
-     * Whether an operator moved the primary. It then stays in place until a node joins or leaves the view.
+     * Whether an operator moved the primary. It then stays in place until a node joins or leaves
+     * the view.
      */
     private boolean isPinned;
 
@@ -237,9 +233,7 @@ public final class PrimaryScheduler {
       return view.members().size() == hosts.size() && nowNs - changedNs >= ns;
     }
 
-    /**
-     * Returns the hosts of the view's members, starting with the primary's host.
-     */
+    /** Returns the hosts of the view's members, starting with the primary's host. */
     List<String> hotHosts() {
       return view.members().stream()
           .map(Member::nodeId)

@@ -5,7 +5,8 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import java.util.Arrays;
 
 /**
- * The content of one heartbeat. The watchdog copies what it retains, so a caller can reuse one instance. Not thread-safe.
+ * The content of one heartbeat. The watchdog copies what it retains, so a caller can reuse one
+ * instance. Not thread-safe.
  */
 public final class NodeReport {
   private int nodeId;
@@ -30,9 +31,7 @@ public final class NodeReport {
   private long[] peerSilentNs = new long[8];
   private long[] peerBeats = new long[8];
 
-  /**
-   * Sets the sender, whose incarnation must be positive, and clears the peers.
-   */
+  /** Sets the sender, whose incarnation must be positive, and clears the peers. */
   public NodeReport from(int id, NodeRole as, long ofIncarnation) {
     nodeId = id;
     role = as;
@@ -42,7 +41,8 @@ public final class NodeReport {
   }
 
   /**
-   * Sets the heartbeat's number and its send time. The node's monotonic clock orders the heartbeats of one incarnation.
+   * Sets the heartbeat's number and its send time. The node's monotonic clock orders the heartbeats
+   * of one incarnation.
    */
   public NodeReport beat(long count, long sentNs) {
     beat = count;
@@ -50,9 +50,7 @@ public final class NodeReport {
     return this;
   }
 
-  /**
-   * Sets the version and epoch of the node's installed view. Both are 0 if it has none.
-   */
+  /** Sets the version and epoch of the node's installed view. Both are 0 if it has none. */
   public NodeReport adopted(long ofVersion, long ofEpoch) {
     version = ofVersion;
     epoch = ofEpoch;
@@ -60,7 +58,8 @@ public final class NodeReport {
   }
 
   /**
-   * Sets the epoch and sequence number of the last record in the node's journal. Both are 0 if the journal is empty.
+   * Sets the epoch and sequence number of the last record in the node's journal. Both are 0 if the
+   * journal is empty.
    */
   public NodeReport journal(long epochOfLast, long last) {
     lastEpoch = epochOfLast;
@@ -68,9 +67,7 @@ public final class NodeReport {
     return this;
   }
 
-  /**
-   * Sets the highest sequence numbers that the node knows to be committed and has applied.
-   */
+  /** Sets the highest sequence numbers that the node knows to be committed and has applied. */
   public NodeReport progress(long committedTo, long appliedTo) {
     committed = committedTo;
     applied = appliedTo;
@@ -78,7 +75,8 @@ public final class NodeReport {
   }
 
   /**
-   * Sets the register that the node follows, and the version of the last view stored on its disk. A value of 0 means none.
+   * Sets the register that the node follows, and the version of the last view stored on its disk. A
+   * value of 0 means none.
    */
   public NodeReport follows(long ofRegister, long versionKept) {
     registerId = ofRegister;
@@ -86,16 +84,15 @@ public final class NodeReport {
     return this;
   }
 
-  /**
-   * Sets how long the node had received nothing from the watchdog when it sent this heartbeat.
-   */
+  /** Sets how long the node had received nothing from the watchdog when it sent this heartbeat. */
   public NodeReport watchdogSilent(long silentNs) {
     watchdogSilentNs = silentNs;
     return this;
   }
 
   /**
-   * Sets the epoch of the last committed record, and the position of the last committed record that is fsynced. A {@code forcedTo} of 0 means none.
+   * Sets the epoch of the last committed record, and the position of the last committed record that
+   * is fsynced. A {@code forcedTo} of 0 means none.
    */
   public NodeReport forced(long epochOfCommitted, long epochOfForced, long forcedTo) {
     committedEpoch = epochOfCommitted;
@@ -106,8 +103,10 @@ public final class NodeReport {
 
   /**
    * Adds what the node has received from a peer.
+   *
    * @param silentNs how long the peer had been silent when this heartbeat was sent
-   * @param heardBeat the number of the last heartbeat from the peer's latest incarnation, or 0 if there is none
+   * @param heardBeat the number of the last heartbeat from the peer's latest incarnation, or 0 if
+   *     there is none
    */
   public NodeReport addPeer(int peerId, long silentNs, long heardBeat) {
     if (peerCount == peerIds.length) {
@@ -121,9 +120,7 @@ public final class NodeReport {
     return this;
   }
 
-  /**
-   * Copies all fields from another report.
-   */
+  /** Copies all fields from another report. */
   public void copyFrom(NodeReport other) {
     from(other.nodeId, other.role, other.incarnation)
         .beat(other.beat, other.timestampNs)
@@ -139,7 +136,8 @@ public final class NodeReport {
   }
 
   /**
-   * Compares the ends of two journals by epoch, then by sequence number (P9). The result is negative if this journal is behind.
+   * Compares the ends of two journals by epoch, then by sequence number (P9). The result is
+   * negative if this journal is behind.
    */
   public int compareJournal(NodeReport other) {
     int byEpoch = Long.compare(lastEpoch, other.lastEpoch);
@@ -147,7 +145,8 @@ public final class NodeReport {
   }
 
   /**
-   * Returns how long a peer had been silent when the node sent this heartbeat, or {@link Long#MAX_VALUE} if the report does not list the peer.
+   * Returns how long a peer had been silent when the node sent this heartbeat, or {@link
+   * Long#MAX_VALUE} if the report does not list the peer.
    */
   public long peerSilentNs(int peerId) {
     int index = indexOf(peerId);
@@ -155,16 +154,15 @@ public final class NodeReport {
   }
 
   /**
-   * Returns the number of the last heartbeat that the node had received from a peer, or 0 if the report does not list the peer.
+   * Returns the number of the last heartbeat that the node had received from a peer, or 0 if the
+   * report does not list the peer.
    */
   public long peerBeat(int peerId) {
     int index = indexOf(peerId);
     return index < 0 ? 0 : peerBeats[index];
   }
 
-  /**
-   * Returns whether the peer is in the node's configuration. A node ignores peers that are not.
-   */
+  /** Returns whether the peer is in the node's configuration. A node ignores peers that are not. */
   public boolean knows(int peerId) {
     return indexOf(peerId) >= 0;
   }
@@ -190,100 +188,72 @@ public final class NodeReport {
     return role;
   }
 
-  /**
-   * Returns the sender's incarnation, or 0 if this report has never been filled.
-   */
+  /** Returns the sender's incarnation, or 0 if this report has never been filled. */
   public long incarnation() {
     return incarnation;
   }
 
-  /**
-   * Returns the send time on the node's monotonic clock.
-   */
+  /** Returns the send time on the node's monotonic clock. */
   public long timestampNs() {
     return timestampNs;
   }
 
-  /**
-   * Returns the number of heartbeats that this incarnation has sent, including this one.
-   */
+  /** Returns the number of heartbeats that this incarnation has sent, including this one. */
   public long beat() {
     return beat;
   }
 
-  /**
-   * Returns the version of the node's installed view, or 0 if it has none.
-   */
+  /** Returns the version of the node's installed view, or 0 if it has none. */
   public long version() {
     return version;
   }
 
-  /**
-   * Returns the epoch of the node's installed view.
-   */
+  /** Returns the epoch of the node's installed view. */
   public long epoch() {
     return epoch;
   }
 
-  /**
-   * Returns the epoch of the last record in the node's journal, or 0 if the journal is empty.
-   */
+  /** Returns the epoch of the last record in the node's journal, or 0 if the journal is empty. */
   public long lastEpoch() {
     return lastEpoch;
   }
 
-  /**
-   * Returns the node's append position, or 0 if its journal is empty.
-   */
+  /** Returns the node's append position, or 0 if its journal is empty. */
   public long held() {
     return held;
   }
 
-  /**
-   * Returns the highest sequence number that the node knows to be committed.
-   */
+  /** Returns the highest sequence number that the node knows to be committed. */
   public long committed() {
     return committed;
   }
 
-  /**
-   * Returns the highest sequence number that the node's service has applied.
-   */
+  /** Returns the highest sequence number that the node's service has applied. */
   public long applied() {
     return applied;
   }
 
-  /**
-   * Returns the id of the register that the node follows, or 0 if there is none.
-   */
+  /** Returns the id of the register that the node follows, or 0 if there is none. */
   public long registerId() {
     return registerId;
   }
 
-  /**
-   * Returns the version of the last view stored on the node's disk.
-   */
+  /** Returns the version of the last view stored on the node's disk. */
   public long ownVersion() {
     return ownVersion;
   }
 
-  /**
-   * Returns the position of the last record in the node's journal.
-   */
+  /** Returns the position of the last record in the node's journal. */
   public Position journal() {
     return new Position(lastEpoch, held);
   }
 
-  /**
-   * Returns the position of the last record that the node knows to be committed.
-   */
+  /** Returns the position of the last record that the node knows to be committed. */
   public Position committedTo() {
     return new Position(committedEpoch, committed);
   }
 
-  /**
-   * Returns the position of the last committed record that the node has fsynced.
-   */
+  /** Returns the position of the last committed record that the node has fsynced. */
   public Position forcedTo() {
     return new Position(forcedEpoch, forced);
   }

@@ -15,15 +15,14 @@ public final class NodeTable {
   }
 
   /**
-   * Returns all nodes. The caller must not modify the array, which is exposed so that iteration does not allocate.
+   * Returns all nodes. The caller must not modify the array, which is exposed so that iteration
+   * does not allocate.
    */
   public NodeWatch[] all() {
     return nodes;
   }
 
-  /**
-   * Returns the node with the given id, or null if it is not configured.
-   */
+  /** Returns the node with the given id, or null if it is not configured. */
   public NodeWatch find(int nodeId) {
     for (NodeWatch node : nodes) {
       if (node.nodeId() == nodeId) {
@@ -33,9 +32,7 @@ public final class NodeTable {
     return null;
   }
 
-  /**
-   * Returns the node with the given id, which must be configured.
-   */
+  /** Returns the node with the given id, which must be configured. */
   public NodeWatch get(int nodeId) {
     NodeWatch node = find(nodeId);
     if (node == null) {
@@ -45,7 +42,8 @@ public final class NodeTable {
   }
 
   /**
-   * Returns whether every node has sent at least one heartbeat. Until then, a silent node might have newer state than the others.
+   * Returns whether every node has sent at least one heartbeat. Until then, a silent node might
+   * have newer state than the others.
    */
   public boolean isEveryoneHeard() {
     for (NodeWatch node : nodes) {

@@ -2,22 +2,17 @@ package io.hotpair.engine.internal.protocol.suspicion;
 
 import io.hotpair.engine.protocol.Member;
 
-/**
- * The watchdog's failure-detection state for one node.
- */
+/** The watchdog's failure-detection state for one node. */
 public final class NodeWatch {
-  /**
-   * The timestamp of an event that has not happened, such as the failure of a healthy node.
-   */
+  /** The timestamp of an event that has not happened, such as the failure of a healthy node. */
   public static final long NEVER = Long.MIN_VALUE;
 
-  /**
-   * The maximum factor by which consecutive false suspicions increase a node's timeout.
-   */
+  /** The maximum factor by which consecutive false suspicions increase a node's timeout. */
   private static final double MAX_PENALTY = 8;
 
   /**
-   * The number of heartbeats that may still be in flight when a process exits. A process that sends more than this is alive.
+   * The number of heartbeats that may still be in flight when a process exits. A process that sends
+   * more than this is alive.
    */
   private static final int LAST_WORDS = 5;
 
@@ -54,7 +49,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Returns whether a report is new: it is from another incarnation, or is a later heartbeat from the same incarnation.
+   * Returns whether a report is new: it is from another incarnation, or is a later heartbeat from
+   * the same incarnation.
    */
   boolean isNews(NodeReport next) {
     return next.incarnation() != report.incarnation()
@@ -66,7 +62,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Returns how long the node sent nothing before this report, according to its own clock. Returns 0 if a heartbeat in between was lost.
+   * Returns how long the node sent nothing before this report, according to its own clock. Returns
+   * 0 if a heartbeat in between was lost.
    */
   long sentNothingNs(NodeReport next) {
     boolean isNextBeat =
@@ -74,9 +71,7 @@ public final class NodeWatch {
     return isNextBeat ? next.timestampNs() - report.timestampNs() : 0;
   }
 
-  /**
-   * Records a heartbeat from a new incarnation.
-   */
+  /** Records a heartbeat from a new incarnation. */
   public void onNewIncarnation(NodeReport next, long nowNs, long audibleNs) {
     estimator.restart(nowNs);
     maxGapNs = 0;
@@ -87,6 +82,7 @@ public final class NodeWatch {
 
   /**
    * Records a heartbeat from the current incarnation.
+   *
    * @param isSettled whether no other node is starting or catching up, or has done so recently
    * @return true if the node was suspected, so the suspicion was false
    */
@@ -111,9 +107,7 @@ public final class NodeWatch {
     restartPatience(audibleNs);
   }
 
-  /**
-   * Restarts the node's timeout and clears any suspicion.
-   */
+  /** Restarts the node's timeout and clears any suspicion. */
   void restartPatience(long audibleNs) {
     heardAtAudibleNs = audibleNs;
     suspectedAtNs = NEVER;
@@ -121,7 +115,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Records what the node's liveness connection shows: whether the given incarnation's process has exited.
+   * Records what the node's liveness connection shows: whether the given incarnation's process has
+   * exited.
    */
   public void onProcess(long incarnation, boolean hasEnded) {
     if (hasEnded) {
@@ -131,15 +126,14 @@ public final class NodeWatch {
     }
   }
 
-  /**
-   * Returns whether the process that sent the last heartbeat is reported to have exited.
-   */
+  /** Returns whether the process that sent the last heartbeat is reported to have exited. */
   boolean hasEnded() {
     return isHeard() && endedIncarnation == report.incarnation();
   }
 
   /**
-   * Returns whether the node has ever kept sending heartbeats after its process was reported to have exited.
+   * Returns whether the node has ever kept sending heartbeats after its process was reported to
+   * have exited.
    */
   boolean isEndDoubted() {
     return isEndDoubted;
@@ -147,7 +141,9 @@ public final class NodeWatch {
 
   /**
    * Marks the node as suspected.
-   * @param isOrdinary false while another node is starting or catching up; a false suspicion then costs nothing and does not increase later timeouts
+   *
+   * @param isOrdinary false while another node is starting or catching up; a false suspicion then
+   *     costs nothing and does not increase later timeouts
    */
   void suspect(boolean isOrdinary, long nowNs) {
     isSuspicionOrdinary = isOrdinary;
@@ -159,7 +155,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Returns when the member was found to have failed, or {@link #NEVER}. A member has failed if its node has a newer incarnation, is suspected, or is stuck.
+   * Returns when the member was found to have failed, or {@link #NEVER}. A member has failed if its
+   * node has a newer incarnation, is suspected, or is stuck.
    */
   public long deadAtNs(Member member) {
     if (isGone(member)) {
@@ -168,16 +165,12 @@ public final class NodeWatch {
     return Math.max(suspectedAtNs, stuckAtNs);
   }
 
-  /**
-   * Returns whether the node has restarted with a newer incarnation than the member's.
-   */
+  /** Returns whether the node has restarted with a newer incarnation than the member's. */
   public boolean isGone(Member member) {
     return report.incarnation() > member.incarnation();
   }
 
-  /**
-   * Returns whether exactly this incarnation has sent a heartbeat within the node's timeout.
-   */
+  /** Returns whether exactly this incarnation has sent a heartbeat within the node's timeout. */
   public boolean isAlive(long incarnation, long nowNs) {
     return isHeard()
         && report.incarnation() == incarnation
@@ -193,7 +186,8 @@ public final class NodeWatch {
   }
 
   /**
-   * Records that a peer still receives from this silent node. Returns true the first time in each period of silence.
+   * Records that a peer still receives from this silent node. Returns true the first time in each
+   * period of silence.
    */
   boolean noteDisagreement() {
     boolean isFirst = !isDisagreedOn;
@@ -213,9 +207,7 @@ public final class NodeWatch {
     return report.incarnation() != 0;
   }
 
-  /**
-   * Returns whether the node has sent a heartbeat and is not suspected.
-   */
+  /** Returns whether the node has sent a heartbeat and is not suspected. */
   public boolean isPresent() {
     return isHeard() && !isSuspected();
   }
@@ -239,9 +231,7 @@ public final class NodeWatch {
     return heardAtAudibleNs;
   }
 
-  /**
-   * Returns the longest gap between two heartbeats of this incarnation, in real time.
-   */
+  /** Returns the longest gap between two heartbeats of this incarnation, in real time. */
   public long maxGapNs() {
     return maxGapNs;
   }

@@ -3,13 +3,23 @@ package io.hotpair.engine.internal.protocol.suspicion;
 import org.HdrHistogram.Histogram;
 
 /**
- * Learns the failure-detection timeout for one node from the gaps between its heartbeats. The timeout is {@code interval + margin * quantile} over a sliding window, clamped between a floor and a ceiling.
+ * Learns the failure-detection timeout for one node from the gaps between its heartbeats. The
+ * timeout is {@code interval + margin * quantile} over a sliding window, clamped between a floor
+ * and a ceiling.
  *
- * <p>Deriving the timeout from observed arrivals, for a target rate of mistakes, is from W. Chen, S. Toueg, M. K. Aguilera, "On the Quality of Service of Failure Detectors", IEEE Transactions on Computers 51(5), May 2002, pp. 561-580. Using a sampled distribution in a sliding window is from N. Hayashibara, X. Défago, R. Yared, T. Katayama, "The φ Accrual Failure Detector", SRDS 2004, pp. 66-78. This class uses an empirical quantile instead of their normal distribution, because gaps on a shared machine have a long tail.
+ * <p>Deriving the timeout from observed arrivals, for a target rate of mistakes, is from W. Chen,
+ * S. Toueg, M. K. Aguilera, "On the Quality of Service of Failure Detectors", IEEE Transactions on
+ * Computers 51(5), May 2002, pp. 561-580. Using a sampled distribution in a sliding window is from
+ * N. Hayashibara, X. Défago, R. Yared, T. Katayama, "The φ Accrual Failure Detector", SRDS 2004,
+ * pp. 66-78. This class uses an empirical quantile instead of their normal distribution, because
+ * gaps on a shared machine have a long tail.
  *
- * <p>Two histograms alternate, so a gap counts for one to two windows. The ceiling applies until there are enough samples, because the longest of a few gaps is a poor predictor.
+ * <p>Two histograms alternate, so a gap counts for one to two windows. The ceiling applies until
+ * there are enough samples, because the longest of a few gaps is a poor predictor.
  *
- * <p>Gaps are not added to the histograms while another node is starting or catching up, or shortly afterwards. If nodes share a machine, disk or network, those gaps reflect that start and not normal operation. Like every gap, they still count towards the longest gap of the last second.
+ * <p>Gaps are not added to the histograms while another node is starting or catching up, or shortly
+ * afterwards. If nodes share a machine, disk or network, those gaps reflect that start and not
+ * normal operation. Like every gap, they still count towards the longest gap of the last second.
  */
 final class PatienceEstimator {
   private static final long LEAST_NS = 1_000;
@@ -39,9 +49,7 @@ final class PatienceEstimator {
     restart(0);
   }
 
-  /**
-   * Discards all samples, because the node has a new process.
-   */
+  /** Discards all samples, because the node has a new process. */
   void restart(long nowNs) {
     current.reset();
     previous.reset();
@@ -56,6 +64,7 @@ final class PatienceEstimator {
 
   /**
    * Records a gap between two heartbeats, which may have any length.
+   *
    * @param isSettled whether no other node is starting or catching up, or has done so recently
    */
   void onGap(long gapNs, long nowNs, boolean isSettled) {
@@ -70,9 +79,7 @@ final class PatienceEstimator {
     }
   }
 
-  /**
-   * Tracks the longest recent gap. A gap counts for one to two spans.
-   */
+  /** Tracks the longest recent gap. A gap counts for one to two spans. */
   private void noteRecent(long gapNs, long nowNs) {
     long sinceNs = nowNs - spanStartNs;
     if (sinceNs >= SPAN_NS) {
@@ -84,7 +91,8 @@ final class PatienceEstimator {
   }
 
   /**
-   * Adds a gap to the histogram. The windows advance only in this method, so samples do not expire while learning is paused.
+   * Adds a gap to the histogram. The windows advance only in this method, so samples do not expire
+   * while learning is paused.
    */
   private void learn(long gapNs) {
     learnedNs += gapNs;
@@ -115,7 +123,8 @@ final class PatienceEstimator {
   }
 
   /**
-   * Returns the learned timeout, between the floor and the ceiling. Returns the ceiling until there are enough samples.
+   * Returns the learned timeout, between the floor and the ceiling. Returns the ceiling until there
+   * are enough samples.
    */
   long patienceNs() {
     return patienceNs;

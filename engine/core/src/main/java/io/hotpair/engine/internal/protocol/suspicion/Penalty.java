@@ -1,7 +1,9 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The factor by which a node's timeout grows after false suspicions (P10). Each false suspicion doubles the factor, up to a limit. The factor halves after each decay period without a false suspicion.
+ * The factor by which a node's timeout grows after false suspicions (P10). Each false suspicion
+ * doubles the factor, up to a limit. The factor halves after each decay period without a false
+ * suspicion.
  */
 final class Penalty {
   private final double greatest;

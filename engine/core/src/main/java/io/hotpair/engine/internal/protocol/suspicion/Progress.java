@@ -5,7 +5,10 @@ import io.hotpair.engine.protocol.View;
 import java.util.List;
 
 /**
- * Detects members that send heartbeats but make no progress while other members do (P10). The commit position cannot show this, because commits wait for the slowest member. Instead, a member's journal is compared with the primary's journal, and its applied position and view are compared with those of other live members.
+ * Detects members that send heartbeats but make no progress while other members do (P10). The
+ * commit position cannot show this, because commits wait for the slowest member. Instead, a
+ * member's journal is compared with the primary's journal, and its applied position and view are
+ * compared with those of other live members.
  */
 public final class Progress {
   private static final int MISSED_KEEP_ALIVES = 3;
@@ -14,9 +17,7 @@ public final class Progress {
   private final SuspicionEvents events;
   private final long timeoutNs;
 
-  /**
-   * A node that has received no view for this long is considered partitioned from the watchdog.
-   */
+  /** A node that has received no view for this long is considered partitioned from the watchdog. */
   private final long cutOffNs;
 
   public Progress(NodeTable nodes, WatchdogTimings timings, SuspicionEvents events) {
@@ -26,9 +27,7 @@ public final class Progress {
     cutOffNs = Math.max(timeoutNs / 2, MISSED_KEEP_ALIVES * timings.keepAliveIntervalNs());
   }
 
-  /**
-   * Restarts all timers. Call this when the view changes.
-   */
+  /** Restarts all timers. Call this when the view changes. */
   public void restart(long audibleNs, long nowNs) {
     for (NodeWatch node : nodes.all()) {
       node.stuck(false, nowNs);
@@ -38,9 +37,7 @@ public final class Progress {
     }
   }
 
-  /**
-   * Checks all members, and returns whether any has become stuck.
-   */
+  /** Checks all members, and returns whether any has become stuck. */
   public boolean onTick(View view, long audibleNs, long nowNs) {
     boolean isNew = false;
     if (timeoutNs > 0 && view.members().size() > 1) {
@@ -88,7 +85,9 @@ public final class Progress {
   }
 
   /**
-   * Returns whether no other member would receive a view that removes this node. The stall may be caused by a broken link between the members, in which case only this node can keep serving (L1).
+   * Returns whether no other member would receive a view that removes this node. The stall may be
+   * caused by a broken link between the members, in which case only this node can keep serving
+   * (L1).
    */
   private boolean isOnlyReachableMember(NodeWatch node, View view) {
     for (NodeWatch other : nodes.all()) {

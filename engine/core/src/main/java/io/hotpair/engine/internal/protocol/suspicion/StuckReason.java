@@ -1,16 +1,13 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The way in which a member that still sends heartbeats is failing to make progress (a gray failure, P10).
+ * The way in which a member that still sends heartbeats is failing to make progress (a gray
+ * failure, P10).
  */
 public enum StuckReason {
-  /**
-   * The member's journal is behind the primary's journal and is not growing.
-   */
+  /** The member's journal is behind the primary's journal and is not growing. */
   JOURNAL,
-  /**
-   * The member has applied fewer records than another member and has stopped applying.
-   */
+  /** The member has applied fewer records than another member and has stopped applying. */
   APPLY,
   /**
    * The member has not installed a view that another member has, or cannot receive the next view.

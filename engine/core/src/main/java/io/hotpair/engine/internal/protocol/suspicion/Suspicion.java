@@ -4,7 +4,9 @@ import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 
 /**
- * The failure detector, which suspects nodes that have been silent for too long (P10). It depends on timing, so only liveness may rely on it. A view that wrongly drops a live member is as safe as any other view (P7).
+ * The failure detector, which suspects nodes that have been silent for too long (P10). It depends
+ * on timing, so only liveness may rely on it. A view that wrongly drops a live member is as safe as
+ * any other view (P7).
  */
 public final class Suspicion {
   private final NodeTable nodes;
@@ -26,9 +28,7 @@ public final class Suspicion {
     unsettledAtNs = nowNs;
   }
 
-  /**
-   * Records a heartbeat unless it is stale. Returns whether it was recorded.
-   */
+  /** Records a heartbeat unless it is stale. Returns whether it was recorded. */
   public boolean onReport(NodeWatch node, NodeReport report, View view, long nowNs) {
     if (!node.isNews(report) || report.incarnation() < view.incarnationOf(node.nodeId())) {
       return false;
@@ -65,15 +65,14 @@ public final class Suspicion {
   }
 
   /**
-   * Records a registration request. It proves that the watchdog can receive, so silence counts against the nodes even if no node is sending heartbeats.
+   * Records a registration request. It proves that the watchdog can receive, so silence counts
+   * against the nodes even if no node is sending heartbeats.
    */
   public void onClaim(long nowNs) {
     clock.onHeard(0, nowNs);
   }
 
-  /**
-   * Records that a node has been added to the view.
-   */
+  /** Records that a node has been added to the view. */
   public void onAdmitted(long nowNs) {
     admittedAtNs = nowNs;
   }
@@ -87,15 +86,15 @@ public final class Suspicion {
     return isSettling ? timings.patienceCeilingNs() : node.patienceNs(nowNs);
   }
 
-  /**
-   * Returns whether {@link #isOrdinary} has held for the whole settling period.
-   */
+  /** Returns whether {@link #isOrdinary} has held for the whole settling period. */
   private boolean isSettled(long nowNs) {
     return nowNs - unsettledAtNs > timings.settlingNs();
   }
 
   /**
-   * Returns whether another node is present and no present node is waiting to join the view. A lone node does not count as normal operation: it cannot be dropped, and another node may be starting on the same machine.
+   * Returns whether another node is present and no present node is waiting to join the view. A lone
+   * node does not count as normal operation: it cannot be dropped, and another node may be starting
+   * on the same machine.
    */
   private boolean isOrdinary(NodeWatch node, View view) {
     boolean isAlone = true;
@@ -117,9 +116,7 @@ public final class Suspicion {
     return !view.members().isEmpty();
   }
 
-  /**
-   * Checks every node's timeout, and returns whether any node has become suspected.
-   */
+  /** Checks every node's timeout, and returns whether any node has become suspected. */
   public boolean onTick(View view, long nowNs) {
     long gapNs = nowNs - tickedAtNs;
     tickedAtNs = nowNs;
@@ -173,7 +170,9 @@ public final class Suspicion {
   }
 
   /**
-   * Returns a peer that has received a heartbeat from the node within the timeout, or null. That heartbeat must be newer than any the watchdog has received, because a busy peer may read a dead node's last heartbeats late.
+   * Returns a peer that has received a heartbeat from the node within the timeout, or null. That
+   * heartbeat must be newer than any the watchdog has received, because a busy peer may read a dead
+   * node's last heartbeats late.
    */
   private NodeWatch witnessOf(NodeWatch node, long patienceNs, long nowNs) {
     for (NodeWatch other : nodes.all()) {
@@ -190,7 +189,8 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether no node can become suspected within half the minimum timeout. This holds if every present node has sent a heartbeat that recently, and none of their processes has exited.
+   * Returns whether no node can become suspected within half the minimum timeout. This holds if
+   * every present node has sent a heartbeat that recently, and none of their processes has exited.
    */
   public boolean isCalm(long nowNs) {
     long calmNs = timings.patienceFloorNs() / 2;
@@ -203,15 +203,14 @@ public final class Suspicion {
   }
 
   /**
-   * Returns whether the next tick should follow without idling, because this tick was too late to check a silent node. A thread that sleeps may have to wait for a core, and be late again.
+   * Returns whether the next tick should follow without idling, because this tick was too late to
+   * check a silent node. A thread that sleeps may have to wait for a core, and be late again.
    */
   public boolean isPressing(long nowNs) {
     return isTickSkipped && !isCalm(nowNs);
   }
 
-  /**
-   * Returns the time on the {@link AudibleClock}, by which stalls are measured.
-   */
+  /** Returns the time on the {@link AudibleClock}, by which stalls are measured. */
   public long audibleNs(long nowNs) {
     return clock.at(nowNs);
   }

@@ -1,7 +1,10 @@
 package io.hotpair.engine.internal.protocol.suspicion;
 
 /**
- * The watchdog's timing settings. Durations are in nanoseconds. The setters are fluent, the getters document each setting, and {@link #conclude()} validates them. The defaults suit an ordinary shared machine. On a server with pinned cores, a floor of a few hundred microseconds is appropriate.
+ * The watchdog's timing settings. Durations are in nanoseconds. The setters are fluent, the getters
+ * document each setting, and {@link #conclude()} validates them. The defaults suit an ordinary
+ * shared machine. On a server with pinned cores, a floor of a few hundred microseconds is
+ * appropriate.
  */
 public final class WatchdogTimings {
   private long heartbeatIntervalNs = 200_000;
@@ -24,7 +27,9 @@ public final class WatchdogTimings {
 
   /**
    * Validates the settings and the relations between them.
-   * @throws IllegalArgumentException if a constraint is violated; the message names the settings, their values and the constraint
+   *
+   * @throws IllegalArgumentException if a constraint is violated; the message names the settings,
+   *     their values and the constraint
    */
   public WatchdogTimings conclude() {
     positive("heartbeatIntervalNs", heartbeatIntervalNs);
@@ -75,9 +80,7 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /**
-   * Returns the interval between a node's heartbeats. The default is 200 µs.
-   */
+  /** Returns the interval between a node's heartbeats. The default is 200 µs. */
   public long heartbeatIntervalNs() {
     return heartbeatIntervalNs;
   }
@@ -87,15 +90,16 @@ public final class WatchdogTimings {
     return this;
   }
 
-  /**
-   * Returns the minimum failure-detection timeout. The default is 20 ms.
-   */
+  /** Returns the minimum failure-detection timeout. The default is 20 ms. */
   public long patienceFloorNs() {
     return patienceFloorNs;
   }
 
   /**
-   * Returns the timeout for a node that is reported to have exited, if such a report about that node has been wrong before. This is the longest likely silence of a live node: five heartbeat intervals, but at least a tenth of the minimum timeout. The lower bound exists because nodes on shared cores send only one heartbeat per millisecond.
+   * Returns the timeout for a node that is reported to have exited, if such a report about that
+   * node has been wrong before. This is the longest likely silence of a live node: five heartbeat
+   * intervals, but at least a tenth of the minimum timeout. The lower bound exists because nodes on
+   * shared cores send only one heartbeat per millisecond.
    */
   public long endedPatienceNs() {
     return Math.max(5 * heartbeatIntervalNs, patienceFloorNs / 10);
@@ -107,7 +111,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the maximum failure-detection timeout, which also applies until enough gaps have been sampled. The default is 100 ms.
+   * Returns the maximum failure-detection timeout, which also applies until enough gaps have been
+   * sampled. The default is 100 ms.
    */
   public long patienceCeilingNs() {
     return patienceCeilingNs;
@@ -119,7 +124,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the factor applied to the quantile of the heartbeat gaps. The timeout is that product plus one heartbeat interval. The default is 2.
+   * Returns the factor applied to the quantile of the heartbeat gaps. The timeout is that product
+   * plus one heartbeat interval. The default is 2.
    */
   public double patienceMargin() {
     return patienceMargin;
@@ -131,7 +137,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the quantile of the heartbeat gaps that determines the timeout, from 0.5 to 1. The default is 0.99999.
+   * Returns the quantile of the heartbeat gaps that determines the timeout, from 0.5 to 1. The
+   * default is 0.99999.
    */
   public double patienceQuantile() {
     return patienceQuantile;
@@ -143,7 +150,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the length of the sampling window. A gap expires after one to two windows of sampling. The default is 10 s.
+   * Returns the length of the sampling window. A gap expires after one to two windows of sampling.
+   * The default is 10 s.
    */
   public long patienceWindowNs() {
     return patienceWindowNs;
@@ -155,7 +163,9 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns how long an incarnation's gaps must be sampled before the learned timeout replaces the ceiling. On a shared machine, the longest gap of the first second or two is soon exceeded by a factor of two. The default is 5 s, half the window.
+   * Returns how long an incarnation's gaps must be sampled before the learned timeout replaces the
+   * ceiling. On a shared machine, the longest gap of the first second or two is soon exceeded by a
+   * factor of two. The default is 5 s, half the window.
    */
   public long learningNs() {
     return learningNs;
@@ -167,7 +177,9 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the settling period after a node joins the view. During this period, the ceiling applies to all nodes and no gaps are sampled. The new member is running its member code for the first time, and its start may load a shared machine. The default is 1 s.
+   * Returns the settling period after a node joins the view. During this period, the ceiling
+   * applies to all nodes and no gaps are sampled. The new member is running its member code for the
+   * first time, and its start may load a shared machine. The default is 1 s.
    */
   public long settlingNs() {
     return settlingNs;
@@ -179,7 +191,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the timeout for a node that has sent no heartbeat since the watchdog started. The default is 3 s.
+   * Returns the timeout for a node that has sent no heartbeat since the watchdog started. The
+   * default is 3 s.
    */
   public long startPatienceNs() {
     return startPatienceNs;
@@ -191,7 +204,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the most that a period without any message can count towards a node's timeout. The default is 1 ms.
+   * Returns the most that a period without any message can count towards a node's timeout. The
+   * default is 1 ms.
    */
   public long ownStallNs() {
     return ownStallNs;
@@ -203,7 +217,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the factor by which a silent node's timeout is extended while a peer still receives its heartbeats. The default is 2.
+   * Returns the factor by which a silent node's timeout is extended while a peer still receives its
+   * heartbeats. The default is 2.
    */
   public double disagreeFactor() {
     return disagreeFactor;
@@ -215,7 +230,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the decay period of the penalty for false suspicions. The penalty halves after each period without another false suspicion. The default is 5 s.
+   * Returns the decay period of the penalty for false suspicions. The penalty halves after each
+   * period without another false suspicion. The default is 5 s.
    */
   public long penaltyDecayNs() {
     return penaltyDecayNs;
@@ -227,7 +243,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns how long a member may make no progress, while other members do, before it is dropped. A value of 0 disables the check. The default is 1 s.
+   * Returns how long a member may make no progress, while other members do, before it is dropped. A
+   * value of 0 disables the check. The default is 1 s.
    */
   public long progressTimeoutNs() {
     return progressTimeoutNs;
@@ -239,7 +256,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the interval at which a view is resent until the node has installed it. The default is 1 ms.
+   * Returns the interval at which a view is resent until the node has installed it. The default is
+   * 1 ms.
    */
   public long tellIntervalNs() {
     return tellIntervalNs;
@@ -251,7 +269,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the interval at which an installed view is resent as the watchdog's heartbeat. The default is 10 ms.
+   * Returns the interval at which an installed view is resent as the watchdog's heartbeat. The
+   * default is 10 ms.
    */
   public long keepAliveIntervalNs() {
     return keepAliveIntervalNs;
@@ -275,7 +294,8 @@ public final class WatchdogTimings {
   }
 
   /**
-   * Returns the takeover timeout. A standby watchdog takes over once all the nodes that it needs have received nothing from the active watchdog for this long. The default is 1 s.
+   * Returns the takeover timeout. A standby watchdog takes over once all the nodes that it needs
+   * have received nothing from the active watchdog for this long. The default is 1 s.
    */
   public long takeoverPatienceNs() {
     return takeoverPatienceNs;

@@ -137,7 +137,7 @@ final class ActiveRole implements Role {
 
   @Override
   public void onPromise(Promise promise, long nowNs) {
-    // This answers a standby's question.
+    // Promises are responses to a standby's poll.
   }
 
   /** A request that is not from the current primary in the current view gets the view (P8c). */

@@ -30,10 +30,10 @@ final class ColdStart {
   }
 
   /**
-   * Judges a view whose members are all dead.
+   * Evaluates a view whose members are all dead.
    *
-   * @param former members of earlier views that may still be needed.
-   * @param isRollCalled whether the view was granted after the last member died.
+   * @param former members of earlier views that may still be needed
+   * @param isRollCalled whether the view was granted after the last member died
    */
   Verdict judge(View view, List<Member> former, boolean isRollCalled, long nowNs) {
     NodeWatch last = nodes.get(view.primaryId());

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tracks the nodes that a view has dropped (P7). A survivor's last heartbeat may predate its death,
- * so a new view may name only dead processes. Until one of its members has installed it, a cold
- * start therefore also needs the members of the earlier views, back to the last one that was
+ * Tracks the nodes that a view has dropped (P7). A survivor may have died after its last heartbeat,
+ * so a new view may name only dead processes. Until a member has installed the new view, a cold
+ * start therefore also needs the members of the earlier views, back to the last view that was
  * installed.
  */
 final class FormerMembers {

@@ -144,7 +144,10 @@ public final class Observers {
     return observer == null ? NOTHING : observer.report;
   }
 
-  /** How long an observer has been silent, or {@link Long#MAX_VALUE} if it was never heard. */
+  /**
+   * Returns how long an observer has been silent, or {@link Long#MAX_VALUE} if it has never sent a
+   * heartbeat.
+   */
   public long silentNs(int nodeId, long nowNs) {
     Watched observer = find(nodeId);
     return observer == null || observer.report.incarnation() == 0

@@ -18,7 +18,10 @@ final class ProcessPrecedence {
     this.register = register;
   }
 
-  /** Whether a process's heartbeats count, given the process of that node that was heard last. */
+  /**
+   * Returns whether a process's heartbeats count, given which of the node's processes sent the last
+   * heartbeat.
+   */
   boolean counts(NodeWatch node, long incarnation, View view, long nowNs) {
     long present = node.report().incarnation();
     if (incarnation == present && view.names(node.nodeId(), incarnation)) {

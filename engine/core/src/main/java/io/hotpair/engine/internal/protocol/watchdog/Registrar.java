@@ -86,7 +86,10 @@ final class Registrar {
     }
   }
 
-  /** Whether this very process is registered. It would take a rejection for being replaced. */
+  /**
+   * Returns whether this exact process is registered. Such a process would interpret a rejection as
+   * having been replaced.
+   */
   boolean hasRegistered(Claim claim) {
     Registered latest = registered.get(claim.nodeId());
     return latest != null && latest.claim().processId() == claim.processId();
@@ -106,7 +109,8 @@ final class Registrar {
   Welcome confirm(Claim claim, View view, long nowNs) {
     Ledger ledger = register.ledger();
     Member member = new Member(claim.nodeId(), claim.incarnation());
-    // Peers that have heard a later process ignore this one, even if the watchdog has not.
+    // Peers that have seen a later process ignore this process, even if the watchdog has not seen
+    // the later one.
     long latest = ledger.latestIncarnation(claim.nodeId());
     NodeWatch node = nodes.get(claim.nodeId());
     boolean isIgnored = !precedence.counts(node, claim.incarnation(), view, nowNs);

@@ -12,7 +12,7 @@ public sealed interface Remedy {
   /** Run each node in the directory that is needed, and stop other processes with its id. */
   record StartNodes(List<AwaitedNode> nodes) implements Remedy {}
 
-  /** Put the newest content of a node's directory back. */
+  /** Restore the newest content of a node's directory. */
   record RestoreDirectory(int nodeId) implements Remedy {}
 
   /** Run a watchdog on the cluster's newest register. */

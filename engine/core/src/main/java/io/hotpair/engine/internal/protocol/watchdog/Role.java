@@ -16,7 +16,7 @@ sealed interface Role permits ActiveRole, StandbyRole {
   /** Handles a process's request to register, or to confirm its registration. */
   void onClaim(Claim claim, long nowNs);
 
-  /** Handles a configured node's answer to a standby's question. */
+  /** Handles a configured node's response to a standby's poll. */
   void onPromise(Promise promise, long nowNs);
 
   /** Handles a primary's request to add a node to the view. */
@@ -44,7 +44,7 @@ sealed interface Role permits ActiveRole, StandbyRole {
    */
   void acceptDirectory(int nodeId, long nowNs);
 
-  /** Takes an operator's word that no other watchdog is active (I8). */
+  /** Accepts an operator's confirmation that no other watchdog is active (I8). */
   void acceptRegister();
 
   /** The register's content for a forced view under a new ballot. */

@@ -76,7 +76,10 @@ final class StandbyRole implements Role {
     parts.suspicion().onReport(node, report, parts.view().get(), nowNs);
   }
 
-  /** A standby registers no process. It only tells new ones why no watchdog does. */
+  /**
+   * Responds to a new process with the reason why no watchdog is registering it. A standby never
+   * registers a process.
+   */
   @Override
   public void onClaim(Claim claim, long nowNs) {
     if (!claim.isObserver() && register.nodeIds().contains(claim.nodeId())) {
@@ -250,7 +253,10 @@ final class StandbyRole implements Role {
     }
   }
 
-  /** The same for a blocker that the first answers of nodes that are starting would resolve. */
+  /**
+   * Like {@link #block}, but waits for the deadline first, because responses from starting nodes
+   * may still resolve the blocker.
+   */
   private void blockAfterDeadline(Blocker blocker, long nowNs) {
     boolean hasWaited =
         machine.is(WatchdogState.TAKEOVER_BLOCKED)

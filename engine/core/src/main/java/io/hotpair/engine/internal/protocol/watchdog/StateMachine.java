@@ -82,7 +82,10 @@ final class StateMachine {
     return Optional.ofNullable(blocker);
   }
 
-  /** The same as text, for nodes to pass on to their clients; empty if there is no blocker. */
+  /**
+   * Returns the current blocker as text, for nodes to pass on to their clients. The text is empty
+   * if there is no blocker.
+   */
   String blockerText() {
     return blockerText;
   }

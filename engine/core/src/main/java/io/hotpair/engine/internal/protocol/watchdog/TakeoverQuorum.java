@@ -113,7 +113,10 @@ final class TakeoverQuorum {
     return needed;
   }
 
-  /** Whether this is the needed process, or a successor whose directory proves it dead (I1). */
+  /**
+   * Returns whether the request is from the needed process, or from a successor whose directory
+   * proves that process dead (I1).
+   */
   private boolean speaksFor(Seat needed, Claim claim) {
     Member member = needed.member();
     return claim.nodeId() == member.nodeId()
@@ -131,7 +134,10 @@ final class TakeoverQuorum {
         || (isAccepted && home.volumeId() == claim.home().volumeId());
   }
 
-  /** Where the node is running, if only in other directories; the likeliest move first. */
+  /**
+   * Returns the directory in which the node is running, if it runs only in unexpected directories.
+   * Prefers the directory that is most likely the moved original.
+   */
   private Home otherHome(Seat needed, long nowNs) {
     List<Claim> running = promises.running(needed.member().nodeId(), nowNs).toList();
     if (running.stream().anyMatch(claim -> speaksFor(needed, claim))) {

@@ -209,7 +209,10 @@ public final class WatchdogProtocol {
     return suspicion.isCalm(nowNs);
   }
 
-  /** Whether the next tick must follow at once, because this one was too late to judge silence. */
+  /**
+   * Returns whether the next tick must follow immediately, because this tick was too late to check
+   * the timeouts.
+   */
   public boolean isPressing(long nowNs) {
     return suspicion.isPressing(nowNs);
   }

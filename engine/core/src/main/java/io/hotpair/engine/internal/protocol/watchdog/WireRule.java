@@ -50,7 +50,10 @@ final class WireRule {
     configured = all;
   }
 
-  /** A late message from an earlier process must not pass for its successor's. */
+  /**
+   * Records a process's supported versions. A late message from an earlier process must not
+   * overwrite its successor's versions.
+   */
   void onSpeaks(int speaker, long incarnation, int oldest, int newest, long nowNs) {
     Supported last = supported[speaker];
     if (incarnation >= last.incarnation || !isHeard(speaker, nowNs)) {

@@ -28,7 +28,7 @@ class PrimarySchedulerTest {
   private final Map<String, View> views = new TreeMap<>();
   private long nowNs;
 
-  /** A component whose nodes 0 to size - 1 are hot. */
+  /** Adds a component whose nodes 0 to {@code size - 1} are all in the view. */
   private void add(String name, int size, int primaryId, String... preferred) {
     Map<Integer, String> hosts = new TreeMap<>(HOSTS);
     hosts.keySet().removeIf(id -> id >= size);
@@ -43,7 +43,7 @@ class PrimarySchedulerTest {
     scheduler.onView(name, view, nowNs);
   }
 
-  /** What the watchdog does with a move. */
+  /** Applies a switchover as the watchdog would. */
   private void carryOut(Move move) {
     View view = views.get(move.component());
     assertTrue(view.incarnationOf(move.nodeId()) != 0, () -> move + " in " + view);
@@ -158,7 +158,10 @@ class PrimarySchedulerTest {
     assertEquals(move, next());
   }
 
-  /** Hosts die and return at random; afterwards all comes to rest, spread as far as it can be. */
+  /**
+   * Hosts fail and return at random. The placement must then settle, with the primaries spread as
+   * evenly as possible.
+   */
   @Test
   void shouldComeToRestWhateverHappened() {
     for (long seed = 1; seed <= 200; seed++) {

@@ -9,7 +9,7 @@ class PatienceEstimatorTest {
   private static final long MS = 1_000_000;
   private static final long BEAT_NS = 100_000;
 
-  /** For 5 s: from then on patience is what was learned. */
+  /** The heartbeats in 5 s, after which the learned timeout applies. */
   private static final int LEARNED_BEATS = 50_000;
 
   private final WatchdogTimings timings = new WatchdogTimings().patienceFloorNs(2 * MS).conclude();

@@ -41,7 +41,7 @@ class DropTest {
     while (!cluster.hasEvent("suspected 0")) {
       cluster.nowNs += FakeCluster.BEAT_NS;
       cluster.beatAll();
-      // It takes a moment from hearing to judging.
+      // Allow for the delay between receiving a heartbeat and checking the timeouts.
       cluster.nowNs++;
       cluster.watchdog.onTick(cluster.nowNs);
     }

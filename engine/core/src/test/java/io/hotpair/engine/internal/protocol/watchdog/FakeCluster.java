@@ -8,7 +8,7 @@ import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes, a watchdog and a hand clock. */
+/** Fake nodes, a watchdog and a manually advanced clock. */
 final class FakeCluster {
   static final long BEAT_NS = 100_000;
   static final long MS = 1_000_000;
@@ -46,7 +46,7 @@ final class FakeCluster {
     startWatchdog();
   }
 
-  /** All nodes running, and all in the view, node 0 as its primary. */
+  /** Returns a cluster in which all nodes are running and in the view, with node 0 as primary. */
   static FakeCluster allHot(int size) {
     FakeCluster cluster = new FakeCluster(size);
     cluster.makeAllHot();
@@ -80,7 +80,7 @@ final class FakeCluster {
     node(nodeId).onView(view, incarnation);
   }
 
-  /** The primary asks to admit a node, which has caught up. */
+  /** Lets a node catch up, and makes the primary ask to add it to the view. */
   void admit(int nodeId) {
     View view = view();
     FakeNode newcomer = node(nodeId);
@@ -110,7 +110,7 @@ final class FakeCluster {
     }
   }
 
-  /** Time passes, but the watchdog does not run. */
+  /** Advances time without running the watchdog. */
   void stall(long forNs) {
     for (long endNs = nowNs + forNs; nowNs < endNs; ) {
       nowNs += BEAT_NS;
@@ -157,7 +157,7 @@ final class FakeCluster {
     return members;
   }
 
-  /** Runs until there is a view with this version; returns how long that took. */
+  /** Runs until the view has this version, and returns the elapsed time. */
   long runUntilVersion(long version, long atMostNs) {
     long startNs = nowNs;
     while (view().version() < version) {

@@ -5,7 +5,7 @@ import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.protocol.Member;
 
-/** A node's directory: what tells it from another one, and what is in it. */
+/** A node's directory: its storage identity and its content. */
 final class FakeDirectory {
   private static final int FILE_SYSTEM = 1;
 
@@ -20,7 +20,7 @@ final class FakeDirectory {
   Position journal = Position.START;
   KeptView kept = KeptView.NONE;
 
-  /** The node that this one, as primary, has asked to add to the stored view. */
+  /** The node that this directory's process, as primary, has asked to add to the stored view. */
   Member newcomer;
 
   /** How many records at the end of the journal a power failure would lose. */
@@ -36,14 +36,14 @@ final class FakeDirectory {
     volumeId = inode;
   }
 
-  /** All that is in this one, elsewhere. */
+  /** Returns a copy of this directory in another location. */
   FakeDirectory copiedTo(FakeHost other, String otherPath) {
     FakeDirectory copy = new FakeDirectory(other, otherPath);
     copy.putBack(this);
     return copy;
   }
 
-  /** Its content is replaced by that of a copy. */
+  /** Replaces the content with the content of a copy. */
   void putBack(FakeDirectory copy) {
     volumeId = copy.volumeId;
     clusterId = copy.clusterId;

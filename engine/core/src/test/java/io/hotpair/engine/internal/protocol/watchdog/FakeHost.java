@@ -1,6 +1,6 @@
 package io.hotpair.engine.internal.protocol.watchdog;
 
-/** A machine on which processes and directories are. */
+/** A machine that hosts processes and directories. */
 final class FakeHost {
   final String name;
   private int boots = 1;
@@ -9,7 +9,7 @@ final class FakeHost {
     this.name = name;
   }
 
-  /** It lost its power, and is up again. */
+  /** Simulates a power failure and a reboot. */
   void boot() {
     boots++;
   }

@@ -4,7 +4,9 @@ import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
 
-/** A node as the watchdog sees it: it beats and adopts the views that it is told. */
+/**
+ * A node as the watchdog sees it, which sends heartbeats and installs the views that it receives.
+ */
 final class FakeNode {
   final int id;
   long incarnation = 1;
@@ -34,7 +36,7 @@ final class FakeNode {
     isRunning = false;
   }
 
-  /** A new process with the same journal. */
+  /** Starts a new process with the same journal. */
   void restart() {
     incarnation++;
     view = View.NONE;

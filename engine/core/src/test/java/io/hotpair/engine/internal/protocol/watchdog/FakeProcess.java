@@ -13,7 +13,7 @@ import io.hotpair.engine.protocol.View;
 import java.util.Collection;
 import java.util.List;
 
-/** A process that is started as a node: it asks to be let in, beats, and adopts views. */
+/** A node process that registers, sends heartbeats and installs views. */
 final class FakeProcess {
   static final Terms TERMS = new Terms(512, 64, 64);
   static final WireVersions FIRST_WIRE = new WireVersions(4, 4);
@@ -32,7 +32,7 @@ final class FakeProcess {
   private long beats;
   private long heardAtNs;
 
-  /** Peers are the nodes that its settings list. */
+  /** Creates a process whose settings list the nodes in {@code peers}. */
   FakeProcess(int nodeId, long processId, FakeDirectory directory, Collection<Integer> peers) {
     this.peers = List.copyOf(peers);
     this.nodeId = nodeId;
@@ -92,7 +92,7 @@ final class FakeProcess {
     }
   }
 
-  /** A watchdog asks what it keeps, and whether it follows that one alone. */
+  /** Handles a watchdog's request for the stored view and for a promise. */
   Promise onQuestion(long registerId, long nowNs) {
     if (!directory.isHung) {
       directory.registerId = Math.max(directory.registerId, registerId);

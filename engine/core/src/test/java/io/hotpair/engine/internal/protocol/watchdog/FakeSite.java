@@ -10,7 +10,7 @@ import io.hotpair.engine.protocol.View;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Hosts, directories and processes around a watchdog, for what people do with them. */
+/** The hosts, directories and processes around a watchdog, for simulating operator actions. */
 final class FakeSite {
   private static final long BEAT_NS = 100_000;
   private static final long ASK_INTERVAL_NS = 10_000_000;
@@ -45,7 +45,10 @@ final class FakeSite {
     startWatchdog();
   }
 
-  /** All nodes in the view, each in its own directory, with some records. */
+  /**
+   * Returns a site in which all nodes are in the view, each with its own directory and some
+   * records.
+   */
   static FakeSite whole(int size) {
     FakeSite site = new FakeSite(size);
     site.startAll();
@@ -106,7 +109,7 @@ final class FakeSite {
     }
   }
 
-  /** All processes of a node end. */
+  /** Kills all processes of a node. */
   void kill(int nodeId) {
     processes.stream().filter(p -> p.nodeId == nodeId).forEach(p -> p.isRunning = false);
   }
@@ -115,7 +118,7 @@ final class FakeSite {
     processes.forEach(process -> process.isRunning = false);
   }
 
-  /** The process that serves as a node, or did last. */
+  /** Returns the process that serves as the given node, or that did so last. */
   FakeProcess node(int nodeId) {
     FakeProcess latest = null;
     for (FakeProcess process : processes) {
@@ -125,7 +128,7 @@ final class FakeSite {
     return latest;
   }
 
-  /** Clients are answered: every member of the view holds that many records more. */
+  /** Commits records by appending them to the journal of every member. */
   void commit(int count) {
     for (FakeProcess process : processes) {
       if (process.isMember() && process.view.equals(view())) {
@@ -199,7 +202,7 @@ final class FakeSite {
         nowNs);
   }
 
-  /** The ballot that the nodes are about to be asked to promise; 0 for none. */
+  /** Returns the ballot that the nodes are about to be asked to promise, or 0 if there is none. */
   long askedBallot() {
     return questions.stream().mapToLong(Long::longValue).max().orElse(0);
   }

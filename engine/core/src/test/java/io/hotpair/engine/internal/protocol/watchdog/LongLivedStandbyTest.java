@@ -13,13 +13,16 @@ import io.hotpair.engine.protocol.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A standby watchdog hears many node processes before it takes over. */
+/** Tests a standby watchdog that sees many node processes before it takes over. */
 class LongLivedStandbyTest {
   private final FakeSite site = FakeSite.whole(2);
   private final MemoryRegister standbyRegister = site.register.lost();
   private final WatchdogProtocol standby = startStandby();
 
-  /** The site goes on driving the active watchdog; the standby gets what a test passes to it. */
+  /**
+   * Starts a standby. The site keeps driving the active watchdog, and the standby receives only
+   * what the test passes to it.
+   */
   private WatchdogProtocol startStandby() {
     WatchdogProtocol active = site.watchdog;
     MemoryRegister activeRegister = site.register;

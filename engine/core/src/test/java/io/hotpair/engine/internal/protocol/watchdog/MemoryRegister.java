@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** A register that remembers every view it ever had. */
+/** An in-memory register that keeps the history of its views. */
 final class MemoryRegister implements Register {
   static final long CLUSTER_ID = 7;
   static final long ID = 1;
@@ -96,7 +96,7 @@ final class MemoryRegister implements Register {
     ledger = nextLedger;
   }
 
-  /** An empty one in its place. */
+  /** Returns an empty register to replace this one. */
   MemoryRegister lost() {
     MemoryRegister empty = new MemoryRegister(nodeIds.toArray(Integer[]::new));
     empty.isMoved = true;
@@ -104,7 +104,7 @@ final class MemoryRegister implements Register {
     return empty.seeded(id + history.size());
   }
 
-  /** Has chance of its own, as another register has. */
+  /** Seeds the random numbers, so that different registers draw different values. */
   MemoryRegister seeded(long seed) {
     random = new SplittableRandom(seed);
     return this;
@@ -140,7 +140,7 @@ final class MemoryRegister implements Register {
     seen.put(nodeId, now);
   }
 
-  /** A copy of the file, opened elsewhere: what this one does from now on it does not know. */
+  /** Returns an independent copy, as if the file had been opened in another location. */
   MemoryRegister copiedElsewhere() {
     MemoryRegister copy = new MemoryRegister(nodeIds.toArray(Integer[]::new));
     copy.history.addAll(history);
@@ -159,7 +159,7 @@ final class MemoryRegister implements Register {
     return copy;
   }
 
-  /** Between two watchdogs. */
+  /** Adds a configured node. Call this between two runs of the watchdog. */
   void list(int nodeId) {
     nodeIds.add(nodeId);
   }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
 
-/** Another member becomes primary while all live (P11). */
+/** Tests switchovers, in which another member becomes primary while all are alive (P11). */
 class MoveTest {
   private static final int ANY = -1;
 

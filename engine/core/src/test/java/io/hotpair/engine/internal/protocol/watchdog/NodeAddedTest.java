@@ -9,7 +9,7 @@ import io.hotpair.engine.internal.protocol.suspicion.NodeReport;
 import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that the register does not list, and one that it does from now on. */
+/** Tests nodes that the register does not list, and adding a node to the list. */
 class NodeAddedTest {
   @Test
   void shouldDecideNothingWithARegisterThatANodeOutsideItKnowsToBeOld() {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.internal.protocol.identity.Ledger;
 import org.junit.jupiter.api.Test;
 
-/** Processes that only watch are told views, and leave no trace in what is decided (P12). */
+/** Tests that observers receive views and do not affect any decision (P12). */
 class ObserversTest {
   private static final int OBSERVER = 5;
 

@@ -12,7 +12,10 @@ import io.hotpair.engine.internal.protocol.watchdog.OperatorDecision.Kind;
 import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
 
-/** What an operator decides counts once, and a register that was copied decides nothing. */
+/**
+ * Tests that an operator's decision applies only once, and that a copied register makes no
+ * decisions.
+ */
 class OperatorWordTest {
   private static final OperatorDecision FORCE =
       new OperatorDecision(Kind.FORCE, 1, OperatorDecision.UNNAMED);
@@ -27,7 +30,7 @@ class OperatorWordTest {
     assertEquals(view, site.view());
   }
 
-  /** As the command does it: again until it is done or hopeless. */
+  /** Retries as the command does, until the decision is carried out or fails permanently. */
   private static void carryOut(FakeSite site, OperatorDecision decision) {
     for (int i = 0; i < 1_000; i++) {
       try {
@@ -133,14 +136,17 @@ class OperatorWordTest {
     assertTrue(site.isWhole(), site.events.toString());
   }
 
-  /** A history is told by its epochs only: alike, one would be taken for the other (P6). */
+  /**
+   * Histories are distinguished only by their epochs, so two with the same epoch would be confused
+   * (P6).
+   */
   @Test
   void shouldNeverForceTwoHistoriesWithOneEpoch() {
     FakeSite site = FakeSite.whole(2);
     site.killAll();
     long[] epochs = new long[2];
     for (int id = 0; id < 2; id++) {
-      // A register that is lost is made anew twice, and neither hears of the other.
+      // A lost register is re-created twice, and the two registers are unaware of each other.
       site.register = new MemoryRegister(0, 1).seeded(id);
       site.startWatchdog();
       site.start(id);

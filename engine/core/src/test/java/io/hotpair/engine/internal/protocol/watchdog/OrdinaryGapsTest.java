@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 
 class OrdinaryGapsTest {
-  /** Below the patience floor, so that nobody is suspected, and above it with the margin. */
+  /**
+   * A gap below the minimum timeout, so that no node is suspected, but above it once the margin is
+   * applied.
+   */
   private static final long GAP_NS = 1_500_000;
 
   private static final long FORGOTTEN_NS = 1_100 * MS;

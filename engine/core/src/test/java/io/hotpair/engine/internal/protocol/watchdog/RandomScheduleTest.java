@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Kills, restarts, cut links, stalls, admissions and restarts of the watchdog at random. One seed
- * again: {@code -Dhotpair.test.seed=N}.
+ * Injects random kills, restarts, partitions, stalls, joins and watchdog restarts. To rerun one
+ * seed, use {@code -Dhotpair.test.seed=N}.
  */
 @Tag("slow")
 class RandomScheduleTest {
@@ -49,7 +49,8 @@ class RandomScheduleTest {
     Schedule(long seed) {
       random = new Random(seed);
       int size = 2 + random.nextInt(2);
-      // Whoever is named has been heard within the ceiling, which is less than what counts as long.
+      // Every member has sent a heartbeat within the ceiling, which is shorter than the threshold
+      // for "long dead".
       cluster = new FakeCluster(size, FakeCluster.timings().patienceCeilingNs(50 * MS));
     }
 
@@ -135,7 +136,10 @@ class RandomScheduleTest {
       return cluster.node(member.nodeId()).incarnation > member.incarnation();
     }
 
-    /** Dead already when the watchdog could last have heard it. */
+    /**
+     * Returns whether the member was already dead at the last time the watchdog could have received
+     * its heartbeat.
+     */
     private boolean isLongDead(Member member) {
       FakeNode node = cluster.node(member.nodeId());
       boolean isRunningAsNamed = node.isRunning && node.incarnation == member.incarnation();

@@ -91,7 +91,7 @@ class SuspicionTest {
     assertEquals(before, cluster.view(), "the whole machine stood still");
   }
 
-  /** Sends nothing for a while, and then the next heartbeat: none is lost. */
+  /** Pauses the node and then sends its next heartbeat, so that no heartbeat is lost. */
   private static void beatAfter(long silentNs, FakeCluster cluster, FakeNode node) {
     node.isRunning = false;
     cluster.run(silentNs);

@@ -15,10 +15,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The pair keeps the register: whoever has none, or an old one, goes on from what the nodes have.
+ * Tests that a watchdog with a missing or outdated register continues from the views that the nodes
+ * have stored.
  */
 class TakeoverTest {
-  /** The register is gone with its disk, and the watchdog starts with an empty directory. */
+  /** Restarts the watchdog with an empty directory, as after the loss of its disk. */
   private static void loseRegister(FakeSite site) {
     site.register = site.register.lost();
     site.startWatchdog();
@@ -96,7 +97,7 @@ class TakeoverTest {
       try {
         site.watchdog.carryOut(force, site.nowNs);
       } catch (IllegalStateException e) {
-        // said again until it can be
+        // Retry until the decision applies.
       }
       site.run(10 * MS);
     }
@@ -120,7 +121,7 @@ class TakeoverTest {
     assertTrue(standby.view().version() > register.read().version(), site.events.toString());
   }
 
-  /** A watchdog has a node promise to follow it, and ends. */
+  /** Makes a node promise to follow another watchdog, which then exits. */
   private static void promiseToAnother(FakeSite site, int nodeId) {
     site.node(nodeId).onQuestion(Ballot.above(site.register.id(), 100, 0), site.nowNs);
   }
@@ -172,7 +173,10 @@ class TakeoverTest {
     return remedies.get(remedies.size() - 1);
   }
 
-  /** New hosts, a backup, a copy for a test: one word for all of it. */
+  /**
+   * One confirmation covers a whole copied cluster, as after a move to new hosts, a restore or a
+   * copy for testing.
+   */
   @Test
   void shouldGoOnWithAPairThatWasCopiedAsAWhole() {
     FakeSite site = FakeSite.whole(2);
@@ -188,7 +192,7 @@ class TakeoverTest {
     long version = site.register.read().version();
     assertTrue(site.hasEvent("waiting", "[0, 1]"), site.events.toString());
     for (int id = 0; id < 2; id++) {
-      site.startWatchdog(); // each may be said at a start of its own
+      site.startWatchdog(); // Each decision may be given at a separate start.
       site.run(100 * MS);
       OperatorDecision moved = new OperatorDecision(OperatorDecision.Kind.ACCEPT, id, version);
       site.watchdog.carryOut(moved, site.nowNs);

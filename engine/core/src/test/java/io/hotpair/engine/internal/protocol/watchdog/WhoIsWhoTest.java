@@ -12,11 +12,11 @@ import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
 
-/** Directories that are missing, emptied, cloned or put back, and ids that are given twice. */
+/** Tests missing, emptied, cloned and restored directories, and duplicate node ids. */
 class WhoIsWhoTest {
   private static final FakeHost SPARE = new FakeHost("spare");
 
-  /** A pair of which node 1 died, so that node 0 serves alone. */
+  /** Returns a cluster in which node 1 has died and node 0 serves alone. */
   private static FakeSite sole() {
     FakeSite site = FakeSite.whole(2);
     site.kill(1);
@@ -159,7 +159,7 @@ class WhoIsWhoTest {
     FakeSite site = FakeSite.whole(2);
     site.killAll();
     site.run(SECOND);
-    site.startAll(); // nobody was heard meanwhile, so the old processes may still be there
+    site.startAll(); // All nodes were silent, so the old processes may still be running.
     Terms next = new Terms(4096, 64, 64);
     site.processes.forEach(process -> process.terms = next);
     site.run(2 * SECOND);

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** A node that waits is told for what, so that it can tell clients. */
+/**
+ * Tests that a waiting node receives the reason for the wait, so that it can pass the reason on to
+ * clients.
+ */
 class WhyNobodyServesTest {
   private static final long MS = 1_000_000;
 
