@@ -20,7 +20,7 @@ public enum Metric {
   PROCESS_TROUBLES(
       Type.GAUGE,
       "hotpair_process_troubles",
-      "Reasons that this process knows for the cluster not being fully redundant.",
+      "Number of problems, as seen by this process, that prevent full redundancy.",
       "cluster",
       "process"),
   PROCESS_NOTICES(
