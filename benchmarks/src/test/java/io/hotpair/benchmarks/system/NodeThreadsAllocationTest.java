@@ -57,7 +57,8 @@ final class NodeThreadsAllocationTest {
                     settings -> settings.with(Setting.THREADS, "dedicated"))
                 .startAll();
         HotpairClient client = connect(pair, nodesOfClient)) {
-      PairHarness.await("the pair is whole", client, () -> pair.isWhole() && client.isOpen());
+      PairHarness.await(
+          "the pair is fully redundant", client, () -> pair.isWhole() && client.isOpen());
       double least = Double.MAX_VALUE;
       // Repeat until the code is compiled, because uncompiled code may allocate.
       for (int i = 1; i <= MOST_WINDOWS && least >= MOST_BYTES_PER_OPERATION; i++) {

@@ -78,7 +78,7 @@ class TwoPairsTest implements AnswerListener {
           assertThrows(
                   IllegalArgumentException.class, () -> client.offer(operation, 0, PAIR_LENGTH + 1))
               .getMessage();
-      assertTrue(message.contains("at most 600"), message);
+      assertTrue(message.contains("hotpair.operation.max.length is 600"), message);
       assertEquals("blue", blue.names.get(0));
       assertTrue(blue.offered > 0);
       assertEquals(0, red.offered);

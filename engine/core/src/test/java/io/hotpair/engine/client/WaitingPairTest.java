@@ -48,7 +48,8 @@ class WaitingPairTest {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.start(0);
       try (HotpairClient client = connect(pair.settings(0))) {
-        PairHarness.await("it is told why", client, () -> client.standstill() != null);
+        PairHarness.await(
+            "the client receives the reason", client, () -> client.standstill() != null);
         String why = client.standstill();
         assertTrue(why.startsWith("FIRST_START_INCOMPLETE: ") && why.contains("node 1"), why);
         IllegalStateException refusal =
@@ -70,7 +71,7 @@ class WaitingPairTest {
           new FollowerContext().settings(pair.settings(0)).streamName("any").listener(out -> {});
       try (StreamFollower follower = StreamFollower.follow(context)) {
         PairHarness.await(
-            "it is told why",
+            "the client receives the reason",
             () -> {
               follower.poll();
               return follower.standstill() != null;
@@ -88,7 +89,8 @@ class WaitingPairTest {
       pair.startAll();
       Settings others = pair.settings(0).with(Setting.CLUSTER, "others");
       try (HotpairClient client = connect(others)) {
-        PairHarness.await("it is told why", client, () -> client.standstill() != null);
+        PairHarness.await(
+            "the client receives the reason", client, () -> client.standstill() != null);
         String name = pair.settings(0).get(Setting.CLUSTER);
         assertEquals(
             "no cluster 'others' was found, but cluster '"

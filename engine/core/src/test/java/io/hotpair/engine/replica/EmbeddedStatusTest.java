@@ -41,7 +41,7 @@ class EmbeddedStatusTest {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.startAll();
       PairHarness.await(
-          "all say that the pair is whole",
+          "every process reports full redundancy",
           () ->
               watchdog().troubles().isEmpty()
                   && node(pair, 0).troubles().isEmpty()
@@ -68,7 +68,7 @@ class EmbeddedStatusTest {
   void shouldNeverShowAStoppedProcessAsServing() {
     try (PairHarness pair = new PairHarness(directory, "multicast", 2, TallyService::new)) {
       pair.startAll();
-      PairHarness.await("the pair is whole", () -> watchdog().troubles().isEmpty());
+      PairHarness.await("the pair is fully redundant", () -> watchdog().troubles().isEmpty());
       int gone = pair.primary();
       pair.stop(gone);
       PairHarness.await("the other one is primary", () -> pair.primary() == 1 - gone);

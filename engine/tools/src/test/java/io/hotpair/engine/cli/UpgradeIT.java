@@ -233,11 +233,13 @@ class UpgradeIT {
     StringWriter said = new StringWriter();
     assertEquals(0, run(said, wire), said::toString);
     assertEquals(1, run(said, wire), said::toString);
-    assertTrue(said.toString().contains("is " + NEXT + " already"), said::toString);
+    assertTrue(
+        said.toString().contains("already uses wire protocol version " + NEXT), said::toString);
     awaitFullyRedundant(WATCHDOG);
 
     end(WATCHDOG);
     start(afterNext, STANDBY, WATCHDOG);
-    awaitStatus(STANDBY, "; wire " + NEXT, "waits for node 0 (older build), watchdog 0 (away)");
+    awaitStatus(
+        STANDBY, "; wire " + NEXT, "is waiting for node 0 (older build), watchdog 0 (away)");
   }
 }

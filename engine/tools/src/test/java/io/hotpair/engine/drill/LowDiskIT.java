@@ -116,7 +116,7 @@ class LowDiskIT implements AnswerListener {
       client.poll();
     }
     assertEquals(500, answered, "nothing is taken");
-    await("the client is told why", () -> client.standstill() != null);
+    await("the client receives the reason", () -> client.standstill() != null);
     assertTrue(client.standstill().contains("free on the disk"), client.standstill());
     assertTrue(observer.isFullyRedundant(), "nobody leaves the view for that");
 

@@ -49,7 +49,7 @@ final class ProcessPair implements AutoCloseable {
 
   void startAll() throws IOException {
     site.processes().forEach(fleet::start);
-    await("the pair is whole", observer::isFullyRedundant, () -> {});
+    await("the pair is fully redundant", observer::isFullyRedundant, () -> {});
   }
 
   /** Returns the settings, including the chosen ports. */

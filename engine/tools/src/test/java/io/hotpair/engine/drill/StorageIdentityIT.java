@@ -71,7 +71,7 @@ class StorageIdentityIT {
     assertServes();
     stop(clone);
     pair.fleet().start(B);
-    await("the pair is whole again", observer::isFullyRedundant);
+    await("the pair is fully redundant again", observer::isFullyRedundant);
 
     kill(B);
     kill(A);
@@ -102,7 +102,7 @@ class StorageIdentityIT {
     stop(doubting);
     startWith(WATCHDOG, "--accept-register", Long.toString(version));
     pair.fleet().start(A);
-    await("the pair is whole again", observer::isFullyRedundant);
+    await("the pair is fully redundant again", observer::isFullyRedundant);
     assertServes();
   }
 

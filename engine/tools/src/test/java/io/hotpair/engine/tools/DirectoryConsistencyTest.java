@@ -77,7 +77,7 @@ class DirectoryConsistencyTest {
   @Test
   void shouldRejectOutputsThatAreOlderThanTheSnapshot() throws IOException {
     Path copy = node("copy", 6, false);
-    assertTrue(ToolRun.fine("verify", copy).contains("snapshots whole: 1"));
+    assertTrue(ToolRun.fine("verify", copy).contains("snapshots intact: 1"));
 
     replace("outputs", copy, node("earlier", 2, false));
     assertInconsistent("outputs in between are LOST", copy);
