@@ -4,15 +4,18 @@ import io.hotpair.engine.internal.status.NodeStatus;
 import io.hotpair.engine.internal.status.ProcessState;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The apply position of a running node.
  *
  * @param applied the last record that the node has applied. That record is committed (P5), and its
  *     outputs are in the output log.
- * @param isCurrent false while the node is recovering or catching up.
+ * @param isCurrent false while the node is recovering, catching up or partitioned.
  */
 record NodePosition(long applied, boolean isCurrent) {
+  private static final long MAX_WATCHDOG_SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
+
   /** Reads the node's counters. Its files alone do not show which records are committed. */
   static Optional<NodePosition> ofRunningNode(Path directory) {
     return ProcessState.of(directory).stream()
@@ -22,7 +25,14 @@ record NodePosition(long applied, boolean isCurrent) {
         .findFirst();
   }
 
-  private static boolean isCurrent(NodeStatus node) {
-    return node.isServing() || node.role().equals("observer");
+  /** A partitioned node keeps its role, and an observer has its role from its start. */
+  static boolean isCurrent(NodeStatus node) {
+    if (node.value("watchdog silent ns") >= MAX_WATCHDOG_SILENCE_NS) {
+      return false;
+    }
+    return node.isServing()
+        || (node.role().equals("observer")
+            && node.state().equals("observing")
+            && node.value("lag") == 0);
   }
 }
