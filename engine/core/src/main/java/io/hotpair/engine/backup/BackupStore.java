@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The directory of a backup, locked for writing. */
@@ -32,6 +33,10 @@ final class BackupStore implements AutoCloseable {
           Log.JOURNAL.directory(),
           Log.OUTPUTS.directory());
 
+  /** The names of the files that a backup writes. It never deletes any other file. */
+  private static final Pattern OWN_NAME =
+      Pattern.compile("\\.draft|[0-9]{15}|[0-9]{15,}-[0-9]{15,}\\.gz|s[0-9]+-e[0-9]+");
+
   private final Path directory;
   private final DiskHook hook;
   private final LockFile lock;
@@ -40,7 +45,7 @@ final class BackupStore implements AutoCloseable {
     this.directory = directory;
     this.hook = hook;
     // In this order, because another backup may be creating the directory right now.
-    if (!Directories.isEmpty(directory, Set.of()) && !BackupManifests.isBackup(directory)) {
+    if (!Directories.isEmpty(directory, Set.of()) && !isOwn(directory)) {
       throw BackupException.refusal(
           "%s is neither empty nor a backup. Nothing was written. Choose another directory.",
           directory);
@@ -55,6 +60,24 @@ final class BackupStore implements AutoCloseable {
                         + directory
                         + ". Wait until it has finished, or choose another directory.",
                     null));
+  }
+
+  /** Other tools also use directories named "manifests", so that name alone proves nothing. */
+  private static boolean isOwn(Path directory) throws IOException {
+    if (!BackupManifests.isBackup(directory)) {
+      return false;
+    }
+    Set<String> entries = new HashSet<>(SUBDIRECTORIES);
+    entries.add(NodeFiles.LOCK);
+    boolean isUnfinished =
+        Directories.isEmpty(directory, entries)
+            && DurableFiles.list(directory.resolve(BackupManifests.DIRECTORY)).stream()
+                .allMatch(BackupStore::hasOwnName);
+    return isUnfinished || !BackupManifests.numbers(directory).isEmpty();
+  }
+
+  private static boolean hasOwnName(Path file) {
+    return OWN_NAME.matcher(file.getFileName().toString()).matches();
   }
 
   Path directory() {
@@ -140,6 +163,7 @@ final class BackupStore implements AutoCloseable {
     List<Path> unlisted =
         DurableFiles.list(subdirectory).stream()
             .filter(file -> !listed.contains(directory.relativize(file).toString()))
+            .filter(BackupStore::hasOwnName)
             .filter(Files::isRegularFile)
             .toList();
     for (Path file : unlisted) {

@@ -37,12 +37,14 @@ final class Increment {
   private final List<Segment> journal;
   private final List<Segment> outputs;
   private final List<Snapshot> snapshots;
+  private final long coveredNs;
   private final RecordFlyweight record = new RecordFlyweight();
 
   /** The last record that the backup can restore. */
   private long last;
 
-  private long firstRetainedOutput = Long.MAX_VALUE;
+  /** Until the node's output log is read, the node may retain any output. */
+  private long firstRetainedOutput;
 
   Increment(SourceNode node, BackupStore store, BackupManifest before, Throttle throttle) {
     this.node = node;
@@ -53,6 +55,7 @@ final class Increment {
     outputs = new ArrayList<>(before.outputs());
     snapshots = new ArrayList<>(before.snapshots());
     last = before.lastSequence();
+    coveredNs = before.untilNs();
   }
 
   /**
@@ -214,7 +217,8 @@ final class Increment {
         Math.max(
             journal.isEmpty() ? 0 : journal.get(journal.size() - 1).lastNs(),
             snapshots.isEmpty() ? 0 : snapshots.get(snapshots.size() - 1).timestampNs());
+    long endNs = Math.max(coveredNs, Math.max(untilNs, lastNs));
     return new BackupManifest(
-        node.identity(), epochs.upTo(last), Math.max(untilNs, lastNs), journal, outputs, snapshots);
+        node.identity(), epochs.upTo(last), endNs, journal, outputs, snapshots);
   }
 }

@@ -7,14 +7,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.internal.snapshot.Pacer;
+import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.LastBackup;
 import io.hotpair.journal.JournalException;
 import io.hotpair.journal.JournalScan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +162,44 @@ class BackupTest extends BackupFixture {
     }
     assertRefused("neither empty nor a backup", () -> node.backUp(node.directory));
     assertEquals(before, contents(backup));
+  }
+
+  @Test
+  void shouldNeverDeleteOtherFiles() throws IOException {
+    Path other = newDirectory();
+    Files.writeString(Files.createDirectories(other.resolve("manifests")).resolve("a.yaml"), "a");
+    assertRefused("neither empty nor a backup", () -> node.backUp(other));
+    assertEquals(List.of("manifests/a.yaml"), List.copyOf(contents(other).keySet()));
+
+    node.runTo(10).backUp(backup);
+    Path notes = Files.writeString(backup.resolve("journal/notes.txt"), "mine");
+    node.runTo(20).backUp(backup);
+    assertTrue(Files.exists(notes));
+  }
+
+  @Test
+  void shouldStillCoverATimeAfterARunBesideANodeThatIsNotCurrent() {
+    BackupContext context = node.runTo(10).backupContext(backup);
+    context.clock = Clock.fixed(FakeNode.timeOf(100), ZoneOffset.UTC);
+    FakeNode.run(context);
+
+    context.positions = path -> Optional.of(new NodePosition(10, false));
+    FakeNode.run(context);
+
+    assertRestores(10, from(backup).toTime(FakeNode.timeOf(100)));
+  }
+
+  @Test
+  void shouldKeepTheOutputsIfARunEndsBeforeItReadsThem() {
+    node.runTo(10).snapshot().backUp(backup);
+    node.runTo(65).snapshotAndPrune();
+    SnapshotStore store = new SnapshotStore(node.directory);
+    store.list().forEach(store::delete);
+
+    BackupContext context = node.backupContext(backup).keep(Duration.ZERO);
+    assertRefused("has no snapshot", () -> FakeNode.run(context));
+
+    assertEquals(7, assertRestores(10, from(backup)).outputs());
   }
 
   @Test
