@@ -48,6 +48,9 @@ final class NodeWriter {
     writeSnapshot();
     writeJournal();
     writeOutputs();
+    if (outputs == 0 && point.baseOutputs() > 0) {
+      writeEmptyOutputLog();
+    }
     hook.beforeChanging(directory);
     Membership.open(directory).keep(clusterId, 0, 0);
     return new RestoredCluster(
@@ -136,6 +139,18 @@ final class NodeWriter {
         outputs++;
         throttle.onBytes(scan.length(), "outputs", outputs / (to - from + 1.0));
       }
+    }
+  }
+
+  /** A node takes an output log that ends before its snapshot for corrupt (B3). */
+  private void writeEmptyOutputLog() throws IOException {
+    Path logDirectory = directory.resolve(NodeFiles.OUTPUTS);
+    long epoch = point.manifest().epochs().epochOf(point.baseSequence());
+    hook.beforeChanging(logDirectory);
+    try (ChronicleJournal log =
+        ChronicleJournal.open(
+            context(logDirectory, MAX_SEGMENT_BYTES).blockBytes(OUTPUT_BLOCK_BYTES))) {
+      log.resetTo(OutputLog.historyUpTo(point.baseOutputs(), epoch));
     }
   }
 

@@ -84,12 +84,13 @@ public final class Restore {
               context.diskHook);
       clusters.put(name, writer.write(plan.clusterId(node)));
     }
-    for (NodeDirectory directory : directories) {
-      directory.complete();
-    }
     for (WatchdogSettings watchdog : plan.watchdogs()) {
       context.diskHook.beforeChanging(SourceNode.directoryOf(watchdog.all()));
       RestoredRegister.create(watchdog, plan.clusterId(watchdog.all()), plan.id().registerId());
+    }
+    // This comes last, because a repeated restore refuses a complete directory.
+    for (NodeDirectory directory : directories) {
+      directory.complete();
     }
     return new RestoreResult(
         plan.id().toString(), List.copyOf(clusters.values()), RestorePlan.directories(context));

@@ -13,6 +13,7 @@ import io.hotpair.engine.internal.protocol.identity.Lineage;
 import io.hotpair.engine.internal.watchdog.FileRegister;
 import io.hotpair.journal.ChronicleJournal;
 import io.hotpair.journal.JournalException;
+import io.hotpair.journal.JournalReader;
 import io.hotpair.journal.Membership;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,6 +93,37 @@ class RestoreFromBackupTest extends BackupFixture {
       long nextOfOriginal = Ballot.base(Ballot.above(1, 2, Integer.MAX_VALUE));
       assertTrue(register.read().epoch() > nextOfOriginal, register.read().toString());
     }
+  }
+
+  @Test
+  void shouldContinueTheOutputLogAtTheSnapshotIfItsOutputsWerePruned() {
+    Path late = newDirectory();
+    node.runTo(70).outputs.force();
+    node.outputs.prune(60);
+    node.backUp(late);
+    Path directory = newDirectory();
+
+    Restore.run(from(late).node(in(directory)));
+
+    assertEquals(36, JournalReader.open(directory.resolve("outputs")).lastSequence());
+  }
+
+  @Test
+  void shouldBeRepeatableIfTheWatchdogsDirectoryFails() {
+    Path directory = newDirectory();
+    Path watchdog = newDirectory();
+    RestoreContext failing = from(backup).node(in(directory)).watchdog(in(watchdog));
+    failing.diskHook =
+        path -> {
+          if (path.equals(watchdog)) {
+            throw new IOException("Permission denied");
+          }
+        };
+    assertRefused("run the restore again", () -> Restore.run(failing));
+
+    Restore.run(from(backup).node(in(directory)).watchdog(in(watchdog)));
+
+    node.assertReplaysTo(50, directory);
   }
 
   @Test
