@@ -296,7 +296,8 @@ final class StandbyRole implements Role {
   @Override
   public Claim waitingClaim(int nodeId, long nowNs) {
     // An empty directory is a candidate only if the cluster is known and no node has stored a view.
-    boolean isUnused = quorum.highestView().view().version() == 0 && register.id() != 0;
+    boolean isUnused =
+        register.id() != 0 && promises.all().stream().allMatch(each -> each.view().version() == 0);
     return promises
         .running(nodeId, nowNs)
         .max(Comparator.comparing(Claim::journal))

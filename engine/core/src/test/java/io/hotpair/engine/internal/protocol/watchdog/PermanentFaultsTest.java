@@ -73,4 +73,24 @@ class PermanentFaultsTest {
             new Remedy.StartNodes(List.of(AwaitedNode.anyProcess(1))), new Remedy.CreateRegister()),
         site.watchdog.blocker().orElseThrow().remedies());
   }
+
+  @Test
+  void shouldBeAbleToPromoteANewProcessAfterTheRegisterWasAccepted() {
+    FakeSite site = FakeSite.whole(2);
+    site.killAll();
+    site.register = site.register.copiedElsewhere();
+    site.startWatchdog();
+    site.watchdog.carryOut(
+        new OperatorDecision(OperatorDecision.Kind.ACCEPT_REGISTER, -1, site.view().version()),
+        site.nowNs);
+    FakeProcess running =
+        new FakeProcess(0, 1, new FakeDirectory(site.hosts[0], "/empty"), List.of(0, 1));
+
+    for (int ms = 0; ms < 500; ms++) {
+      site.watchdog.onClaim(running.claim(), site.nowNs);
+      site.run(MS);
+    }
+
+    assertEquals(0, site.watchdog.planPromotion(-1, site.nowNs).decision().nodeId());
+  }
 }
