@@ -257,12 +257,16 @@ public final class IngressFeed implements LinkIngress {
     if (!noteAlive(sessionId) || pauseNotifier != null) {
       return true;
     }
+    // A standby validates the request too: an oversized one would not fit in the relay's stream.
+    NameRequest request = NameRequest.decode(buffer, offset, length);
+    if (request == null) {
+      return true;
+    }
     if (!protocol.isSequencing()) {
       relay.onSessionName(sessionId, buffer, offset, length);
       return true;
     }
-    NameRequest request = NameRequest.decode(buffer, offset, length);
-    return request == null || publisher.sessionName(sessionId, request);
+    return publisher.sessionName(sessionId, request);
   }
 
   /** Handles a keep-alive message. Returns whether the session exists. */

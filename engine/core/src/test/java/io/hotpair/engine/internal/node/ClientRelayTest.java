@@ -145,6 +145,24 @@ class ClientRelayTest {
     assertAnswered("OK 2.1");
   }
 
+  /** A frame that fits the client's stream can be too long for the relay, whose offer throws. */
+  @Test
+  void shouldRelayOnlyValidNameRequests() {
+    pair.isCut = true;
+    pair.open(2);
+    pair.pass(20 * MS);
+    pair.open(2);
+    pair.pass(HOPS_NS);
+    int relayed = pair.relayed;
+    UnsafeBuffer huge = new UnsafeBuffer(new byte[128 << 10]);
+    pair.send(ingress -> ingress.onSessionName(2, huge, 0, huge.capacity()));
+    assertEquals(relayed, pair.relayed);
+
+    pair.openName(2, "gateway", 0);
+    pair.pass(HOPS_NS);
+    assertAnswered("SESSION_NAME 2.0");
+  }
+
   @Test
   void shouldKeepAnIdleSessionAliveOnlyWhileItsClientLives() {
     pair.isCut = true;

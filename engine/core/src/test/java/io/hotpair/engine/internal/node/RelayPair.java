@@ -3,11 +3,13 @@ package io.hotpair.engine.internal.node;
 import io.hotpair.engine.internal.protocol.PeerMessage;
 import io.hotpair.engine.internal.protocol.identity.Terms;
 import io.hotpair.engine.internal.session.AnswerChannel;
+import io.hotpair.engine.internal.session.NameRequest;
 import io.hotpair.engine.internal.session.ReplicatedState;
 import io.hotpair.engine.internal.snapshot.SnapshotDepot;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.journal.ChronicleJournal;
+import io.hotpair.journal.sbe.NameAction;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -174,6 +176,10 @@ final class RelayPair implements AutoCloseable {
       case "relayQuery" ->
           () -> ingress.onSequencedQuery(id, (long) parts[1], true, bytes, 0, bytes.capacity());
       case "relaySessionOpen" -> () -> ingress.onSessionOpen(id, (int) parts[1], (String) parts[2]);
+      case "relaySessionName" -> {
+        UnsafeBuffer request = copy(parts, 1);
+        yield () -> ingress.onSessionName(id, request, 0, request.capacity());
+      }
       case "relayKeepAlive" ->
           () -> {
             ingress.onKeepAlive(id);
@@ -212,6 +218,12 @@ final class RelayPair implements AutoCloseable {
 
   void open(long sessionId) {
     send(ingress -> ingress.onSessionOpen(sessionId, 7, CHANNEL));
+  }
+
+  void openName(long sessionId, String name, long generation) {
+    DirectBuffer request =
+        new NameRequest(NameAction.OPEN, name, generation, sessionId, 0).encode();
+    send(ingress -> ingress.onSessionName(sessionId, request, 0, request.capacity()));
   }
 
   void offer(long sessionId, long clientSequence) {
