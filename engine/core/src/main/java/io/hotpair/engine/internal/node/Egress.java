@@ -199,10 +199,10 @@ public final class Egress implements AnswerOutput, QueryDesk.Clients {
     if (session == null) {
       return;
     }
-    if (clientSequence == 0) {
+    if (session.hasLostName()) {
+      onNameLost(session); // also for a probe, because an idle client sends nothing else
+    } else if (clientSequence == 0) {
       onOpened(session);
-    } else if (session.hasLostName()) {
-      onNameLost(session);
     } else if (clientSequence <= session.lastClientSequence()) {
       onRepeat(session, clientSequence);
     }
