@@ -88,6 +88,9 @@ public interface AsyncClient extends AutoCloseable {
    * The operation may be from this process, or from an earlier process with the same session name.
    * If the operation is in flight, the future waits for it.
    *
+   * <p>Do not pass the numbers of an operation that has failed with a {@link NotAppliedException}.
+   * They are reused, so the result may describe a later operation.
+   *
    * @param generation the generation that was passed to the recorder.
    * @param clientSequence the client sequence that was passed to the recorder.
    * @param timeout how long to wait.

@@ -45,6 +45,12 @@ final class OperationQueue {
   /** Null unless a recorder is running, or its result has not been taken yet. */
   private Recording recording;
 
+  /**
+   * Set if the current {@link #send} has withdrawn an operation whose number was recorded. The
+   * number is reused only in the next call, so that waiting lookups first see it unassigned.
+   */
+  private boolean isNumberFreed;
+
   /** A call of a recorder. The result is the exception that the recorder threw, or null. */
   private record Recording(
       Request operation, long clientSequence, CompletableFuture<Throwable> result) {}
@@ -82,14 +88,18 @@ final class OperationQueue {
         return count;
       }
     }
+    isNumberFreed = false;
     takeRecording();
     if (hasInFlight() && connection.silenceNs() >= HOLD_BACK_AFTER_NS) {
       return count;
     }
-    while (recording == null && !waiting.isEmpty() && advanceFirst(connection, nowNs)) {
+    while (recording == null
+        && !isNumberFreed
+        && !waiting.isEmpty()
+        && advanceFirst(connection, nowNs)) {
       count++;
     }
-    return count;
+    return isNumberFreed ? count + 1 : count;
   }
 
   /** Withdraws, records or sends the first waiting operation. Returns false if it has to wait. */
@@ -97,6 +107,7 @@ final class OperationQueue {
     Request operation = waiting.getFirst();
     int maxLength = connection.config().maxOperationLength();
     if (operation.isAbandoned(nowNs)) {
+      isNumberFreed = operation.clientSequence == next;
       waiting.removeFirst().fail(completer, timeout());
     } else if (operation.payload.length > maxLength) {
       String detail =
@@ -156,6 +167,7 @@ final class OperationQueue {
       recording.operation.fail(
           completer, new NotAppliedException(Reason.NOT_RECORDED, detail, failure));
     }
+    isNumberFreed = !recording.operation.equals(waiting.peekFirst());
     recording = null;
   }
 

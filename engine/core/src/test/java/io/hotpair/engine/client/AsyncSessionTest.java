@@ -228,6 +228,27 @@ class AsyncSessionTest {
   }
 
   @Test
+  void shouldNotAnswerALookupWithTheOperationThatReusesItsNumber() {
+    startNamed();
+    var unused = submitRecorded("expired", SHORT_S);
+    CompletableFuture<Response> cancelled = submitRecorded("cancelled", LONG_S);
+    unused = submitRecorded("kept", LONG_S);
+    run();
+    CompletableFuture<Response> ofExpired = lookUp(10, 1);
+    pass(SHORT_S);
+    finishRecorder();
+    CompletableFuture<Response> ofCancelled = lookUp(10, 1);
+    cancelled.cancel(false);
+    finishRecorder();
+    finishRecorder();
+    connection.answer(1, "K");
+    run();
+    assertEquals(List.of("1 kept"), connection.offered);
+    assertNotApplied(Reason.NOT_SENT, ofExpired);
+    assertNotApplied(Reason.NOT_SENT, ofCancelled);
+  }
+
+  @Test
   void shouldResendARecordedOperationWithItsNumberEvenIfItIsLate() {
     startNamed();
     CompletableFuture<Response> late = submitRecorded("late", SHORT_S);
