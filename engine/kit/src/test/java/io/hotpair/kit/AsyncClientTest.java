@@ -20,9 +20,11 @@ import io.hotpair.engine.protocol.View;
 import io.hotpair.engine.protocol.replica.ReplicaRole;
 import io.hotpair.engine.replica.Replica;
 import io.hotpair.engine.replica.ReplicaStatus;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
@@ -185,6 +187,26 @@ class AsyncClientTest {
 
     await(earlier::status, status -> status.state() == ClientStatus.State.FENCED);
     assertEquals(NotAppliedException.Reason.FENCED, whyNotApplied(earlier.submit(ENTRY, TIMEOUT)));
+  }
+
+  /** An embedded gateway opens a new client after each failover. */
+  @Test
+  void shouldNotKeepAFencedClientOfAReplica() {
+    pair.start();
+    Replica replica = pair.replica(0);
+    AsyncClientContext gateway = new AsyncClientContext().sessionName("gateway");
+    WeakReference<AsyncClient> fenced = new WeakReference<>(replica.client(gateway));
+    fenced.get().opened().join();
+    replica.client(gateway);
+    await(() -> fenced.get().status(), status -> status.state() == ClientStatus.State.FENCED);
+
+    replica.client(gateway);
+    await(
+        () -> {
+          System.gc();
+          return fenced.get();
+        },
+        Objects::isNull);
   }
 
   private static NotAppliedException.Reason whyNotApplied(CompletableFuture<Response> future) {

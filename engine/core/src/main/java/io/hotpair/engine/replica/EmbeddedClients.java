@@ -26,10 +26,23 @@ final class EmbeddedClients implements AutoCloseable {
     if (isClosed) {
       throw new IllegalStateException("This replica is closed. Use AsyncClient.connect instead.");
     }
-    clients.removeIf(client -> client.status().state() == ClientStatus.State.CLOSED);
+    clients.removeIf(EmbeddedClients::closeIfStopped);
     AsyncClient client = AsyncClient.connect(context.settings(settings(node, driverDirectory)));
     clients.add(client);
     return client;
+  }
+
+  /**
+   * Returns whether a client has stopped for good. A fenced or failed client never reports CLOSED.
+   * Closing it waits until it has released the media driver, which may be this node's.
+   */
+  private static boolean closeIfStopped(AsyncClient client) {
+    ClientStatus.State state = client.status().state();
+    boolean isStopped = state != ClientStatus.State.CONNECTING && state != ClientStatus.State.OPEN;
+    if (isStopped) {
+      client.close();
+    }
+    return isStopped;
   }
 
   private static Settings settings(ReplicaSettings node, String driverDirectory) {

@@ -124,9 +124,9 @@ final class InProcessClients {
     if (client != null) {
       client.loseName("The primary has timed the session out.");
     }
+    cached.remove(sessionId); // even if the client is live: closing it later produces no record
     if (!isLive(sessionId)) {
       ingresses.remove(sessionId);
-      cached.remove(sessionId);
       forgetIfSettled(sessionId);
     }
   }
@@ -141,6 +141,7 @@ final class InProcessClients {
    */
   void onStateReplaced() {
     truncated.clear();
+    cached.clear(); // the snapshot may have skipped the ends of sessions
     registered.values().forEach(InProcessClient::abandonPending);
   }
 

@@ -2,6 +2,8 @@ package io.hotpair.engine.internal.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,6 +86,25 @@ class InProcessClientsTest {
       ingress.close();
       primary.pass(LonePrimary.TURN_NS);
       assertEquals(List.of("answer 1", "answer 2"), calls);
+    }
+  }
+
+  @Test
+  void shouldForgetAClientThatIsClosedAfterItsSessionHasEnded() {
+    try (LonePrimary primary = new LonePrimary(directory, new ScriptedService())) {
+      InProcessIngress live = primary.node.inProcessIngress(-7, answers, () -> {});
+      InProcessClients clients = new InProcessClients();
+      clients.register(-7, live, answers);
+      clients.onClosed(-7);
+      clients.onDone(-7);
+      assertNull(clients.client(-7));
+
+      // A snapshot can skip the record that ends the session.
+      assertSame(clients.register(-8, live, answers), clients.client(-8));
+      clients.onStateReplaced();
+      clients.onDone(-8);
+      assertNull(clients.client(-8));
+      live.close();
     }
   }
 
