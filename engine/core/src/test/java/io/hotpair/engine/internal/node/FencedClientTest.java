@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rule C2: a fenced process that is still alive is told so. */
+/** Rule C2: a fenced process that is still alive receives the reason. */
 @Tag("slow")
 class FencedClientTest {
   private static final long SETTLE_NS = 10 * RelayPair.STEP_NS;
