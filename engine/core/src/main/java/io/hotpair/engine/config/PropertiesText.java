@@ -1,6 +1,6 @@
 package io.hotpair.engine.config;
 
-import io.hotpair.engine.internal.text.SavedText;
+import io.hotpair.engine.internal.text.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -26,7 +26,7 @@ final class PropertiesText {
    */
   static Map<String, String> read(String what, Path file) {
     Properties properties = new Properties();
-    try (InputStream text = SavedText.utf8(Files.newInputStream(file));
+    try (InputStream text = TextEncoding.utf8(Files.newInputStream(file));
         Reader reader = new InputStreamReader(text, StandardCharsets.UTF_8.newDecoder())) {
       properties.load(reader);
     } catch (CharacterCodingException e) {

@@ -62,7 +62,7 @@ public final class ReplayStart {
     }
     for (SnapshotStore.Entry entry : new SnapshotStore(directory).list()) {
       if (entry.sequence() <= toSequence && entry.sequence() + 1 >= firstSequence) {
-        SnapshotFile file = SnapshotFile.ifWhole(entry.path(), (path, why) -> {});
+        SnapshotFile file = SnapshotFile.verifyOrSkip(entry.path(), (path, why) -> {});
         if (file != null && file.header().timestampNs() <= untilNs) {
           return Optional.of(new ReplayStart(file));
         }

@@ -15,7 +15,7 @@ import io.hotpair.engine.internal.snapshot.SnapshotEvents;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.internal.snapshot.SnapshotFile;
 import io.hotpair.engine.internal.snapshot.SnapshotHeader;
-import io.hotpair.engine.internal.snapshot.SnapshotKeeper;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.snapshot.Snapshotter;
 import io.hotpair.journal.ChronicleJournal;
@@ -41,7 +41,7 @@ final class NodeSnapshots implements AutoCloseable {
   private final HeapGuard heap;
 
   /** Null if the node takes no snapshots. */
-  private SnapshotKeeper keeper;
+  private SnapshotManager keeper;
 
   private volatile Snapshotter snapshotter;
   private volatile long installed;
@@ -111,7 +111,7 @@ final class NodeSnapshots implements AutoCloseable {
             heap,
             SystemNanoClock.INSTANCE);
     keeper =
-        new SnapshotKeeper(
+        new SnapshotManager(
             snapshotter,
             new Retention(store, journal, settings.keep(), () -> heldFrom(node), pacer, events),
             settings.schedule(),

@@ -3,7 +3,7 @@ package io.hotpair.engine.watchdog;
 import io.hotpair.engine.JvmOptions;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.threads.CloseOnce;
-import io.hotpair.engine.internal.watchdog.SharedWatch;
+import io.hotpair.engine.internal.watchdog.WatchdogGroup;
 import io.hotpair.engine.protocol.PlacementPolicy;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +15,14 @@ import org.agrona.CloseHelper;
  * thread monitors all components. Thread-safe.
  */
 public final class SystemWatchdog implements AutoCloseable {
-  private final SharedWatch watch;
+  private final WatchdogGroup watch;
   private final Map<String, Watchdog> watchdogs = new ConcurrentHashMap<>();
   private final CloseOnce closer = new CloseOnce(this::release);
   private boolean isErrorPrinted;
 
   private SystemWatchdog(SystemSettings system, PlacementPolicy policy) {
     GuardedPolicy guarded = new GuardedPolicy(policy, this::onPolicyError);
-    watch = new SharedWatch(system, guarded, this::onSchedulerError);
+    watch = new WatchdogGroup(system, guarded, this::onSchedulerError);
     try {
       for (String component : system.components()) {
         WatchdogContext context = new WatchdogContext().settings(system.watchdog(component));

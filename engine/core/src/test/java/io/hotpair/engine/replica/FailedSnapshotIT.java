@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.snapshot.SnapshotKeeper;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import io.hotpair.engine.internal.status.ProcessState;
 import io.hotpair.engine.service.Operation;
@@ -54,7 +54,7 @@ class FailedSnapshotIT {
     for (int nodeId : List.of(0, 1)) {
       PairHarness.await("a record is applied", () -> pair.replica(nodeId).applied() > 0);
       Path snapshots = new SnapshotStore(pair.journal(nodeId)).directory();
-      Path request = Files.createFile(snapshots.resolve(SnapshotKeeper.REQUEST_NAME));
+      Path request = Files.createFile(snapshots.resolve(SnapshotManager.REQUEST_NAME));
       PairHarness.await(
           "node " + nodeId + " has 'snapshot failing' at " + expectedFailing,
           () ->

@@ -1,6 +1,6 @@
 package io.hotpair.engine.flow;
 
-import io.hotpair.engine.internal.text.SavedText;
+import io.hotpair.engine.internal.text.TextEncoding;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -145,7 +145,7 @@ final class FlowInput implements AutoCloseable {
       stream.mark(2);
       final boolean isGzip = stream.read() == GZIP_MAGIC_1 && stream.read() == GZIP_MAGIC_2;
       stream.reset();
-      return SavedText.utf8(isGzip ? new GZIPInputStream(stream, BUFFER_LENGTH) : stream);
+      return TextEncoding.utf8(isGzip ? new GZIPInputStream(stream, BUFFER_LENGTH) : stream);
     } catch (IOException e) {
       content.close();
       throw e;

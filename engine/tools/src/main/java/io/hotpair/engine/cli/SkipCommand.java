@@ -3,7 +3,7 @@ package io.hotpair.engine.cli;
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.events.EventLog;
-import io.hotpair.engine.internal.snapshot.LeftOutOperation;
+import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.ServiceKind;
@@ -58,7 +58,7 @@ final class SkipCommand extends Subcommand {
     try (ChronicleJournal journal = open(settings, directory);
         EventLog log = EventLog.open(directory.resolve(name + "-events.jsonl"), name)) {
       RuntimeException failure =
-          new LeftOutOperation(
+          new OperationSkipper(
                   journal,
                   directory,
                   settings.get(Setting.CLUSTER),

@@ -5,8 +5,8 @@ import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
 import io.hotpair.engine.internal.protocol.identity.ViewNumbers;
 import io.hotpair.engine.internal.watchdog.RunningWatchdog;
-import io.hotpair.engine.internal.watchdog.SharedWatch;
 import io.hotpair.engine.internal.watchdog.WatchdogErrors;
+import io.hotpair.engine.internal.watchdog.WatchdogGroup;
 import io.hotpair.engine.internal.watchdog.WatchdogSettings;
 import io.hotpair.engine.process.CommandException;
 import io.hotpair.engine.process.Lifetime;
@@ -78,8 +78,8 @@ final class WatchdogCommand extends Subcommand {
     // Validate first, so that invalid settings leave no files behind.
     system.components().forEach(each -> read(system.watchdog(each)));
     Lifetime lifetime = new Lifetime(isTied);
-    try (SharedWatch watch =
-        new SharedWatch(system, PlacementPolicy.PREFERRED_THEN_IDLEST, lifetime::fail)) {
+    try (WatchdogGroup watch =
+        new WatchdogGroup(system, PlacementPolicy.PREFERRED_THEN_IDLEST, lifetime::fail)) {
       List<Server> servers = new ArrayList<>();
       for (String name : system.components()) {
         WatchdogSettings each = read(system.watchdog(name));

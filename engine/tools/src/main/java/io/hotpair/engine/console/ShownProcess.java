@@ -2,7 +2,7 @@ package io.hotpair.engine.console;
 
 import io.hotpair.engine.config.Setting;
 import io.hotpair.engine.config.Settings;
-import io.hotpair.engine.internal.status.DiskAnswer;
+import io.hotpair.engine.internal.status.DiskQuery;
 import io.hotpair.engine.internal.status.ProcessState;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public record ShownProcess(String name, ProcessState state, Settings settings) {
   }
 
   private Optional<StorageStatus> storage() {
-    return hasStorage() ? DiskAnswer.to(this::readStorage) : Optional.empty();
+    return hasStorage() ? DiskQuery.to(this::readStorage) : Optional.empty();
   }
 
   boolean hasStorage() {

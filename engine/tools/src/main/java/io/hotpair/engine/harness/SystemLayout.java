@@ -2,7 +2,7 @@ package io.hotpair.engine.harness;
 
 import io.hotpair.engine.config.Settings;
 import io.hotpair.engine.config.SystemSettings;
-import io.hotpair.engine.internal.text.SavedText;
+import io.hotpair.engine.internal.text.TextEncoding;
 import io.hotpair.engine.process.ServiceKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +32,7 @@ public record SystemLayout(
   /** Creates a local layout with free ports from a user's system file. */
   public static SystemLayout of(Path file, SystemSettings system) throws IOException {
     Properties plan = new Properties();
-    try (InputStream text = SavedText.utf8(Files.newInputStream(file))) {
+    try (InputStream text = TextEncoding.utf8(Files.newInputStream(file))) {
       plan.load(new InputStreamReader(text, StandardCharsets.UTF_8));
     }
     plan.keySet().removeIf(key -> key.toString().strip().startsWith("hotpair."));

@@ -1,6 +1,6 @@
 package io.hotpair.engine.process;
 
-import io.hotpair.engine.internal.snapshot.SnapshotKeeper;
+import io.hotpair.engine.internal.snapshot.SnapshotManager;
 import io.hotpair.engine.internal.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -17,7 +17,7 @@ public record SnapshotRequest(Path file) {
 
   /** Returns the request file for the node that owns the given store. */
   public static SnapshotRequest of(SnapshotStore store) {
-    return new SnapshotRequest(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
+    return new SnapshotRequest(store.directory().resolve(SnapshotManager.REQUEST_NAME));
   }
 
   public void make() {
@@ -53,6 +53,6 @@ public record SnapshotRequest(Path file) {
   }
 
   private Path failureFile() {
-    return file.resolveSibling(SnapshotKeeper.FAILED_REQUEST_NAME);
+    return file.resolveSibling(SnapshotManager.FAILED_REQUEST_NAME);
   }
 }

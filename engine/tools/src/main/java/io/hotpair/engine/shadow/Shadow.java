@@ -107,7 +107,7 @@ public final class Shadow implements AutoCloseable {
     for (SnapshotStore.Entry entry : new SnapshotStore(plan.directory()).list()) {
       SnapshotFile file =
           entry.sequence() <= committed
-              ? SnapshotFile.ifWhole(entry.path(), (path, why) -> {})
+              ? SnapshotFile.verifyOrSkip(entry.path(), (path, why) -> {})
               : null;
       if (file != null) {
         return file;

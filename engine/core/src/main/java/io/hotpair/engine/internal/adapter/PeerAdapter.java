@@ -87,7 +87,7 @@ public final class PeerAdapter implements ControlHandler, RecordHandler, CatchUp
     }
     boolean isNewer =
         node.isNewerView(targetId, targetIncarnation, view.version(), clock.nanoTime());
-    if (view.edition() == ViewFrame.LAST_WORD) {
+    if (view.edition() == ViewFrame.SHUTDOWN) {
       node.protocol().onWatchdogEnd();
       return;
     }

@@ -25,10 +25,10 @@ public final class ClockNotices {
    * The skew last reported for each host. Keeping it stops the notice text from changing with every
    * microsecond.
    */
-  private final long[] toldNs = new long[Topology.WATCHDOG_ID + 1];
+  private final long[] reportedNs = new long[Topology.WATCHDOG_ID + 1];
 
   private long nextNs;
-  private boolean isTold;
+  private boolean isReported;
 
   public ClockNotices(Notices notices, HostClocks clocks, Topology topology) {
     this.notices = notices;
@@ -49,30 +49,30 @@ public final class ClockNotices {
     for (int id : ids) {
       long aheadNs = clocks.isKnown(id) ? clocks.aheadNs(id) : 0;
       if (Math.abs(aheadNs) <= HostClocks.AGREEING_NS) {
-        toldNs[id] = 0;
-      } else if (Math.abs(aheadNs - toldNs[id]) > HostClocks.AGREEING_NS) {
-        toldNs[id] = aheadNs;
+        reportedNs[id] = 0;
+      } else if (Math.abs(aheadNs - reportedNs[id]) > HostClocks.AGREEING_NS) {
+        reportedNs[id] = aheadNs;
       }
-      isAnyOff |= toldNs[id] != 0;
+      isAnyOff |= reportedNs[id] != 0;
     }
-    if (isAnyOff || isTold) {
-      isTold = isAnyOff;
-      tell(isAnyOff && !clocks.isMajority());
+    if (isAnyOff || isReported) {
+      isReported = isAnyOff;
+      report(isAnyOff && !clocks.isMajority());
     }
   }
 
   /** Updates the notices. If no majority of the clocks agrees, no single host is blamed. */
-  private void tell(boolean isOpen) {
+  private void report(boolean hasNoMajority) {
     List<String> differing = new ArrayList<>();
     for (int id : ids) {
       String key = "clock." + (id == Topology.WATCHDOG_ID ? "watchdog" : id);
-      if (toldNs[id] == 0) {
+      if (reportedNs[id] == 0) {
         notices.clear(key);
         continue;
       }
-      String text = name(id) + " is " + difference(toldNs[id]);
+      String text = name(id) + " is " + difference(reportedNs[id]);
       differing.add(text);
-      if (isOpen) {
+      if (hasNoMajority) {
         notices.clear(key);
       } else {
         notices.raise(
@@ -85,7 +85,7 @@ public final class ClockNotices {
             Notices.SETTLING_NS);
       }
     }
-    if (isOpen) {
+    if (hasNoMajority) {
       notices.raise(
           NoticeCode.CLOCKS_DISAGREE,
           NO_MAJORITY,

@@ -20,7 +20,7 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  */
 final class DutyThread implements Agent, AutoCloseable {
   private static final int TASKS = 64;
-  private static final long LOOK_MS = 50;
+  private static final long CHECK_INTERVAL_MS = 50;
 
   private final ManyToOneConcurrentArrayQueue<FutureTask<?>> tasks =
       new ManyToOneConcurrentArrayQueue<>(TASKS);
@@ -40,7 +40,7 @@ final class DutyThread implements Agent, AutoCloseable {
       this.errorHandler = errorHandler;
     }
 
-    int turn() {
+    int runCycle() {
       if (isEnded) {
         return 0;
       }
@@ -105,7 +105,7 @@ final class DutyThread implements Agent, AutoCloseable {
     try {
       while (true) {
         try {
-          return task.get(LOOK_MS, TimeUnit.MILLISECONDS);
+          return task.get(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
           if (isEnded || thread.isExiting()) {
             runInPlace(task);
@@ -137,7 +137,7 @@ final class DutyThread implements Agent, AutoCloseable {
       work++;
     }
     for (int i = 0; i < duties.size(); i++) {
-      work += duties.get(i).turn();
+      work += duties.get(i).runCycle();
     }
     return work;
   }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param threads the threading mode and idle strategy
  * @param driver the launcher for the media driver
  */
-public record Host(Topology topology, ThreadSettings threads, DriverStart driver) {
+public record Host(Topology topology, ThreadSettings threads, DriverFactory driver) {
   /**
    * Creates the environment from the settings.
    *
@@ -30,7 +30,7 @@ public record Host(Topology topology, ThreadSettings threads, DriverStart driver
   private static Host of(Settings settings, int ownWatchdog) {
     ThreadSettings threads = ThreadSettings.of(settings);
     Topology topology = TopologySettings.topologyOf(settings, ownWatchdog);
-    return new Host(topology, threads, new DriverStart(settings, threads, topology));
+    return new Host(topology, threads, new DriverFactory(settings, threads, topology));
   }
 
   /**

@@ -27,7 +27,7 @@ public final class HostClocks implements EpochNanoClock {
    */
   public static final long AGREEING_NS = 2_000_000_000;
 
-  private static final long LOOK_INTERVAL_NS = 100_000_000;
+  private static final long REFRESH_INTERVAL_NS = 100_000_000;
   private static final int TRIES = 5;
 
   /**
@@ -42,7 +42,7 @@ public final class HostClocks implements EpochNanoClock {
   private final EpochNanoClock hostClock;
   private final NanoClock nanoClock;
   private final long[] offsetsNs = new long[Topology.WATCHDOG_ID + 1];
-  private long lookedAtNs;
+  private long refreshedAtNs;
   private volatile long offsetNs;
 
   /**
@@ -63,7 +63,7 @@ public final class HostClocks implements EpochNanoClock {
     this.hostClock = hostClock;
     this.nanoClock = nanoClock;
     Arrays.fill(offsetsNs, UNKNOWN);
-    look();
+    refresh();
   }
 
   @Override
@@ -79,8 +79,8 @@ public final class HostClocks implements EpochNanoClock {
    */
   public long hostTimeNs() {
     long nowNs = nanoClock.nanoTime();
-    if (nowNs - lookedAtNs >= LOOK_INTERVAL_NS) {
-      look();
+    if (nowNs - refreshedAtNs >= REFRESH_INTERVAL_NS) {
+      refresh();
     }
     return nowNs + offsetsNs[ownId];
   }
@@ -95,13 +95,13 @@ public final class HostClocks implements EpochNanoClock {
     offsetsNs[id] = heardNs;
     if (isNews) {
       // Correct the time before a record gets a timestamp that this report shows to be wrong.
-      look();
+      refresh();
     }
   }
 
-  private void look() {
+  private void refresh() {
     offsetsNs[ownId] = ownOffsetNs();
-    lookedAtNs = nanoClock.nanoTime();
+    refreshedAtNs = nanoClock.nanoTime();
     long medianNs = medianNs();
     boolean isAgreeing = Math.abs(offsetsNs[ownId] - medianNs) <= AGREEING_NS;
     offsetNs = isAgreeing ? offsetsNs[ownId] : medianNs;

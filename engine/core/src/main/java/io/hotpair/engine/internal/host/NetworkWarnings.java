@@ -49,12 +49,12 @@ public final class NetworkWarnings {
   private void noteMemory(String message) {
     if (!isMemoryNoted) {
       isMemoryNoted = true;
-      boolean isWhole = message.contains(BufferNeed.WAY_OUT);
+      boolean hasRemedy = message.contains(BufferNeed.WAY_OUT);
       log.notices()
           .raise(
               NoticeCode.SHARED_MEMORY_FULL,
               "memory",
-              isWhole ? message : message + ": " + BufferNeed.WAY_OUT);
+              hasRemedy ? message : message + ": " + BufferNeed.WAY_OUT);
     }
   }
 }

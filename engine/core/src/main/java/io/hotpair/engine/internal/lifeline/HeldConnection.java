@@ -39,7 +39,7 @@ final class HeldConnection implements Runnable {
   /**
    * The number of retries while waiting for the watchdog's nonce, which makes one second in total.
    */
-  private static final int ASKED_LOOKS = 9;
+  private static final int NONCE_RETRIES = 9;
 
   private static final long CONNECT_US = 1_000_000;
 
@@ -52,7 +52,7 @@ final class HeldConnection implements Runnable {
   private final Memory unconfirmed = number(KeepAlive.UNCONFIRMED_MS);
   private final Memory lookTime = time(LOOK_US);
   private final Memory connectTime = time(CONNECT_US);
-  private final Memory number = new Memory(Hello.NUMBER_LENGTH);
+  private final Memory number = new Memory(Hello.NONCE_LENGTH);
   private final ByteBuffer helloBytes = bytes(hello);
   private final ByteBuffer numberBytes = bytes(number);
   private final int family;
@@ -123,7 +123,7 @@ final class HeldConnection implements Runnable {
   }
 
   private void hold(int socket) {
-    boolean isSaid =
+    boolean isSent =
         set(socket, SocketCalls.SOCKET_LEVEL, SocketCalls.KEEP_ALIVE, isOn)
             & set(socket, SocketCalls.TCP_LEVEL, SocketCalls.TCP_KEEP_IDLE, keepIdle)
             & set(socket, SocketCalls.TCP_LEVEL, SocketCalls.TCP_KEEP_INTERVAL, keepInterval)
@@ -132,11 +132,11 @@ final class HeldConnection implements Runnable {
             & set(socket, SocketCalls.SOCKET_LEVEL, SocketCalls.RECEIVE_TIMEOUT, lookTime)
             & set(socket, SocketCalls.SOCKET_LEVEL, SocketCalls.SEND_TIMEOUT, connectTime)
             & SocketCalls.connect(socket, address, (int) address.size()) == 0
-            & say(socket);
-    if (isSaid) {
+            & sendHello(socket);
+    if (isSent) {
       state = State.HELD;
     }
-    boolean isThere = isSaid;
+    boolean isThere = isSent;
     do {
       // The watchdog sends nothing. A negative result is a timeout, and 0 is the end of the stream.
       isThere &= SocketCalls.recv(socket, number, 1, 0) < 0;
@@ -144,23 +144,23 @@ final class HeldConnection implements Runnable {
   }
 
   /** Sends the {@link Hello}. With keys, first waits for the watchdog's nonce and signs it. */
-  private boolean say(int socket) {
+  private boolean sendHello(int socket) {
     int length = Hello.LENGTH;
-    boolean isAsked = true;
+    boolean receivedNonce = true;
     if (mac != null) {
       length = Hello.SIGNED_LENGTH;
-      isAsked = isAsked(socket);
+      receivedNonce = receivedNonce(socket);
       Hello.sign(helloBytes, numberBytes, keyId, mac);
     }
-    return isAsked & SocketCalls.send(socket, hello, length, SocketCalls.NO_SIGNAL) == length;
+    return receivedNonce & SocketCalls.send(socket, hello, length, SocketCalls.NO_SIGNAL) == length;
   }
 
-  private boolean isAsked(int socket) {
-    long read = SocketCalls.recv(socket, number, Hello.NUMBER_LENGTH, SocketCalls.WHOLE);
-    for (int i = 0; i < ASKED_LOOKS && read < 0 && socket != NO_SOCKET; i++) {
-      read = SocketCalls.recv(socket, number, Hello.NUMBER_LENGTH, SocketCalls.WHOLE);
+  private boolean receivedNonce(int socket) {
+    long read = SocketCalls.recv(socket, number, Hello.NONCE_LENGTH, SocketCalls.WAIT_ALL);
+    for (int i = 0; i < NONCE_RETRIES && read < 0 && socket != NO_SOCKET; i++) {
+      read = SocketCalls.recv(socket, number, Hello.NONCE_LENGTH, SocketCalls.WAIT_ALL);
     }
-    return read == Hello.NUMBER_LENGTH;
+    return read == Hello.NONCE_LENGTH;
   }
 
   private static boolean set(int socket, int level, int option, Memory value) {

@@ -19,7 +19,7 @@ import javax.crypto.Mac;
 final class Hello {
   static final int LENGTH = 4 * Long.BYTES;
 
-  static final int NUMBER_LENGTH = Long.BYTES;
+  static final int NONCE_LENGTH = Long.BYTES;
   private static final int TAG_LENGTH = 16;
   static final int SIGNED_LENGTH = LENGTH + Long.BYTES + TAG_LENGTH;
 
@@ -75,10 +75,10 @@ final class Hello {
   }
 
   private static byte[] tag(ByteBuffer hello, ByteBuffer number, Mac mac) {
-    byte[] signed = new byte[LENGTH + NUMBER_LENGTH + Long.BYTES];
+    byte[] signed = new byte[LENGTH + NONCE_LENGTH + Long.BYTES];
     hello.get(0, signed, 0, LENGTH);
-    number.get(0, signed, LENGTH, NUMBER_LENGTH);
-    hello.get(LENGTH, signed, LENGTH + NUMBER_LENGTH, Long.BYTES);
+    number.get(0, signed, LENGTH, NONCE_LENGTH);
+    hello.get(LENGTH, signed, LENGTH + NONCE_LENGTH, Long.BYTES);
     return mac.doFinal(signed);
   }
 }

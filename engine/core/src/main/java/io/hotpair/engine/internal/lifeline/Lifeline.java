@@ -32,7 +32,7 @@ public final class Lifeline implements Agent {
   private long named;
 
   private long nextNs;
-  private boolean isMissingTold;
+  private boolean isMissingReported;
   private boolean isRefused;
 
   /**
@@ -78,18 +78,18 @@ public final class Lifeline implements Agent {
     switch (connection.state()) {
       case CONNECTING -> {}
       case HELD -> {
-        tellHeld();
+        reportConnected();
         if (named != incarnation.getAsLong()) {
           connection.release(); // The process has registered again.
         }
       }
       case ENDED -> connect();
       case FAILED -> {
-        tell("the watchdog does not accept connections on TCP " + host + ":" + port);
+        reportMissing("the watchdog does not accept connections on TCP " + host + ":" + port);
         connect();
       }
       case REFUSED -> {
-        tell("it needs close_range(2) from Linux 5.9, which this system refuses");
+        reportMissing("it needs close_range(2) from Linux 5.9, which this system refuses");
         isRefused = true;
       }
     }
@@ -98,7 +98,7 @@ public final class Lifeline implements Agent {
 
   private void connect() {
     if (!SocketCalls.areSupported()) {
-      tell("it needs 64-bit Linux");
+      reportMissing("it needs 64-bit Linux");
       isRefused = true;
       return;
     }
@@ -113,7 +113,7 @@ public final class Lifeline implements Agent {
               named,
               keys == null ? null : keys.signing());
     } catch (UnknownHostException e) {
-      tell("host " + host + " cannot be resolved");
+      reportMissing("host " + host + " cannot be resolved");
       return;
     }
     Thread thread = new Thread(connection, "hotpair-lifeline");
@@ -121,16 +121,16 @@ public final class Lifeline implements Agent {
     thread.start();
   }
 
-  private void tell(String why) {
-    if (!isMissingTold) {
-      isMissingTold = true;
+  private void reportMissing(String why) {
+    if (!isMissingReported) {
+      isMissingReported = true;
       listener.onMissing(why);
     }
   }
 
-  private void tellHeld() {
-    if (isMissingTold) {
-      isMissingTold = false;
+  private void reportConnected() {
+    if (isMissingReported) {
+      isMissingReported = false;
       listener.onHeld();
     }
   }

@@ -20,7 +20,7 @@ public final class Lifelines implements AutoCloseable {
    * The polling interval, which bounds the delay in detecting a closed connection. Each poll costs
    * one system call per node.
    */
-  private static final long LOOK_NS = TimeUnit.MICROSECONDS.toNanos(200);
+  private static final long POLL_INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
   /** The interval at which new connections are accepted. */
   static final long ACCEPT_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -29,7 +29,7 @@ public final class Lifelines implements AutoCloseable {
    * The connection limit. It is far above the number of nodes, so that idle connections cannot lock
    * nodes out.
    */
-  private static final int MOST = 128;
+  private static final int MAX_CONNECTIONS = 128;
 
   private final ServerSocketChannel listener;
   private final long clusterId;
@@ -38,8 +38,8 @@ public final class Lifelines implements AutoCloseable {
   /** The keys, or null if none are configured. */
   private final KeyRing keys;
 
-  private final List<Visitor> visitors = new ArrayList<>();
-  private long lookedAtNs;
+  private final List<Connection> connections = new ArrayList<>();
+  private long polledAtNs;
   private long acceptedAtNs;
 
   private Lifelines(
@@ -72,15 +72,15 @@ public final class Lifelines implements AutoCloseable {
 
   /** Checks for new and closed connections, if the polling interval has passed. */
   public void poll(long nowNs) {
-    if (nowNs - lookedAtNs < LOOK_NS) {
+    if (nowNs - polledAtNs < POLL_INTERVAL_NS) {
       return;
     }
-    lookedAtNs = nowNs;
+    polledAtNs = nowNs;
     if (nowNs - acceptedAtNs >= ACCEPT_NS) {
       acceptedAtNs = nowNs;
       accept();
     }
-    for (int i = visitors.size() - 1; i >= 0; i--) {
+    for (int i = connections.size() - 1; i >= 0; i--) {
       look(i);
     }
   }
@@ -92,12 +92,12 @@ public final class Lifelines implements AutoCloseable {
       if (channel == null) {
         return;
       }
-      if (visitors.size() == MOST) {
-        leaveOne();
+      if (connections.size() == MAX_CONNECTIONS) {
+        evictOne();
       }
       channel.configureBlocking(false);
       keepAlive(channel);
-      visitors.add(new Visitor(channel));
+      connections.add(new Connection(channel));
       handler.onConnection(channel);
     } catch (IOException e) {
       // The peer has disconnected, or this process is out of file descriptors. The timeout still
@@ -110,12 +110,12 @@ public final class Lifelines implements AutoCloseable {
    * Closes the oldest unidentified connection, so that unknown peers cannot displace a node's
    * connection.
    */
-  private void leaveOne() {
+  private void evictOne() {
     int leaving = 0;
-    for (int i = visitors.size() - 1; i >= 0; i--) {
-      leaving = visitors.get(i).isKnown ? leaving : i;
+    for (int i = connections.size() - 1; i >= 0; i--) {
+      leaving = connections.get(i).isKnown ? leaving : i;
     }
-    visitors.remove(leaving).close();
+    connections.remove(leaving).close();
   }
 
   private static void keepAlive(SocketChannel channel) throws IOException {
@@ -128,20 +128,20 @@ public final class Lifelines implements AutoCloseable {
   }
 
   private void look(int index) {
-    Visitor visitor = visitors.get(index);
-    boolean wasKnown = visitor.isKnown;
-    boolean isThere = visitor.look();
+    Connection connection = connections.get(index);
+    boolean wasKnown = connection.isKnown;
+    boolean isThere = connection.look();
     if (!isThere) {
-      visitors.remove(index);
-      visitor.close();
+      connections.remove(index);
+      connection.close();
     }
-    if (visitor.isLost) {
+    if (connection.isLost) {
       // The host or the link failed, which proves nothing about the process. Leave it to the
       // timeout.
       return;
     }
-    if (visitor.isKnown && (!wasKnown || !isThere) && isNewest(visitor, index)) {
-      handler.onLifeline(visitor.nodeId(), Hello.incarnation(visitor.said), isThere);
+    if (connection.isKnown && (!wasKnown || !isThere) && isNewest(connection, index)) {
+      handler.onLifeline(connection.nodeId(), Hello.incarnation(connection.received), isThere);
     }
   }
 
@@ -149,10 +149,10 @@ public final class Lifelines implements AutoCloseable {
    * Returns whether this is the node's newest connection. A node's new connection may be seen
    * before the close of its previous connection.
    */
-  private boolean isNewest(Visitor visitor, int index) {
-    for (int i = index; i < visitors.size(); i++) {
-      Visitor other = visitors.get(i);
-      if (other != visitor && other.isKnown && other.nodeId() == visitor.nodeId()) {
+  private boolean isNewest(Connection connection, int index) {
+    for (int i = index; i < connections.size(); i++) {
+      Connection other = connections.get(i);
+      if (other != connection && other.isKnown && other.nodeId() == connection.nodeId()) {
         return false;
       }
     }
@@ -161,16 +161,16 @@ public final class Lifelines implements AutoCloseable {
 
   @Override
   public void close() {
-    CloseHelper.quietCloseAll(visitors);
-    visitors.clear();
+    CloseHelper.quietCloseAll(connections);
+    connections.clear();
     CloseHelper.quietClose(listener);
   }
 
   /** An accepted connection. Its peer is known once it has sent a valid {@link Hello}. */
-  private final class Visitor implements AutoCloseable {
+  private final class Connection implements AutoCloseable {
     private final SocketChannel channel;
-    private final ByteBuffer said;
-    private final ByteBuffer number = ByteBuffer.allocate(Hello.NUMBER_LENGTH);
+    private final ByteBuffer received;
+    private final ByteBuffer number = ByteBuffer.allocate(Hello.NONCE_LENGTH);
     private final int length;
     private boolean isKnown;
 
@@ -178,10 +178,10 @@ public final class Lifelines implements AutoCloseable {
     private boolean isLost;
 
     /** Wraps the connection and, with keys, immediately sends the nonce. */
-    Visitor(SocketChannel channel) throws IOException {
+    Connection(SocketChannel channel) throws IOException {
       this.channel = channel;
       length = keys == null ? Hello.LENGTH : Hello.SIGNED_LENGTH;
-      said = ByteBuffer.allocateDirect(length + 1);
+      received = ByteBuffer.allocateDirect(length + 1);
       if (keys != null) {
         new SecureRandom().nextBytes(number.array());
         channel.write(number.duplicate());
@@ -194,13 +194,13 @@ public final class Lifelines implements AutoCloseable {
      */
     boolean look() {
       try {
-        boolean isThere = channel.read(said) >= 0;
-        boolean isSilent = said.position() < length;
+        boolean isThere = channel.read(received) >= 0;
+        boolean isSilent = received.position() < length;
         isKnown =
-            said.position() == length
+            received.position() == length
                 && (isKnown
-                    || (Hello.isSound(said, clusterId)
-                        && (keys == null || Hello.isSigned(said, number, keys))));
+                    || (Hello.isSound(received, clusterId)
+                        && (keys == null || Hello.isSigned(received, number, keys))));
         return isThere && (isSilent || isKnown);
       } catch (IOException e) {
         isLost = true;
@@ -209,7 +209,7 @@ public final class Lifelines implements AutoCloseable {
     }
 
     int nodeId() {
-      return Hello.nodeId(said);
+      return Hello.nodeId(received);
     }
 
     @Override

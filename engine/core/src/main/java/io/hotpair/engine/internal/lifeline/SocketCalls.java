@@ -14,7 +14,7 @@ final class SocketCalls {
   static final int NO_SIGNAL = 0x4000;
 
   /** {@code MSG_WAITALL}: blocks until all requested bytes have arrived. */
-  static final int WHOLE = 0x100;
+  static final int WAIT_ALL = 0x100;
 
   static final int SOCKET_LEVEL = 1;
   static final int KEEP_ALIVE = 9;

@@ -23,7 +23,7 @@ public class OperatorRequests {
   /** The prefix of a request to end a host's drain. */
   public static final String END = "end ";
 
-  private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final Path request;
   private final Path answer;
@@ -70,14 +70,14 @@ public class OperatorRequests {
                   + seconds
                   + " s. Check that the process that uses this directory is running");
         }
-        LockSupport.parkNanos(LOOK_NS);
+        LockSupport.parkNanos(POLL_INTERVAL_NS);
       }
-      String said = Files.readString(answer, StandardCharsets.UTF_8);
+      String response = Files.readString(answer, StandardCharsets.UTF_8);
       Files.delete(answer);
-      if (said.startsWith("not")) {
-        throw new NotDoneException(said);
+      if (response.startsWith("not")) {
+        throw new NotDoneException(response);
       }
-      return said;
+      return response;
     } catch (IOException e) {
       throw new NotDoneException(request.getParent() + " is not writable: " + e, e);
     }
@@ -87,7 +87,7 @@ public class OperatorRequests {
    * Withdraws a pending request. A request is valid only for the process that was running when it
    * was made, so a new process also calls this to discard leftovers.
    */
-  public void takeBack() throws IOException {
+  public void withdraw() throws IOException {
     Files.deleteIfExists(request);
   }
 
@@ -126,11 +126,11 @@ public class OperatorRequests {
   }
 
   private static void write(Path path, String text) throws IOException {
-    Path whole = path.resolveSibling(path.getFileName() + ".tmp");
+    Path draft = path.resolveSibling(path.getFileName() + ".tmp");
     // The command and the watchdog may run as different users, such as root with umask 077.
-    Files.deleteIfExists(whole);
-    Files.writeString(whole, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
-    whole.toFile().setReadable(true, false); // best effort: some file systems have no modes
-    Files.move(whole, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Files.deleteIfExists(draft);
+    Files.writeString(draft, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE_NEW);
+    draft.toFile().setReadable(true, false); // best effort: some file systems have no modes
+    Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 }

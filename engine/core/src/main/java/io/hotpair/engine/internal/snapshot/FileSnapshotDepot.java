@@ -29,7 +29,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   private volatile ServedFile served;
   private volatile PartialFile complete;
   private volatile SnapshotFile received;
-  private volatile boolean isPartialVoid;
+  private volatile boolean isPartialStale;
   private volatile Runnable restoring;
   private PartialFile partial;
   private long reportedTenths;
@@ -56,7 +56,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
     this.events = events;
     try {
       partial = PartialFile.find(store.directory());
-      completeIfWhole();
+      markIfComplete();
     } catch (IOException e) {
       throw new SnapshotException("cannot read " + store.directory() + ": " + e, e);
     }
@@ -89,8 +89,8 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
 
   @Override
   public boolean isTakingPieces() {
-    if (isPartialVoid) {
-      isPartialVoid = false;
+    if (isPartialStale) {
+      isPartialStale = false;
       partial = null;
     }
     return complete == null && received == null;
@@ -113,7 +113,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
       }
       partial.append(piece.bytes());
       report();
-      completeIfWhole();
+      markIfComplete();
     } catch (IOException e) {
       throw new SnapshotException(
           "a snapshot from the primary cannot be written to " + store.directory() + ": " + e, e);
@@ -137,7 +137,7 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
     }
   }
 
-  private void completeIfWhole() {
+  private void markIfComplete() {
     if (partial != null && partial.length() == partial.totalLength) {
       complete = partial;
     }
@@ -204,26 +204,26 @@ public final class FileSnapshotDepot implements SnapshotDepot, AutoCloseable {
   }
 
   private void verifyReceived() {
-    PartialFile whole = complete;
+    PartialFile download = complete;
     SnapshotFile file = null;
     try {
-      whole.force();
-      SnapshotFile verified = SnapshotFile.verify(whole.path, pacer);
+      download.force();
+      SnapshotFile verified = SnapshotFile.verify(download.path, pacer);
       requireOwn(verified.header());
-      whole.close();
-      store.add(whole.path, whole.sequence, whole.epoch);
-      file = verified.movedTo(store.path(whole.sequence, whole.epoch));
-      events.onReceived(whole.sequence, whole.totalLength);
+      download.close();
+      store.add(download.path, download.sequence, download.epoch);
+      file = verified.movedTo(store.path(download.sequence, download.epoch));
+      events.onReceived(download.sequence, download.totalLength);
     } catch (NewerSnapshotException e) {
       throw e;
     } catch (SnapshotException e) {
-      events.onSkipped(whole.path, e.getMessage());
-      deleteQuietly(whole);
+      events.onSkipped(download.path, e.getMessage());
+      deleteQuietly(download);
     } catch (IOException | UncheckedIOException e) {
-      events.onSkipped(whole.path, "it cannot be stored, and is fetched again: " + e);
-      deleteQuietly(whole);
+      events.onSkipped(download.path, "it cannot be stored, and is fetched again: " + e);
+      deleteQuietly(download);
     }
-    isPartialVoid = true;
+    isPartialStale = true;
     received = file;
     complete = null;
   }

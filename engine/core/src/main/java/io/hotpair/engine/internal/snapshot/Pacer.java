@@ -16,7 +16,7 @@ public final class Pacer {
    */
   private static final long LONGEST_SLICE_NS = 5_000_000;
 
-  private static final int WHOLE = 100;
+  private static final int FULL_CORE = 100;
 
   private final int percent;
   private final NanoClock clock;
@@ -43,7 +43,7 @@ public final class Pacer {
 
   /** Returns a pacer that never sleeps. */
   public static Pacer none() {
-    return new Pacer(WHOLE, () -> 0);
+    return new Pacer(FULL_CORE, () -> 0);
   }
 
   /** Returns a pacer with a smaller share of a core, for work that is not urgent. */
@@ -69,6 +69,6 @@ public final class Pacer {
   /** Returns how long to sleep now, or 0 to keep working. */
   long restNs() {
     long workedNs = Math.min(clock.nanoTime() - sliceStartNs, LONGEST_SLICE_NS);
-    return workedNs < SLICE_NS ? 0 : workedNs * (WHOLE - percent) / percent;
+    return workedNs < SLICE_NS ? 0 : workedNs * (FULL_CORE - percent) / percent;
   }
 }

@@ -22,7 +22,7 @@ public final class Retention {
   private final LongSupplier heldFrom;
   private final Pacer pacer;
   private final SnapshotEvents events;
-  private long provenSequence;
+  private long verifiedSequence;
 
   /**
    * Creates the retention policy.
@@ -59,7 +59,7 @@ public final class Retention {
       return false;
     }
     SnapshotStore.Entry oldest = entries.get(keep - 1);
-    if (oldest.sequence() > provenSequence && !prove(oldest)) {
+    if (oldest.sequence() > verifiedSequence && !verify(oldest)) {
       return false;
     }
     for (SnapshotStore.Entry old : entries.subList(keep, entries.size())) {
@@ -77,9 +77,9 @@ public final class Retention {
   /**
    * Verifies the snapshot on disk, because it becomes the only copy of the pruned records' effects.
    */
-  private boolean prove(SnapshotStore.Entry oldest) {
+  private boolean verify(SnapshotStore.Entry oldest) {
     try {
-      provenSequence = SnapshotFile.verify(oldest.path(), pacer).sequence();
+      verifiedSequence = SnapshotFile.verify(oldest.path(), pacer).sequence();
       return true;
     } catch (SnapshotException e) {
       events.onSkipped(oldest.path(), e.getMessage());

@@ -61,7 +61,7 @@ public final class SnapshotFile implements StateSnapshot {
    *
    * @throws NewerSnapshotException if the file has a newer format
    */
-  public static SnapshotFile ifWhole(Path path, BiConsumer<Path, String> onSkipped) {
+  public static SnapshotFile verifyOrSkip(Path path, BiConsumer<Path, String> onSkipped) {
     try {
       return verify(path, Pacer.none());
     } catch (NewerSnapshotException e) {

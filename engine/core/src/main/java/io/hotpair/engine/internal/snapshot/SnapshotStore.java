@@ -162,7 +162,7 @@ public final class SnapshotStore {
         onSkipped.accept(
             entry.path(), "it is ahead of the journal, which ends at " + epochs.lastSequence());
       } else if (entry.sequence() + 1 >= firstSequence) {
-        SnapshotFile file = SnapshotFile.ifWhole(entry.path(), onSkipped);
+        SnapshotFile file = SnapshotFile.verifyOrSkip(entry.path(), onSkipped);
         if (file != null) {
           file.requireOf(cluster, service);
           requireHistory(file, epochs);

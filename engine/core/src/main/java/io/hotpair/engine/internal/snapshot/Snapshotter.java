@@ -103,15 +103,15 @@ public final class Snapshotter {
   /**
    * Advances the second service instance towards {@code sequence}, by at most {@code most} records.
    *
-   * @param isPressing whether to use the pacer's full share of a core
+   * @param isUrgent whether to use the pacer's full share of a core
    * @return the sequence number reached
    * @throws SnapshotDivergenceException if the second instance's state differs from the live state
    * @throws SnapshotException if the journal ends too early; the next call starts over
    * @throws io.hotpair.journal.JournalException if the journal cannot be read
    */
-  public long follow(long sequence, long most, boolean isPressing) {
+  public long follow(long sequence, long most, boolean isUrgent) {
     try {
-      return advance(sequence, most, isPressing ? guarded : leisurely).sequence();
+      return advance(sequence, most, isUrgent ? guarded : leisurely).sequence();
     } catch (Throwable e) {
       onFailure(e);
       throw e;

@@ -185,7 +185,7 @@ public final class ProcessFile implements AutoCloseable {
     List<Entry> found = of("directory", absolute);
     // The directory may have another path. Resolving links needs the disk, so try that last.
     return found.isEmpty()
-        ? DiskAnswer.to(() -> realPath(absolute))
+        ? DiskQuery.to(() -> realPath(absolute))
             .map(real -> of("realDirectory", real))
             .orElse(found)
         : found;

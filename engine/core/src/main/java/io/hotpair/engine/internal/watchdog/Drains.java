@@ -25,24 +25,24 @@ import org.agrona.concurrent.Agent;
  * are stored in a file in the watchdog's directory, so they stay drained across watchdog restarts.
  */
 public final class Drains implements Agent {
-  private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final char SEPARATOR = '/';
   private static final String FILE = "drained.properties";
 
   private final Path file;
-  private final SharedWatch watch;
+  private final WatchdogGroup watch;
   private final OperatorRequests requests;
   private final EventLog log;
   private Map<String, Map<String, Long>> kept;
 
   /** Restores the drains that were in effect when the watchdog last stopped. */
-  Drains(Path directory, SharedWatch watch, EventLog log) throws IOException {
+  Drains(Path directory, WatchdogGroup watch, EventLog log) throws IOException {
     file = directory.resolve(FILE);
     this.watch = watch;
     this.log = log;
     requests = OperatorRequests.ofDrains(directory);
-    requests.takeBack();
+    requests.withdraw();
     kept = read(file);
     watch.tell(scheduler -> scheduler.restore(kept));
   }
@@ -118,13 +118,13 @@ public final class Drains implements Agent {
             incarnations.forEach(
                 (component, incarnation) ->
                     properties.setProperty(host + SEPARATOR + component, incarnation.toString())));
-    Path whole = file.resolveSibling(file.getFileName() + ".tmp");
+    Path draft = file.resolveSibling(file.getFileName() + ".tmp");
     // Without the fsync, a power failure can leave a file of zeros, which stops the next start.
-    try (FileChannel channel = DurableFiles.create(whole)) {
+    try (FileChannel channel = DurableFiles.create(draft)) {
       properties.store(Channels.newWriter(channel, StandardCharsets.UTF_8), null);
       channel.force(true);
     }
-    DurableFiles.rename(whole, file);
+    DurableFiles.rename(draft, file);
     kept = drained;
   }
 
@@ -138,10 +138,10 @@ public final class Drains implements Agent {
     } catch (IllegalArgumentException e) {
       return "not drained: " + e.getMessage();
     }
-    long deadlineNs = System.nanoTime() + PATIENCE_NS;
+    long deadlineNs = System.nanoTime() + TIMEOUT_NS;
     List<String> left = watch.ask(scheduler -> scheduler.primariesOn(host));
     while (!left.isEmpty() && System.nanoTime() - deadlineNs < 0) {
-      LockSupport.parkNanos(LOOK_NS);
+      LockSupport.parkNanos(POLL_INTERVAL_NS);
       left = watch.ask(scheduler -> scheduler.primariesOn(host));
     }
     if (left.isEmpty()) {

@@ -39,7 +39,7 @@ public final class FileRegister implements Register, AutoCloseable {
   private final HomeFinder finder;
   private LockFile lock;
   private RegisterFile stored;
-  private ForcedPages pages;
+  private SyncPageWriter pages;
   private LastSeenFile notes;
   private RegisterSlot[] slots;
   private RegisterSlot current;
@@ -159,7 +159,8 @@ public final class FileRegister implements Register, AutoCloseable {
     Header header = RegisterLayout.header("rehearsal", nodeIds, RegisterLayout.newClusterId());
     FileRegister register = new FileRegister(file, null);
     try {
-      RegisterFile.makeBrief(file, header, RegisterSlot.ofNew(RegisterLayout.newRegisterId()));
+      RegisterFile.createTemporary(
+          file, header, RegisterSlot.ofNew(RegisterLayout.newRegisterId()));
       register.stored = RegisterFile.open(file);
       register.load();
       return register;
@@ -226,7 +227,7 @@ public final class FileRegister implements Register, AutoCloseable {
   }
 
   private void load() throws IOException {
-    pages = new ForcedPages(file, RegisterLayout.PAGE_LENGTH);
+    pages = new SyncPageWriter(file, RegisterLayout.PAGE_LENGTH);
     slots = stored.slots();
     current = stored.newest();
     former = current.former();
@@ -389,7 +390,7 @@ public final class FileRegister implements Register, AutoCloseable {
   public boolean isMirrored() {
     return slots[0] != null
         && slots[1] != null
-        && slots[0].saysAs(slots[1])
+        && slots[0].hasSameContent(slots[1])
         && current.former().equals(former);
   }
 

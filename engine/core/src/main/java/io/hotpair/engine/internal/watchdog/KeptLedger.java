@@ -62,7 +62,7 @@ final class KeptLedger {
     page.put(bytes);
   }
 
-  boolean saysAs(KeptLedger other) {
+  boolean hasSameContent(KeptLedger other) {
     return Arrays.equals(bytes, other.bytes);
   }
 }

@@ -34,7 +34,7 @@ final class LoggedEvents implements WatchdogEvents {
   private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(1);
 
   /** A rejected process that has not asked again for this long has ended. */
-  private static final long GIVEN_UP_NS = TimeUnit.SECONDS.toNanos(2);
+  private static final long REFUSAL_EXPIRY_NS = TimeUnit.SECONDS.toNanos(2);
 
   private static final String DECISION = "decision";
   private static final String SILENCE = "silence";
@@ -71,20 +71,20 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   /** Expires notices. Call it regularly. */
-  void onTime(int pairsWireVersion, long nowNs) {
+  void onTime(int clusterWireVersion, long nowNs) {
     if (!refusals.isEmpty()) {
-      forgetWhoHasGivenUp(nowNs);
+      expireRefusals(nowNs);
     }
-    if (pairsWireVersion != wireVersion) {
-      wireVersion = pairsWireVersion;
+    if (clusterWireVersion != wireVersion) {
+      wireVersion = clusterWireVersion;
       noteOwnBuild(roster.objection(wireVersion));
     }
   }
 
-  private void forgetWhoHasGivenUp(long nowNs) {
+  private void expireRefusals(long nowNs) {
     for (Iterator<Integer> ids = refusals.keySet().iterator(); ids.hasNext(); ) {
       int nodeId = ids.next();
-      if (nowNs - refusals.get(nodeId).atNs > GIVEN_UP_NS) {
+      if (nowNs - refusals.get(nodeId).atNs > REFUSAL_EXPIRY_NS) {
         notices.clear(LET_IN + nodeId);
         ids.remove();
       }
@@ -109,7 +109,7 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void letIn(int nodeId, long incarnation, String place, long atNs) {
+  public void registered(int nodeId, long incarnation, String place, long atNs) {
     log.event("letIn", "node", nodeId, "incarnation", incarnation, "place", place);
     if (refusals.remove(nodeId) != null) {
       notices.clear(LET_IN + nodeId);
@@ -324,10 +324,10 @@ final class LoggedEvents implements WatchdogEvents {
         "version",
         awaited.version(),
         "wayBackOpen",
-        awaited.isWayBackOpen(),
+        awaited.canRollBack(),
         "waitsFor",
         awaited.processes());
-    if (awaited.isWayBackOpen()) {
+    if (awaited.canRollBack()) {
       notices.raise(NoticeCode.WIRE_UPGRADE_PENDING, WIRE, awaited.text());
     } else {
       notices.clear(WIRE);
@@ -335,7 +335,7 @@ final class LoggedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void standsBy(Reason cause, long atNs) {
+  public void becameStandby(Reason cause, long atNs) {
     notices.clear(WIRE); // The active watchdog reports pending upgrades.
     if (cause instanceof Reason.RegisterMissing) {
       log.event("standsBy", "why", "The register is empty. Asking the nodes for their view.");

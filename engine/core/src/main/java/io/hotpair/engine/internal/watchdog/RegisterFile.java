@@ -102,8 +102,9 @@ final class RegisterFile implements AutoCloseable {
 
   private void readHeader() throws IOException {
     ByteBuffer page = RegisterLayout.buffer(RegisterLayout.PAGE_LENGTH);
-    boolean isWhole = channel.size() == RegisterLayout.FILE_LENGTH && readFully(channel, page, 0);
-    if (isWhole && RegisterLayout.isSound(page)) {
+    boolean isComplete =
+        channel.size() == RegisterLayout.FILE_LENGTH && readFully(channel, page, 0);
+    if (isComplete && RegisterLayout.isSound(page)) {
       try {
         header = RegisterLayout.readHeader(page);
       } catch (RegisterException e) {
@@ -246,7 +247,7 @@ final class RegisterFile implements AutoCloseable {
   }
 
   /** Creates a register file without an fsync, for use only while this process runs. */
-  static void makeBrief(Path path, Header header, RegisterSlot content) throws IOException {
+  static void createTemporary(Path path, Header header, RegisterSlot content) throws IOException {
     try (FileChannel channel = DurableFiles.create(path)) {
       write(channel, header, content);
     }

@@ -67,7 +67,9 @@ record RegisterSlot(long sequence, View view, List<Member> former, KeptLedger ke
   }
 
   /** Returns whether the other slot has the same content, ignoring the write counter. */
-  boolean saysAs(RegisterSlot other) {
-    return view.equals(other.view) && former.equals(other.former) && kept.saysAs(other.kept);
+  boolean hasSameContent(RegisterSlot other) {
+    return view.equals(other.view)
+        && former.equals(other.former)
+        && kept.hasSameContent(other.kept);
   }
 }

@@ -99,7 +99,7 @@ public final class RunningWatchdog implements AutoCloseable {
       Callable<WatchdogAgent> opening =
           () -> new WatchdogAgent(settings, log, errors, driver, register, group, preference);
       WatchdogAgent agent = process == null ? HostProcess.inPlace(opening) : process.call(opening);
-      tellStart(log, register);
+      logStart(log, register);
       AutoCloseable turns =
           process == null
               ? new AgentThread(agent, settings.idle().newStrategy(driver), errors)
@@ -162,7 +162,7 @@ public final class RunningWatchdog implements AutoCloseable {
     }
   }
 
-  static void tellStart(EventLog log, FileRegister register) {
+  static void logStart(EventLog log, FileRegister register) {
     View view = register.read();
     log.event(
         "started",

@@ -74,7 +74,7 @@ public final class ViewWriter implements ViewSender {
     if (kept != null) {
       for (Member node : told.values()) {
         ViewFrame.encode(
-            control.beginView(), kept, node, ViewFrame.LAST_WORD, 0, clocks.hostTimeNs());
+            control.beginView(), kept, node, ViewFrame.SHUTDOWN, 0, clocks.hostTimeNs());
         send();
       }
       flush.run();

@@ -42,12 +42,12 @@ final class WatchdogAgent implements Agent, LifelineHandler {
    * 20 microseconds on shared cores, so the total stays well below the watchdog's own stall
    * threshold.
    */
-  private static final int HEAR_LIMIT = 16;
+  private static final int RECEIVE_LIMIT = 16;
 
   /**
    * With a failure-detection timeout of at least this length, a millisecond of delay is negligible.
    */
-  private static final long PATIENT_NS = 10_000_000;
+  private static final long LONG_TIMEOUT_NS = 10_000_000;
 
   private static final long SHOW_INTERVAL_NS = 1_000_000;
   private static final long MIRROR_DELAY_NS = 200_000_000;
@@ -72,7 +72,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   private volatile View view;
   private long viewChangedAtNs;
   private long shownAtNs;
-  private boolean isHearing;
+  private boolean isReceiving;
   private boolean isListening;
   private boolean isBehind;
   private volatile boolean isClosed;
@@ -142,7 +142,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     }
     view = protocol.view();
     listenOnce();
-    if (settings.timings().patienceFloorNs() >= PATIENT_NS) {
+    if (settings.timings().patienceFloorNs() >= LONG_TIMEOUT_NS) {
       // Messages from nodes can wait a millisecond. Only a closed liveness connection must wake the
       // thread immediately.
       for (int port : transport.ports()) {
@@ -198,9 +198,9 @@ final class WatchdogAgent implements Agent, LifelineHandler {
         // on.
         lifelines.poll(System.nanoTime());
       }
-      isHearing = true;
-      int work = hear();
-      isHearing = false;
+      isReceiving = true;
+      int work = receive();
+      isReceiving = false;
       long nowNs = System.nanoTime();
       protocol.onTick(nowNs);
       work += operators.serve(protocol, nowNs);
@@ -227,7 +227,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
    * unnecessary while receiving, because that loop invokes the media driver anyway.
    */
   private void flush() {
-    if (!isHearing) {
+    if (!isReceiving) {
       driver.invoke();
     }
   }
@@ -238,9 +238,9 @@ final class WatchdogAgent implements Agent, LifelineHandler {
    * was descheduled would be processed seconds late, and a dead node would appear alive for that
    * long.
    */
-  private int hear() {
+  private int receive() {
     int work = 0;
-    for (int i = 0; i < HEAR_LIMIT; i++) {
+    for (int i = 0; i < RECEIVE_LIMIT; i++) {
       int more = driver.invoke() + transport.poll(POLL_LIMIT);
       if (more == 0) {
         isBehind = false;
@@ -302,7 +302,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
     return view;
   }
 
-  private void sayThatItEnds() {
+  private void announceShutdown() {
     try {
       if (!protocol.isStandingBy()) {
         writer.end();
@@ -316,7 +316,7 @@ final class WatchdogAgent implements Agent, LifelineHandler {
   public void onClose() {
     isClosed = true;
     operators.close();
-    sayThatItEnds();
+    announceShutdown();
     CloseHelper.quietClose(lifelines);
     counters.close();
     transport.close();

@@ -33,10 +33,10 @@ final class WatchdogBackground implements Agent {
     promotions = DecisionRequests.ofPromotions(directory);
     acceptances = DecisionRequests.ofAcceptances(directory);
     try {
-      promotions.takeBack();
-      acceptances.takeBack();
-      moves.takeBack();
-      rises.takeBack();
+      promotions.withdraw();
+      acceptances.withdraw();
+      moves.withdraw();
+      rises.withdraw();
     } catch (IOException e) {
       log.event("requestNotTakenBack", "why", e.toString());
     }

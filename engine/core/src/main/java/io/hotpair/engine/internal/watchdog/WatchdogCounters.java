@@ -29,7 +29,7 @@ final class WatchdogCounters implements AutoCloseable {
   private final Counter primary;
   private final LoggedEvents.Tallies tallies;
   private final Counter maxForceNs;
-  private final Counter standsBy;
+  private final Counter isStandby;
   private final Counter wireVersion;
   private final Counter turnedAtNs;
   private final Counter diskWaitsSinceNs;
@@ -54,7 +54,7 @@ final class WatchdogCounters implements AutoCloseable {
             counters.add(type + 5, "false suspicions"),
             counters.add(type + 6, "own stalls"));
     maxForceNs = counters.add(type + 7, "register force max ns");
-    standsBy = counters.add(type + 10, "stands by (0: it decides)");
+    isStandby = counters.add(type + 10, "stands by (0: it decides)");
     wireVersion = counters.add(type + 11, "wire version (of the pair; 0: it has not begun)");
     turnedAtNs = counters.add(type + 8, "turned at ns (monotonic)");
     diskWaitsSinceNs = counters.add(type + 9, "disk waits since ns (monotonic; 0: it does not)");
@@ -72,7 +72,7 @@ final class WatchdogCounters implements AutoCloseable {
     epoch.setRelease(view.epoch());
     primary.setRelease(view.primaryId());
     maxForceNs.setRelease(register.maxForceNs());
-    standsBy.setRelease(protocol.isStandingBy() ? 1 : 0);
+    isStandby.setRelease(protocol.isStandingBy() ? 1 : 0);
     wireVersion.setRelease(protocol.wireVersion());
     turnedAtNs.setRelease(nowNs);
     for (int i = 0; i < rows.size(); i++) {

@@ -26,7 +26,7 @@ public final class WatchdogInbox implements ControlHandler {
   static final long DISCOVERY_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private final String clusterName;
-  private final PairByName pairs;
+  private final ClusterDiscovery pairs;
   private final HostClocks clocks;
   private final NanoClock clock;
   private final HeartbeatReader reader = new HeartbeatReader();
@@ -40,7 +40,7 @@ public final class WatchdogInbox implements ControlHandler {
       HostClocks clocks,
       NanoClock clock) {
     this.clusterName = clusterName;
-    pairs = new PairByName(cluster, notices, clusterName, discoveryNs);
+    pairs = new ClusterDiscovery(cluster, notices, clusterName, discoveryNs);
     this.clocks = clocks;
     this.clock = clock;
   }

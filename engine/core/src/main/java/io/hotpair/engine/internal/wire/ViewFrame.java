@@ -14,10 +14,10 @@ import java.util.List;
 /** Encodes and decodes the frame in which the watchdog sends a view. */
 public final class ViewFrame {
   /** A special edition value: the watchdog is shutting down cleanly. */
-  public static final int LAST_WORD = Integer.MIN_VALUE;
+  public static final int SHUTDOWN = Integer.MIN_VALUE;
 
   /** A special edition value: the view was relayed by a member, not sent by the watchdog. */
-  public static final int PASSED_ON = LAST_WORD + 1;
+  public static final int PASSED_ON = SHUTDOWN + 1;
 
   private static final int MEMBER = 0;
   private static final int FORMER = 1;

@@ -51,7 +51,7 @@ class ClientKeysFileTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongAndNoKey() throws IOException {
+  void shouldReportErrorsWithoutRevealingKeys() throws IOException {
     String key = KeyFile.newKey();
     assertTrue(refusal(key).contains("without a name"));
     assertTrue(refusal("retail " + key, "market " + key).contains("twice"));

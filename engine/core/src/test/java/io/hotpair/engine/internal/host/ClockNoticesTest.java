@@ -54,7 +54,7 @@ final class ClockNoticesTest {
   }
 
   @Test
-  void shouldAccuseNobodyWhereTwoClocksDiffer() {
+  void shouldBlameNeitherHostWhenTwoClocksDiffer() {
     clocks.onHeard(Topology.WATCHDOG_ID, hostNs + 3 * HOUR_NS);
     assertEquals(
         List.of(

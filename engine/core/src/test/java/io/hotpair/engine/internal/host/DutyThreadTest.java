@@ -54,7 +54,7 @@ class DutyThreadTest {
   }
 
   @Test
-  void shouldGoOnWithTheOthersWhenOneFailsOrEnds() throws InterruptedException {
+  void shouldKeepRunningOtherAgentsWhenOneFailsOrEnds() throws InterruptedException {
     Counting ended = new Counting(new AgentTerminationException());
     Counting failing = new Counting(new IllegalStateException("a trouble"));
     Counting sound = new Counting(null);
@@ -88,7 +88,7 @@ class DutyThreadTest {
   }
 
   @Test
-  void shouldNotKeepAnybodyWaitingOnceItHasEnded() {
+  void shouldNotBlockCallersAfterItHasEnded() {
     Counting agent = new Counting(null);
     thread.add(agent, error -> {});
     thread.close();

@@ -35,7 +35,7 @@ class HomeReaderTest {
   }
 
   @Test
-  void shouldReadWhatTheSystemTells() throws IOException {
+  void shouldReadTheIdsThatTheSystemProvides() throws IOException {
     say("etc/machine-id", "3d12\n");
     say("sys/class/dmi/id/product_uuid", "firmware\n");
     say("proc/sys/kernel/random/boot_id", "5f17-1eba\n");
@@ -63,7 +63,7 @@ class HomeReaderTest {
   }
 
   @Test
-  void shouldDoWithoutWhatTheSystemDoesNotTell() {
+  void shouldTolerateMissingSystemIds() {
     Home home = read();
     assertEquals("", home.machineId());
     assertEquals("", home.bootId());
@@ -81,7 +81,7 @@ class HomeReaderTest {
   }
 
   @Test
-  void shouldSayWhichLockFileIsMissing() throws IOException {
+  void shouldNameAMissingLockFile() throws IOException {
     Files.delete(lock);
     String message = assertThrows(UncheckedIOException.class, this::read).getMessage();
     assertTrue(message.contains(lock.toString()), message);

@@ -38,7 +38,7 @@ final class HostClocksTest {
   }
 
   @Test
-  void shouldTellTheSystemsTime() {
+  void shouldReturnTheSystemTime() {
     HostClocks system = new HostClocks(0);
     for (int i = 0; i < 1_000; i++) {
       long before = SystemEpochNanoClock.INSTANCE.nanoTime();
@@ -51,7 +51,7 @@ final class HostClocksTest {
   }
 
   @Test
-  void shouldGoByItsOwnClockWhereOthersDifferByLittle() {
+  void shouldUseItsOwnClockWhenOthersDifferLittle() {
     clocks.onHeard(PEER, trueNs - 300 * MS);
     clocks.onHeard(WATCHDOG, trueNs + 1_000 * MS); // It is smearing a leap second.
     pass(clocks, HOUR_NS);
@@ -100,7 +100,7 @@ final class HostClocksTest {
 
   /** A slow clock can catch up, but a timestamp in the future is permanent. */
   @Test
-  void shouldGoByTheEarlierOfTwo() {
+  void shouldUseTheEarlierOfTwoClocks() {
     clocks.onHeard(WATCHDOG, trueNs + HOUR_NS);
     assertEquals(0, aheadNs(clocks));
     clocks.onHeard(WATCHDOG, trueNs - HOUR_NS);
@@ -125,7 +125,7 @@ final class HostClocksTest {
 
   /** All hosts were resumed, and their clocks are corrected one after another. */
   @Test
-  void shouldJumpOnceTheMostHaveBeenSet() {
+  void shouldJumpOnceAMajorityHasBeenStepped() {
     clocks.onHeard(PEER, trueNs);
     clocks.onHeard(WATCHDOG, trueNs);
     clocks.onHeard(WATCHDOG, trueNs + 8 * HOUR_NS);
@@ -137,7 +137,7 @@ final class HostClocksTest {
 
   /** An old report that was delayed in a socket must not move the time forward. */
   @Test
-  void shouldNotRunAheadBecauseOthersAreHeardLate() {
+  void shouldNotRunAheadBecauseOfDelayedReports() {
     clocks.onHeard(PEER, trueNs - 10_000 * MS);
     clocks.onHeard(WATCHDOG, trueNs - 10_000 * MS);
     assertTrue(aheadNs(clocks) <= 0);
@@ -146,7 +146,7 @@ final class HostClocksTest {
   }
 
   @Test
-  void shouldSayWhetherAMajorityAgrees() {
+  void shouldReportWhetherAMajorityAgrees() {
     clocks.onHeard(WATCHDOG, trueNs + HOUR_NS);
     assertFalse(clocks.isMajority());
     clocks.onHeard(PEER, trueNs);

@@ -89,7 +89,7 @@ class KeyFileTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAFileAndNotWhatIsInIt() throws IOException {
+  void shouldReportAnInvalidFileWithoutRevealingItsContent() throws IOException {
     Path file = directory.resolve("pair.key");
     assertTrue(refusal(settings(file)).contains("'./hotpair key " + file + "' creates it"));
     KeyFile.write(file, List.of(KeyFile.newKey()));

@@ -44,8 +44,7 @@ class MtuSettingTest {
     "OBSERVERS, 2=10.0.0.5, 1408",
     "WATCHDOG_HOST, 10.0.0.3, 1408"
   })
-  void shouldBeLongByItselfOnlyWhereNothingLeavesTheHost(
-      Setting setting, String value, int length) {
+  void shouldDefaultToALargeMtuOnlyOnLoopback(Setting setting, String value, int length) {
     Settings settings = unsigned().with(setting, value);
     assertEquals(length, Host.of(settings).topology().mtuLength());
   }

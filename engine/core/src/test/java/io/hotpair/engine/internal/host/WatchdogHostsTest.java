@@ -30,7 +30,7 @@ class WatchdogHostsTest {
   }
 
   @Test
-  void shouldBeTheOneOfTheOlderSettingWhereNoListIs() {
+  void shouldFallBackToTheSingleHostSetting() {
     Settings one = settings("").with(Setting.WATCHDOG_HOST, "10.0.0.9");
     assertEquals(List.of("10.0.0.9 21050"), hosts(one));
     assertEquals(0, WatchdogHosts.own(one));
@@ -61,7 +61,7 @@ class WatchdogHostsTest {
   }
 
   @Test
-  void shouldAskWhichOneItIsWhereAddressesDoNotTell() {
+  void shouldRequireAnIndexWhenAddressesAreAmbiguous() {
     Settings twice = settings("127.0.0.1, 127.0.0.1");
     assertEquals(1, WatchdogHosts.own(twice.with(Setting.WATCHDOG_ID, 1)));
     for (Settings unclear : List.of(twice, settings(ELSEWHERE))) {
@@ -80,7 +80,7 @@ class WatchdogHostsTest {
         "10.0.0.3:70000          | see '10.0.0.3:70000'",
         "10.0.0.3:7, 10.0.0.3:7  | twice"
       })
-  void shouldRefuseWhatIsNoList(String text, String named) {
+  void shouldRejectAnInvalidList(String text, String named) {
     String why =
         assertThrows(SettingsException.class, () -> WatchdogHosts.of(settings(text))).getMessage();
     assertTrue(why.contains("hotpair.watchdogs") && why.contains(named), why);

@@ -24,7 +24,7 @@ class KilledProcessIT {
    * five kills.
    */
   @Test
-  void shouldHearOfTheEndBeforeTheSystemIsThroughWithTheProcess() throws Exception {
+  void shouldDetectTheExitBeforeTheProcessIsTornDown() throws Exception {
     assumeTrue(SocketCalls.areSupported(), "lifelines take 64-bit Linux: not tested here");
     boolean isEarly = false;
     for (int kill = 0; kill < KILLS && !isEarly; kill++) {

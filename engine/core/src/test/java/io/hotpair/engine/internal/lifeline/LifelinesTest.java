@@ -92,7 +92,7 @@ class LifelinesTest {
   }
 
   @Test
-  void shouldTellWhoHoldsALifelineAndWhenItEnds() throws IOException {
+  void shouldReportOpenedAndClosedConnections() throws IOException {
     listen();
     runUntil(() -> heard.equals(List.of("3.17 held")));
     node.onClose();
@@ -100,7 +100,7 @@ class LifelinesTest {
   }
 
   @Test
-  void shouldHoldItAgainOnceTheWatchdogIsBack() throws IOException {
+  void shouldReconnectOnceTheWatchdogIsBack() throws IOException {
     listen();
     runUntil(() -> heard.equals(List.of("3.17 held")));
     watchdog.close();
@@ -113,7 +113,7 @@ class LifelinesTest {
   }
 
   @Test
-  void shouldSayOnceWhyThereIsNone() {
+  void shouldReportAMissingConnectionOnce() {
     runUntil(() -> !missing.isEmpty());
     long atNs = nowNs.get();
     runUntil(() -> nowNs.get() > atNs + 5 * SECOND_NS);
@@ -124,7 +124,7 @@ class LifelinesTest {
 
   @Test
   @Tag("slow")
-  void shouldHearNodesWhateverStrangersSay() throws IOException {
+  void shouldAcceptNodesDespiteInvalidConnections() throws IOException {
     listen();
     List<Socket> strangers = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
@@ -159,7 +159,7 @@ class LifelinesTest {
   }
 
   @Test
-  void shouldNotHearANodeOfAnotherCluster() throws IOException {
+  void shouldIgnoreANodeOfAnotherCluster() throws IOException {
     listen();
     try (Socket other = new Socket(address.getAddress(), address.getPort())) {
       other.getOutputStream().write(hello(CLUSTER + 1, 3, 99));
@@ -170,12 +170,12 @@ class LifelinesTest {
   }
 
   @Test
-  void shouldHearNodesWithTheKeyAndNobodyElse() throws IOException {
+  void shouldAcceptOnlyNodesWithTheKey() throws IOException {
     keys = new KeyRing(List.of(new WireKey(new byte[WireKey.LENGTH])));
     node = node(3, 17);
     listen();
     runUntil(() -> heard.equals(List.of("3.17 held")));
-    ByteBuffer recorded = signed(new byte[Hello.NUMBER_LENGTH]);
+    ByteBuffer recorded = signed(new byte[Hello.NONCE_LENGTH]);
     for (byte[] said : List.of(hello(CLUSTER, 3, 17), recorded.array())) {
       try (Socket stranger = new Socket(address.getAddress(), address.getPort())) {
         stranger.getOutputStream().write(said);
@@ -184,7 +184,7 @@ class LifelinesTest {
       }
     }
     try (Socket same = new Socket(address.getAddress(), address.getPort())) {
-      byte[] number = new byte[Hello.NUMBER_LENGTH];
+      byte[] number = new byte[Hello.NONCE_LENGTH];
       for (int i = 0; i < number.length; i++) {
         number[i] = (byte) readWhilePolling(same);
       }
@@ -216,7 +216,7 @@ class LifelinesTest {
   }
 
   @Test
-  void shouldTakeABrokenConnectionForNoEndOfAProcess() throws IOException {
+  void shouldNotTreatABrokenConnectionAsAProcessExit() throws IOException {
     listen();
     try (Socket broken = new Socket(address.getAddress(), address.getPort())) {
       broken.getOutputStream().write(hello(CLUSTER, 5, 1));
@@ -230,7 +230,7 @@ class LifelinesTest {
 
   /** A host that loses power sends nothing, so both ends need keepalive probes. */
   @Test
-  void shouldAskSoonWhetherTheOtherHostIsStillThere() throws IOException {
+  void shouldUseAShortKeepAlive() throws IOException {
     listen();
     runUntil(() -> heard.contains("3.17 held"));
     for (String end : List.of(TcpTable.from(address.getPort()), TcpTable.to(address.getPort()))) {

@@ -10,22 +10,22 @@ final class TcpTable {
   private static final String ESTABLISHED = "01";
   private static final String KEEP_ALIVE_TIMER = "02";
 
-  /** In which the table counts, whatever the kernel does. */
+  /** The unit of the table's timers, regardless of the kernel's own tick rate. */
   private static final double TICKS_A_SECOND = 100;
 
   private TcpTable() {}
 
-  /** The connection whose own end has that port. */
+  /** Returns the connection with the given local port. */
   static String from(int port) throws IOException {
     return find(row -> isPort(row[1], port));
   }
 
-  /** The connection whose other end has that port. */
+  /** Returns the connection with the given remote port. */
   static String to(int port) throws IOException {
     return find(row -> isPort(row[2], port));
   }
 
-  /** When the other end's system will be asked whether it is still there. */
+  /** Returns the time until the connection's next keepalive probe. */
   static double keepAliveInSeconds(String connection) {
     String[] timer = columns(connection)[5].split(":");
     if (!timer[0].equals(KEEP_ALIVE_TIMER)) {

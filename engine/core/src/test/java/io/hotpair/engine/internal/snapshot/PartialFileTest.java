@@ -17,7 +17,7 @@ class PartialFileTest {
    * rename.
    */
   @Test
-  void shouldCallItselfUselessOnceItCannotBeForced() throws IOException {
+  void shouldBeUnusableAfterAFailedFsync() throws IOException {
     PartialFile file = PartialFile.begin(directory, 7, 1, 8);
     file.append(new UnsafeBuffer(new byte[8]));
     file.close();

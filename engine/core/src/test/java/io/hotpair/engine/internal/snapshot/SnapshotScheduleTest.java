@@ -10,7 +10,7 @@ class SnapshotScheduleTest {
   private final SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 200);
 
   @Test
-  void shouldSpareAStartRecordsThatCostMoreThanASnapshot() {
+  void shouldSnapshotWhenAReplayWouldCostMore() {
     Newest none = new Newest(0, 0);
     assertFalse(schedule.isReplayLong(199, none));
     assertTrue(schedule.isReplayLong(200, none));

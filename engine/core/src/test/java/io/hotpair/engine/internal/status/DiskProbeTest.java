@@ -34,7 +34,7 @@ class DiskProbeTest {
   @Test
   void shouldNameADiskThatHangsWhileItDoes() throws Exception {
     notices.listen((notice, isOver) -> told.add((isOver ? "over: " : "") + notice.text()));
-    // A pipe without a reader: whoever opens it waits, as for a disk that does not answer.
+    // Opening a pipe that has no reader blocks, like a stalled disk.
     Path file = directory.resolve("disk.probe");
     assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
     Thread probe = new Thread(() -> new DiskProbe(directory, waitsSinceNs, notices).doWork());
@@ -55,7 +55,7 @@ class DiskProbeTest {
   }
 
   @Test
-  void shouldSayNothingOfADiskThatAnswers() {
+  void shouldRaiseNoNoticeForAHealthyDisk() {
     notices.listen((notice, isOver) -> told.add(notice.text()));
     new DiskProbe(directory, waitsSinceNs, notices).doWork();
     tell();

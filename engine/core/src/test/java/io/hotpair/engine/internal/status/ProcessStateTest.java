@@ -35,7 +35,7 @@ class ProcessStateTest {
   }
 
   @Test
-  void shouldTellWhatANodeIsNowFromWhatItLastSaid() {
+  void shouldDistinguishTheCurrentRoleFromTheLastReportedRole() {
     counters.put("watchdog turned at ns", NOW_NS);
     node(0, 4, 0, SECOND_NS / 20);
     node(1, 4, 1, 0);
@@ -54,7 +54,7 @@ class ProcessStateTest {
   }
 
   @Test
-  void shouldNotTrustWhatAWatchdogThatStandsStillHasHeard() {
+  void shouldNotTrustTheDataOfAStalledWatchdog() {
     counters.put("watchdog turned at ns", NOW_NS - 5 * SECOND_NS);
     node(0, 4, 1, 0);
     ProcessState watchdog = state("watchdog");

@@ -207,7 +207,7 @@ class FileRegisterTest {
   }
 
   @Test
-  void shouldKeepWhoMayBeNeededBesideTheViewUntilThatIsForgotten() throws IOException {
+  void shouldKeepFormerMembersUntilTheyAreForgotten() throws IOException {
     List<Member> former = List.of(new Member(0, 7));
     write(FIRST);
     try (FileRegister register = open()) {
@@ -249,7 +249,7 @@ class FileRegisterTest {
   }
 
   @Test
-  void shouldMendATornSlotAndGoOn() throws IOException {
+  void shouldRepairATornSlot() throws IOException {
     write(FIRST, SECOND);
     byte[] bytes = Files.readAllBytes(file);
     int offset = readSlotOf(bytes, SECOND);
@@ -363,7 +363,7 @@ class FileRegisterTest {
   }
 
   @Test
-  void shouldWriteAnewWhatItReads() throws IOException {
+  void shouldRewriteItsContentOnOpening() throws IOException {
     write(FIRST);
     byte[] before = Files.readAllBytes(file);
     try (FileRegister register = open()) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class HeartbeatReaderTest {
   @Test
-  void shouldReadWhatSuspicionGoesBy() {
+  void shouldDecodeTheFieldsUsedForFailureDetection() {
     UnsafeBuffer frame = new UnsafeBuffer(new byte[512]);
     HeartbeatEncoder heartbeat = new HeartbeatEncoder().wrap(frame, 0);
     heartbeat.nodeId(1).role(WireRole.HOT).incarnation(7).timestampNs(11).beat(12);

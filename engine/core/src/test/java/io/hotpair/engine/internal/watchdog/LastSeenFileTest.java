@@ -90,7 +90,7 @@ class LastSeenFileTest {
   }
 
   @Test
-  void shouldHandThemToTheSystemAtOnceWhereThereAreNone() throws IOException {
+  void shouldWriteImmediatelyWithoutABackgroundFlusher() throws IOException {
     try (LastSeenFile notes = open()) {
       notes.set(30, TWO);
       Path image = Files.copy(file(), directory.resolve("image"));
@@ -136,10 +136,10 @@ class LastSeenFileTest {
   }
 
   @Test
-  void shouldWriteAllAnewOnceTheDiskHasRefused() throws IOException {
+  void shouldRewriteEverythingAfterAFailedFsync() throws IOException {
     open().close();
     byte[] onDisk = Files.readAllBytes(file());
-    RefusingChannel channel = new RefusingChannel(file());
+    FailingChannel channel = new FailingChannel(file());
     try (LastSeenFile notes = new LastSeenFile(channel, 42, NODES)) {
       notes.flushInBackground();
       notes.set(1, ONE);

@@ -110,14 +110,14 @@ class LoggedEventsTest {
   }
 
   @Test
-  void shouldLeaveANewPairTimeToBeginBeforeItMissesARegister() {
+  void shouldDelayTheMissingRegisterNoticeForANewCluster() {
     start().blocked(Blocker.of(new Reason.RegisterMissing()), 0);
     assertEquals(List.of(), keysAfter(0));
     assertEquals(List.of("decision"), keysAfter(Notices.SETTLING_NS));
   }
 
   @Test
-  void shouldNoteAProcessThatIsTurnedAwayForAsLongAsItAsks() {
+  void shouldRaiseANoticeWhileARefusedProcessRetries() {
     LoggedEvents watchdog = startWith(WHOLE);
     watchdog.turnedAway(0, "it has another directory", 0);
     watchdog.turnedAway(1, "it has another directory", 0);
@@ -125,7 +125,7 @@ class LoggedEventsTest {
     assertEquals(List.of("letIn.0", "letIn.1"), keysAfter(0));
     watchdog.onTime(0, 3_000_000_000L);
     assertEquals(List.of("letIn.1"), keysAfter(0));
-    watchdog.letIn(1, 7, "here", 3_000_000_000L);
+    watchdog.registered(1, 7, "here", 3_000_000_000L);
     assertEquals(List.of(), keysAfter(0));
   }
 }

@@ -82,7 +82,7 @@ class NodeListTest {
   }
 
   @Test
-  void shouldLeaveOutNobodyWhoIsNeeded() throws IOException {
+  void shouldNotRemoveANeededNode() throws IOException {
     byte[] before = Files.readAllBytes(file);
     assertTrue(refusal(file, 0, 1, 3).contains("lists nodes [1, 2, 3], not [0, 1, 3]"));
     assertTrue(refusal(file, 0, 1, 3).contains("needs node 2"));

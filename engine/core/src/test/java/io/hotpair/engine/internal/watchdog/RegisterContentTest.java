@@ -33,7 +33,7 @@ class RegisterContentTest {
   void shouldNameTheRegisterAndTheRemedy(String name, int page, int offset, int value)
       throws IOException {
     Path file = directory.resolve("register");
-    RegisterFile.makeBrief(
+    RegisterFile.createTemporary(
         file,
         RegisterLayout.header("pair", new TreeSet<>(List.of(0, 1)), 7),
         RegisterSlot.ofNew(5));

@@ -86,7 +86,7 @@ class RegisterHomeTest {
   }
 
   @Test
-  void shouldStayAtHomeWhenItsDirectoryIsRenamed() throws IOException {
+  void shouldNotCountAsMovedWhenItsDirectoryIsRenamed() throws IOException {
     Files.move(directory.resolve("a"), directory.resolve("renamed"));
     try (FileRegister register = open(directory.resolve("renamed/register"))) {
       assertFalse(register.isMoved());
@@ -128,7 +128,7 @@ class RegisterHomeTest {
   }
 
   @Test
-  void shouldStayAtHomeThroughBootsOfItsHostButNotOnAnother() {
+  void shouldCountAsMovedOnAnotherHostButNotAfterAReboot() {
     assertFalse(isMovedOn(machineId(), "boot 2", "10.0.0.1", false));
     assertFalse(isMovedOn("", "boot 2", "10.0.0.1", false), "another container on that host");
     assertTrue(isMovedOn("clone", "boot 3", "10.0.0.1", false));
@@ -141,7 +141,7 @@ class RegisterHomeTest {
   }
 
   @Test
-  void shouldGoWithItsVolumeWhereThatIsInOnePlaceAtATime() {
+  void shouldFollowASingleAttachVolume() {
     assertFalse(isMovedOn(machineId(), "boot 2", "10.0.0.1", true), "the platform changed");
     assertFalse(isMovedOn("other", "boot 9", "10.0.0.9", true));
     assertTrue(isMovedOn("third", "boot 9b", "10.0.0.8", false), "it does not say so any more");

@@ -103,7 +103,7 @@ class RegisterMigrationTest {
   }
 
   @Test
-  void shouldGoOnAfterAMigrationThatWasCutOffAtAnyLength() throws IOException {
+  void shouldRecoverFromAMigrationInterruptedAtAnyLength() throws IOException {
     open().close();
     byte[] whole = Files.readAllBytes(file);
     for (int length = 0; length <= whole.length; length += 1024) {
@@ -117,7 +117,7 @@ class RegisterMigrationTest {
   }
 
   @Test
-  void shouldLeaveTheOldFileWholeWhenThereIsNoPlaceForTheNewOne() throws IOException {
+  void shouldLeaveTheOldFileIntactWhenTheNewOneCannotBeCreated() throws IOException {
     Path obstacle = Files.createDirectory(directory.resolve("register.new"));
     String message = assertThrows(RegisterException.class, this::open).getMessage();
     assertTrue(message.contains(file.toString()), message);

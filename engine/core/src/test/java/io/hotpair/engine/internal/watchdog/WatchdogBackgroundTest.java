@@ -16,7 +16,7 @@ class WatchdogBackgroundTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldGoOnAfterAnErrorAndSayOnceThatTheDiskRefuses() throws IOException {
+  void shouldKeepRunningAndLogADiskErrorOnce() throws IOException {
     Path events = directory.resolve("events.jsonl");
     List<Integer> flushes = new ArrayList<>();
     try (EventLog log = EventLog.open(events, "watchdog")) {

@@ -38,13 +38,13 @@ class WatchdogBacklogTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldHearAllThatWaitsBeforeItIdles() throws IOException {
+  void shouldDrainQueuedHeartbeatsBeforeIdling() throws IOException {
     try (WatchdogRig rig = new WatchdogRig(SETTINGS.with(Setting.DIR, directory), timings -> {});
         MediaDriverLauncher beating = MediaDriverLauncher.launch(rig.driverContext("nodes"));
-        BeatingNode a = startNode(beating, rig, 0);
-        BeatingNode b = startNode(beating, rig, 1)) {
+        HeartbeatingNode a = startNode(beating, rig, 0);
+        HeartbeatingNode b = startNode(beating, rig, 1)) {
       RunningWatchdog watchdog = rig.watchdog;
-      List<BeatingNode> nodes = List.of(a, b);
+      List<HeartbeatingNode> nodes = List.of(a, b);
       long deadlineNs = System.nanoTime() + 30_000_000_000L;
       while (a.view.version() == 0 || b.view.version() == 0) {
         assertTrue(System.nanoTime() < deadlineNs, () -> "view is " + watchdog.view());
@@ -69,8 +69,8 @@ class WatchdogBacklogTest {
     }
   }
 
-  private static BeatingNode startNode(MediaDriverLauncher driver, WatchdogRig rig, int id) {
-    return new BeatingNode(
+  private static HeartbeatingNode startNode(MediaDriverLauncher driver, WatchdogRig rig, int id) {
+    return new HeartbeatingNode(
         driver.aeron(), Host.of(SETTINGS).topology(), rig.watchdog.clusterId(), id, 5 + id);
   }
 
@@ -82,8 +82,8 @@ class WatchdogBacklogTest {
     }
   }
 
-  private static void beat(List<BeatingNode> nodes, MediaDriverLauncher driver) {
-    for (BeatingNode node : nodes) {
+  private static void beat(List<HeartbeatingNode> nodes, MediaDriverLauncher driver) {
+    for (HeartbeatingNode node : nodes) {
       node.poll();
       node.beat();
       driver.invoke();

@@ -17,7 +17,7 @@ class WatchdogErrorsTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldTellOnceWhatEndedTheWatchdogAndNothingOfTheNetworksTroubles() throws IOException {
+  void shouldReportTheFirstFatalErrorAndNoNetworkErrors() throws IOException {
     List<Throwable> failures = new ArrayList<>();
     RegisterException failure = new RegisterException("disk full");
     try (EventLog log = EventLog.open(directory.resolve("events.jsonl"), "watchdog")) {

@@ -45,13 +45,13 @@ class WatchdogRehearsalTest {
   }
 
   @Test
-  void shouldRehearseAgainAfterItWasKilledInARehearsal() throws IOException {
+  void shouldWarmUpAfterBeingKilledInAWarmUp() throws IOException {
     Files.writeString(directory.resolve("register.rehearsal"), "half a register");
     assertEquals(2, WatchdogRehearsal.run(register(), new WatchdogTimings(), 0).epoch());
   }
 
   @Test
-  void shouldSayWhereItCannotWrite() throws IOException {
+  void shouldNameTheFileThatItCannotWrite() throws IOException {
     Path file = Files.writeString(directory.resolve("file"), "no directory");
     String message =
         assertThrows(

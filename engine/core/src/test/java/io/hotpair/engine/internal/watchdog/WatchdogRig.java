@@ -46,7 +46,7 @@ final class WatchdogRig implements AutoCloseable {
     RunningWatchdog.rehearse(read, log);
     WatchdogAgent agent =
         new WatchdogAgent(read, log, errors::add, driver, register, "", SuccessorPreference.NONE);
-    RunningWatchdog.tellStart(log, register);
+    RunningWatchdog.logStart(log, register);
     turns = new AgentInvoker(errors::add, null, agent);
     turns.start();
     watchdog = new RunningWatchdog(agent, driver, turns);

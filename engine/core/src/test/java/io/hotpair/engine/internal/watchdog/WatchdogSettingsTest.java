@@ -29,7 +29,8 @@ class WatchdogSettingsTest {
 
   @ParameterizedTest
   @CsvSource({"200, 20000, 1000000", "100, 500, 250000", "200, 800, 400000", "1000, 4000, 2000000"})
-  void shouldFitTheStallBetweenHeartbeatAndPatience(long heartbeatUs, long floorUs, long stallNs) {
+  void shouldFitTheStallThresholdBetweenHeartbeatAndTimeout(
+      long heartbeatUs, long floorUs, long stallNs) {
     Settings settings =
         Settings.defaults()
             .with(Setting.HEARTBEAT_INTERVAL_US, heartbeatUs)
@@ -46,7 +47,7 @@ class WatchdogSettingsTest {
     "PATIENCE_CEILING_US, 4000000, 200, 20000, 4000, 4000, 1000",
     "HEARTBEAT_INTERVAL_US, 50000, 50000, 200000, 200, 3000, 1000",
   })
-  void shouldHaveTheRestFollowFromOneSetting(
+  void shouldDeriveDefaultsFromOneSetting(
       Setting setting,
       long value,
       long heartbeatUs,

@@ -39,7 +39,7 @@ class WatchdogTest {
   private static final long BEAT_NS = 100_000;
 
   @TempDir private Path directory;
-  private final List<BeatingNode> nodes = new ArrayList<>();
+  private final List<HeartbeatingNode> nodes = new ArrayList<>();
   private WatchdogRig rig;
   private long beatAtNs;
 
@@ -52,18 +52,19 @@ class WatchdogTest {
 
   @AfterEach
   void stop() {
-    nodes.forEach(BeatingNode::close);
+    nodes.forEach(HeartbeatingNode::close);
     rig.close();
   }
 
-  private BeatingNode startNode(int id, long incarnation) {
-    BeatingNode node =
-        new BeatingNode(rig.driver.aeron(), TOPOLOGY, rig.watchdog.clusterId(), id, incarnation);
+  private HeartbeatingNode startNode(int id, long incarnation) {
+    HeartbeatingNode node =
+        new HeartbeatingNode(
+            rig.driver.aeron(), TOPOLOGY, rig.watchdog.clusterId(), id, incarnation);
     nodes.add(node);
     return node;
   }
 
-  private void stopNode(BeatingNode node) {
+  private void stopNode(HeartbeatingNode node) {
     nodes.remove(node);
     node.close();
   }
@@ -74,7 +75,7 @@ class WatchdogTest {
       assertTrue(System.nanoTime() < deadlineNs, () -> "view is " + rig.watchdog.view());
       rig.turn();
       boolean isBeat = System.nanoTime() - beatAtNs >= BEAT_NS;
-      for (BeatingNode node : nodes) {
+      for (HeartbeatingNode node : nodes) {
         node.poll();
         if (isBeat) {
           node.beat();
@@ -84,9 +85,10 @@ class WatchdogTest {
     }
   }
 
-  private static View view(long version, long epoch, BeatingNode primary, BeatingNode... others) {
+  private static View view(
+      long version, long epoch, HeartbeatingNode primary, HeartbeatingNode... others) {
     List<Member> members = new ArrayList<>(List.of(new Member(primary.id, primary.incarnation)));
-    for (BeatingNode node : others) {
+    for (HeartbeatingNode node : others) {
       members.add(new Member(node.id, node.incarnation));
     }
     return new View(version, epoch, primary.id, members);
@@ -94,8 +96,8 @@ class WatchdogTest {
 
   @Test
   void shouldStartAdmitFailOverAndKeepItAll() throws Exception {
-    BeatingNode a = startNode(0, 5);
-    BeatingNode b = startNode(1, 6);
+    HeartbeatingNode a = startNode(0, 5);
+    HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && b.isFollowing());
     assertEquals(view(1, 1, a), a.view);
 
@@ -107,7 +109,7 @@ class WatchdogTest {
     runUntil(() -> b.view.version() == 3);
     assertEquals(view(3, 2, b), b.view);
 
-    BeatingNode again = startNode(0, 7);
+    HeartbeatingNode again = startNode(0, 7);
     runUntil(() -> again.view.version() == 3 && again.isFollowing());
     b.askFor(again);
     runUntil(() -> again.view.version() == 4 && rig.watchdog.view().version() == 4);
@@ -133,7 +135,7 @@ class WatchdogTest {
 
   @Test
   void shouldForceANodeOnRequest() throws Exception {
-    BeatingNode b = startNode(1, 6);
+    HeartbeatingNode b = startNode(1, 6);
     runUntil(
         () -> {
           CompletableFuture<View> answer = rig.watchdog.force(1);
@@ -149,9 +151,9 @@ class WatchdogTest {
   }
 
   @Test
-  void shouldNotWakeWhoAskedForAMoveWhileTheNewPrimaryBegins() {
-    BeatingNode a = startNode(0, 5);
-    BeatingNode b = startNode(1, 6);
+  void shouldDelayTheSwitchoverResponseWhileTheNewPrimaryStarts() {
+    HeartbeatingNode a = startNode(0, 5);
+    HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && b.isFollowing());
     a.askFor(b);
     runUntil(() -> a.view.version() == 2 && b.view.version() == 2);
@@ -171,8 +173,8 @@ class WatchdogTest {
 
   @Test
   void shouldShowItsCounters() {
-    BeatingNode a = startNode(0, 5);
-    BeatingNode b = startNode(1, 6);
+    HeartbeatingNode a = startNode(0, 5);
+    HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1 && rig.counter("version") == 1);
     runUntil(() -> rig.counter("node 0 version") == 1 && rig.counter("node 1 version") == 1);
     assertEquals(1, rig.counter("epoch"));
@@ -210,11 +212,11 @@ class WatchdogTest {
   }
 
   @Test
-  void shouldWatchAlsoWhereItCannotRehearse() throws IOException {
+  void shouldStartEvenIfTheWarmUpFails() throws IOException {
     Files.createDirectories(directory.resolve("register.rehearsal").resolve("in the way"));
     rig.restart();
-    BeatingNode a = startNode(0, 5);
-    BeatingNode b = startNode(1, 6);
+    HeartbeatingNode a = startNode(0, 5);
+    HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1);
     rig.log.close(); // Flushes the remaining events.
     String events = Files.readString(rig.log.file());
@@ -222,9 +224,9 @@ class WatchdogTest {
   }
 
   @Test
-  void shouldIdleWhileAllAreHeardInTimeAndLookAgainAtOnceWhileOneIsNot() {
-    BeatingNode a = startNode(0, 5);
-    BeatingNode b = startNode(1, 6);
+  void shouldIdleOnlyWhileAllHeartbeatsAreOnTime() {
+    HeartbeatingNode a = startNode(0, 5);
+    HeartbeatingNode b = startNode(1, 6);
     runUntil(() -> a.view.version() == 1 && b.view.version() == 1);
     long deadlineNs = System.nanoTime() + 30_000_000_000L;
     do {

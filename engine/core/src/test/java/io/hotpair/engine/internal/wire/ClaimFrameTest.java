@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 class ClaimFrameTest {
-  /** What the shortest datagram that a topology allows leaves. */
+  /** The body length available in the shortest datagram that a topology allows. */
   private static final int SHORT = 512 - 32 - 8;
 
   private static final String LETTER = "\u00e4\u4e16\ud83d\ude00"; // 9 bytes
@@ -33,7 +33,7 @@ class ClaimFrameTest {
   }
 
   @Test
-  void shouldCutOnlyWhatIsForPeople() {
+  void shouldTruncateOnlyDisplayText() {
     ClaimFrame sent = claim(LETTER.repeat(20), LETTER.repeat(100));
 
     ClaimFrame heard = carry(sent, SHORT);

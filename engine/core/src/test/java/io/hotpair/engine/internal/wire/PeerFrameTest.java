@@ -38,7 +38,7 @@ class PeerFrameTest implements ControlHandler {
   }
 
   @Test
-  void shouldBringEachMessageAsItWasSaid() {
+  void shouldRoundTripEachMessage() {
     FrameRejections rejections = new FrameRejections();
     ClusterId cluster = new ClusterId((other, source) -> {});
     ControlAdapter adapter = new ControlAdapter(this, rejections, cluster);

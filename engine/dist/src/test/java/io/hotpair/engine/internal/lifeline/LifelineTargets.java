@@ -11,7 +11,7 @@ import java.util.List;
 public final class LifelineTargets {
   private static final long CLUSTER_ID = 7;
   private static final WireKey KEY = new WireKey(new byte[WireKey.LENGTH]);
-  private static final ByteBuffer NONCE = ByteBuffer.allocate(Hello.NUMBER_LENGTH);
+  private static final ByteBuffer NONCE = ByteBuffer.allocate(Hello.NONCE_LENGTH);
 
   private LifelineTargets() {}
 

@@ -31,7 +31,7 @@ class SnapshotFailureTest implements SnapshotEvents {
   private final List<String> retention = new ArrayList<>();
   private SnapshotFixture node;
   private SnapshotStore store;
-  private SnapshotKeeper keeper;
+  private SnapshotManager keeper;
   private long freeBytes = Long.MAX_VALUE;
   private int snapshotMib;
   private long nowNs;
@@ -65,7 +65,7 @@ class SnapshotFailureTest implements SnapshotEvents {
     store = new SnapshotStore(directory, () -> freeBytes);
     HeapGuard heap = new HeapGuard(new FakeHeap(), 0);
     keeper =
-        new SnapshotKeeper(
+        new SnapshotManager(
             new Snapshotter(
                 store,
                 node,
@@ -158,7 +158,7 @@ class SnapshotFailureTest implements SnapshotEvents {
     workAfter(0);
     assertEquals(0, instances);
     assertTrue(failures.get(0).contains("not expected to fit in the heap"), failures.toString());
-    Files.createFile(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
+    Files.createFile(store.directory().resolve(SnapshotManager.REQUEST_NAME));
     workAfter(0);
     assertEquals(List.of("s" + node.committed() + "-e1"), files());
   }
@@ -183,10 +183,10 @@ class SnapshotFailureTest implements SnapshotEvents {
   @Test
   void shouldGiveTheOperatorTheReasonOfAFailedRequest() throws IOException {
     failIn("writeSnapshot", new IllegalStateException("a field cannot be written"));
-    Files.createFile(store.directory().resolve(SnapshotKeeper.REQUEST_NAME));
+    Files.createFile(store.directory().resolve(SnapshotManager.REQUEST_NAME));
     workAfter(0);
-    assertEquals(List.of(SnapshotKeeper.FAILED_REQUEST_NAME), files());
-    Path reason = store.directory().resolve(SnapshotKeeper.FAILED_REQUEST_NAME);
+    assertEquals(List.of(SnapshotManager.FAILED_REQUEST_NAME), files());
+    Path reason = store.directory().resolve(SnapshotManager.FAILED_REQUEST_NAME);
     assertTrue(Files.readString(reason).contains("a field cannot be written"));
   }
 

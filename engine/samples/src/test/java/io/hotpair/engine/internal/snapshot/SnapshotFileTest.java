@@ -245,13 +245,13 @@ class SnapshotFileTest {
     }
   }
 
-  private static SnapshotKeeper keeper(
+  private static SnapshotManager keeper(
       SnapshotFixture node,
       SnapshotSchedule schedule,
       IntSupplier factor,
       SnapshotEvents events,
       NanoClock clock) {
-    return new SnapshotKeeper(
+    return new SnapshotManager(
         node.snapshotter(),
         new Retention(node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),
         schedule,
@@ -267,7 +267,7 @@ class SnapshotFileTest {
       long[] nowNs = {0};
       int[] factor = {1};
       SnapshotSchedule schedule = new SnapshotSchedule(1000, 0, 1_000_000, 0);
-      SnapshotKeeper keeper =
+      SnapshotManager keeper =
           keeper(node, schedule, () -> factor[0], SnapshotEvents.NONE, () -> nowNs[0]);
       node.append(900);
       keeper.work();
@@ -285,7 +285,7 @@ class SnapshotFileTest {
       assertEquals(1300, node.store.list().get(0).sequence());
       node.append(200);
       factor[0] = 0;
-      Path request = node.store.directory().resolve(SnapshotKeeper.REQUEST_NAME);
+      Path request = node.store.directory().resolve(SnapshotManager.REQUEST_NAME);
       Files.createFile(request);
       keeper.work();
       assertEquals(1500, node.store.list().get(0).sequence());
@@ -297,7 +297,7 @@ class SnapshotFileTest {
   void shouldTakeASnapshotForAStartThatWouldReplayForLong() throws IOException {
     try (SnapshotFixture node = new SnapshotFixture(directory, FlowKind.KEY_VALUES)) {
       SnapshotSchedule schedule = new SnapshotSchedule(0, 0, 0, 200);
-      SnapshotKeeper keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> 0);
+      SnapshotManager keeper = keeper(node, schedule, () -> 1, SnapshotEvents.NONE, () -> 0);
       node.append(100);
       keeper.work();
       assertEquals(List.of(), node.store.list());
@@ -319,11 +319,11 @@ class SnapshotFileTest {
               replayed.add(taken.replayed());
             }
           };
-      SnapshotKeeper keeper =
+      SnapshotManager keeper =
           keeper(node, new SnapshotSchedule(150_000, 0, 0, 0), () -> 1, events, () -> 0);
       node.append(160_000);
       keeper.work();
-      Path request = node.store.directory().resolve(SnapshotKeeper.REQUEST_NAME);
+      Path request = node.store.directory().resolve(SnapshotManager.REQUEST_NAME);
       Files.createFile(request);
       node.append(1_000);
       keeper.work();
@@ -343,8 +343,8 @@ class SnapshotFileTest {
       node.append(3000);
       node.snapshotter().take(2500);
       long[] held = {500};
-      SnapshotKeeper keeper =
-          new SnapshotKeeper(
+      SnapshotManager keeper =
+          new SnapshotManager(
               node.snapshotter(),
               new Retention(
                   node.store, node.journal(), 1, () -> held[0], Pacer.none(), SnapshotEvents.NONE),

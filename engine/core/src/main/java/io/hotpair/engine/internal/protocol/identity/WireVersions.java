@@ -17,7 +17,7 @@ public record WireVersions(int oldest, int newest) {
     if (pairVersion == 0 || (oldest <= pairVersion && newest >= pairVersion - 1)) {
       return null;
     }
-    String wayOut =
+    String remedy =
         oldest > pairVersion
             ? "Run a build there that supports version "
                 + pairVersion
@@ -32,7 +32,7 @@ public record WireVersions(int oldest, int newest) {
         + ", but the cluster uses version "
         + pairVersion
         + ". "
-        + wayOut;
+        + remedy;
   }
 
   @Override

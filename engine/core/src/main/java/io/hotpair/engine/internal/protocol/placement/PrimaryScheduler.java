@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public final class PrimaryScheduler {
   /** How long to wait for a switchover to take effect before proposing it again. */
-  private static final long PATIENCE_NS = 1_000_000_000;
+  private static final long RETRY_NS = 1_000_000_000;
 
   private final Map<String, PlacedComponent> components = new LinkedHashMap<>();
 
@@ -89,13 +89,14 @@ public final class PrimaryScheduler {
       if (component.view.version() == 0) {
         continue;
       }
-      boolean isFleeing = drained.containsKey(component.primaryHost());
-      if (isFleeing || (!component.isPinned && component.isWholeFor(returnAfterNs, nowNs))) {
+      boolean isOnDrainedHost = drained.containsKey(component.primaryHost());
+      if (isOnDrainedHost
+          || (!component.isPinned && component.isFullyRedundantFor(returnAfterNs, nowNs))) {
         List<Candidate> candidates = candidates(component);
         String host = candidates.isEmpty() ? "" : policy.choose(component.name, candidates).host();
         if (!host.isEmpty() && !host.equals(component.primaryHost())) {
           underWay = new Move(component.name, component.nodeId(host), host);
-          underWayUntilNs = nowNs + PATIENCE_NS;
+          underWayUntilNs = nowNs + RETRY_NS;
           return underWay;
         }
       }
@@ -229,7 +230,7 @@ public final class PrimaryScheduler {
       return hosts.get(view.primaryId());
     }
 
-    boolean isWholeFor(long ns, long nowNs) {
+    boolean isFullyRedundantFor(long ns, long nowNs) {
       return view.members().size() == hosts.size() && nowNs - changedNs >= ns;
     }
 

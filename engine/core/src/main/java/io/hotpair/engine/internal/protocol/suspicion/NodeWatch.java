@@ -14,7 +14,7 @@ public final class NodeWatch {
    * The number of heartbeats that may still be in flight when a process exits. A process that sends
    * more than this is alive.
    */
-  private static final int LAST_WORDS = 5;
+  private static final int MAX_IN_FLIGHT = 5;
 
   /**
    * Timers that {@link Progress} uses to measure how long this node has lagged without advancing.
@@ -54,11 +54,11 @@ public final class NodeWatch {
    */
   boolean isNews(NodeReport next) {
     return next.incarnation() != report.incarnation()
-        || (isHeard() && next.timestampNs() > report.timestampNs() && !isLastWord(next));
+        || (isHeard() && next.timestampNs() > report.timestampNs() && !wasInFlightAtExit(next));
   }
 
-  private boolean isLastWord(NodeReport next) {
-    return isSuspected() && hasEnded() && next.beat() <= report.beat() + LAST_WORDS;
+  private boolean wasInFlightAtExit(NodeReport next) {
+    return isSuspected() && hasEnded() && next.beat() <= report.beat() + MAX_IN_FLIGHT;
   }
 
   /**

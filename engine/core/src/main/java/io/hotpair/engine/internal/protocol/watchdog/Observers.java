@@ -70,7 +70,7 @@ public final class Observers {
       observers.remove(observer);
       observer = new Watched(claim, incarnation, nowNs);
       observers.add(observer);
-      events.letIn(claim.nodeId(), incarnation, claim.home().label(), nowNs);
+      events.registered(claim.nodeId(), incarnation, claim.home().label(), nowNs);
     }
     return registrar.accept(observer.incarnation);
   }

@@ -164,7 +164,7 @@ final class Registrar {
     wire.onRegistered(claim, incarnation, nowNs);
     rejected.remove(claim.nodeId());
     registered.put(claim.nodeId(), new Registered(claim, incarnation, nowNs));
-    events.letIn(claim.nodeId(), incarnation, claim.home().label(), nowNs);
+    events.registered(claim.nodeId(), incarnation, claim.home().label(), nowNs);
     return incarnation;
   }
 

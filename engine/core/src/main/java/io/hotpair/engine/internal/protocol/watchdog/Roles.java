@@ -49,7 +49,7 @@ final class Roles {
   void stepDown(Reason cause, long nowNs) {
     active.onStepDown();
     current = new StandbyRole(parts, this, cause, nowNs);
-    parts.events().standsBy(cause, nowNs);
+    parts.events().becameStandby(cause, nowNs);
   }
 
   /** Writes a new ballot to the register, which supersedes every other register, and uses it. */

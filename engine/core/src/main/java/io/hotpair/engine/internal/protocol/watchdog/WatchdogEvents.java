@@ -21,10 +21,10 @@ public interface WatchdogEvents extends SuspicionEvents {
   default void resumed(long atNs) {}
 
   /** The watchdog has become a standby. */
-  default void standsBy(Reason cause, long atNs) {}
+  default void becameStandby(Reason cause, long atNs) {}
 
   /** A process has registered. */
-  default void letIn(int nodeId, long incarnation, String place, long atNs) {}
+  default void registered(int nodeId, long incarnation, String place, long atNs) {}
 
   /** A process cannot register for now. Called for each of its requests. */
   default void turnedAway(int nodeId, String why, long atNs) {}

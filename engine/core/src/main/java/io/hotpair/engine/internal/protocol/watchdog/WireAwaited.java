@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  */
 public record WireAwaited(int version, int next, long away, long older) {
   /** Whether an upgrade is in progress, so that any process can still be rolled back. */
-  public boolean isWayBackOpen() {
+  public boolean canRollBack() {
     return next > version;
   }
 

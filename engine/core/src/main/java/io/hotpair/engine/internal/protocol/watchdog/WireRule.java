@@ -101,7 +101,7 @@ final class WireRule {
     }
     checkedAtNs = nowNs;
     update(nowNs);
-    if (awaited.isWayBackOpen() && (awaited.away() | awaited.older()) == 0) {
+    if (awaited.canRollBack() && (awaited.away() | awaited.older()) == 0) {
       rise(nowNs);
     }
     // Just after the start, every process would be reported as absent.

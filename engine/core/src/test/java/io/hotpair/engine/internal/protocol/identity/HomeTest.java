@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class HomeTest {
   @Test
-  void shouldKnowAHomeWhoseDiskRefusedWritesButNotRelyOnItsBoot() {
+  void shouldKeepItsIdentityButNotItsBootIdAfterLostWrites() {
     Home home = new Home("machine", "boot", "10.0.0.1", 1, 2, 3, false, "node 0");
     assertTrue(home.isSameBoot(home));
     assertFalse(home.isSameBoot(home.withLostWrites()));

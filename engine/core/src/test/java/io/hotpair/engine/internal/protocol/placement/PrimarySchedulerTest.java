@@ -57,7 +57,7 @@ class PrimarySchedulerTest {
   }
 
   @Test
-  void shouldSpreadPrimariesOverHostsOnceAllAreWholeForAWhile() {
+  void shouldSpreadPrimariesAfterAPeriodOfFullRedundancy() {
     add("risk", 2, 0);
     add("matching", 2, 0);
     assertNull(next(), "a pair that has just become whole is left alone");
@@ -163,7 +163,7 @@ class PrimarySchedulerTest {
    * evenly as possible.
    */
   @Test
-  void shouldComeToRestWhateverHappened() {
+  void shouldSettleAfterRandomFailures() {
     for (long seed = 1; seed <= 200; seed++) {
       PrimarySchedulerTest world = new PrimarySchedulerTest();
       world.disturbAndSettle(new SplittableRandom(seed), seed);

@@ -39,7 +39,7 @@ class PatienceEstimatorTest {
   }
 
   @Test
-  void shouldRiseAboveTheGapsThatComeNowAndThen() {
+  void shouldRiseAboveOccasionalGaps() {
     for (int i = 0; i < 300; i++) {
       beat(BEAT_NS, 500);
       beat(15 * MS, 1);
@@ -67,7 +67,7 @@ class PatienceEstimatorTest {
   }
 
   @Test
-  void shouldBearWhatItSeesWhileAnotherNodeStartsAndForgetItSoon() {
+  void shouldTolerateGapsDuringAnotherNodesStartAndForgetThemSoon() {
     beat(BEAT_NS, LEARNED_BEATS);
     beatWhileAnotherStarts(40 * MS, 1);
     assertTrue(estimator.patienceNs() > 80 * MS, "patience " + estimator.patienceNs());
@@ -83,7 +83,7 @@ class PatienceEstimatorTest {
   }
 
   @Test
-  void shouldRiseAtOnceAndNotOnlyWhenItLooksAgain() {
+  void shouldRiseImmediatelyWithoutWaitingForARefresh() {
     beat(BEAT_NS, LEARNED_BEATS);
     beat(5 * MS, 1);
     assertTrue(estimator.patienceNs() > 10 * MS, "patience " + estimator.patienceNs());
@@ -98,7 +98,7 @@ class PatienceEstimatorTest {
   }
 
   @Test
-  void shouldForgetEverythingWhenAnotherProcessSpeaks() {
+  void shouldResetForANewProcess() {
     beat(BEAT_NS, LEARNED_BEATS);
     assertEquals(timings.patienceFloorNs(), estimator.patienceNs());
     estimator.restart(nowNs);

@@ -26,7 +26,7 @@ class ColdStartTest {
   }
 
   @Test
-  void shouldStartAnewWhenTheOnlyMemberCameBack() {
+  void shouldColdStartWhenTheOnlyMemberReturns() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.node(1).kill();
     cluster.runUntilVersion(3, 20 * MS);
@@ -88,7 +88,7 @@ class ColdStartTest {
   }
 
   @Test
-  void shouldLetASilentMemberGoOnWhenItIsHeardAgain() {
+  void shouldKeepASilentMemberThatResumesItsHeartbeats() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.nodes.forEach(FakeNode::kill);
     cluster.run(10 * MS);
@@ -143,7 +143,7 @@ class ColdStartTest {
   }
 
   @Test
-  void shouldLetAFormerMemberThatNeverDiedCarryOnWhenItHasMore() {
+  void shouldPromoteASurvivingFormerMemberWithALongerJournal() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.node(0).journal(1, 60).reachesWatchdog = false;
     cluster.node(1).journal(1, 60).hearsWatchdog = false;

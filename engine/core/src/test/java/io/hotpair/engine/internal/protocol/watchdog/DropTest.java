@@ -136,7 +136,7 @@ class DropTest {
   }
 
   @Test
-  void shouldDropARestartedMemberAtOnceWithoutPatience() {
+  void shouldDropARestartedMemberWithoutWaitingForTheTimeout() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.node(0).kill();
     cluster.node(0).restart();

@@ -21,7 +21,7 @@ class EndedProcessTest {
   }
 
   @Test
-  void shouldReplaceAPrimaryWhoseProcessHasEndedWithoutPatience() {
+  void shouldReplaceAnExitedPrimaryWithoutWaitingForTheTimeout() {
     cluster.node(0).kill();
     cluster.run(MS / 5);
     cluster.watchdog.onProcess(0, 1, true, cluster.nowNs);
@@ -31,7 +31,7 @@ class EndedProcessTest {
   }
 
   @Test
-  void shouldKeepANodeThatBeatsThoughItsProcessIsSaidToHaveEnded() {
+  void shouldKeepANodeThatSendsHeartbeatsAfterAReportedExit() {
     View before = cluster.view();
     cluster.watchdog.onProcess(0, 1, true, cluster.nowNs);
     cluster.run(2 * PATIENCE_NS);
@@ -66,14 +66,14 @@ class EndedProcessTest {
   }
 
   @Test
-  void shouldBePatientAgainWithAProcessThatIsThereAfterAll() {
+  void shouldRestoreTheTimeoutForAProcessThatIsAliveAfterAll() {
     cluster.watchdog.onProcess(0, 1, true, cluster.nowNs);
     cluster.watchdog.onProcess(0, 1, false, cluster.nowNs);
     assertPatientWith(cluster.node(0));
   }
 
   @Test
-  void shouldBePatientWithTheNextProcess() {
+  void shouldApplyTheNormalTimeoutToTheNextProcess() {
     cluster.node(0).restart();
     cluster.run(MS);
     cluster.watchdog.onProcess(0, 1, true, cluster.nowNs);
@@ -81,7 +81,7 @@ class EndedProcessTest {
   }
 
   @Test
-  void shouldBelieveANodeMoreThanAWordThatProvedWrong() {
+  void shouldTrustHeartbeatsAfterAFalseExitReport() {
     cluster.watchdog.onProcess(0, 1, true, cluster.nowNs);
     cluster.node(0).kill();
     cluster.run(PATIENCE_NS / 5);

@@ -26,7 +26,7 @@ class GrayFailureTest {
   }
 
   @Test
-  void shouldDropAHotNodeWhoseJournalDoesNotGrowWhileThePrimarysDoes() {
+  void shouldDropAHotStandbyWhoseJournalDoesNotGrowWhileThePrimarysDoes() {
     runMoving(900, primary);
     assertEquals(2, cluster.view().version());
     runMoving(200, primary);
@@ -108,7 +108,7 @@ class GrayFailureTest {
   }
 
   @Test
-  void shouldGiveTheWholeTimeAgainWhenTheViewChanges() {
+  void shouldRestartTheTimeoutWhenTheViewChanges() {
     runMoving(900, primary);
     cluster.watchdog.onAdmitRequest(
         new PeerMessage.AdmitRequest(new Member(0, primary.incarnation), 2, new Member(1, 99)),

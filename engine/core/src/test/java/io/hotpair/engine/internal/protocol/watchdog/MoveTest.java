@@ -41,7 +41,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldHeedWhatSpeaksAgainstANode() {
+  void shouldRespectAnObjectionToANode() {
     FakeSite site = FakeSite.whole(3);
     int primary = site.view().primaryId();
     int drained = (primary + 1) % 3;
@@ -63,7 +63,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldSayWhyItCannotBe() {
+  void shouldExplainARefusedSwitchover() {
     FakeSite site = FakeSite.whole(2);
     int primary = site.view().primaryId();
     View before = site.view();

@@ -35,7 +35,7 @@ class NodeAddedTest {
   }
 
   @Test
-  void shouldLetItInOnceEveryMemberKnowsIt() {
+  void shouldRegisterANewNodeOnceEveryMemberListsIt() {
     FakeSite site = FakeSite.whole(2);
     View pair = site.view();
     FakeProcess added = site.start(2, new FakeDirectory(new FakeHost("host-2"), "/node-2"));

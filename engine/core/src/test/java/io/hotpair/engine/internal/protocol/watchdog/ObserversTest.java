@@ -22,7 +22,7 @@ class ObserversTest {
   }
 
   @Test
-  void shouldTellItEachViewAndKeepNothingOfIt() {
+  void shouldSendAnObserverEachViewWithoutStoringIt() {
     FakeSite site = FakeSite.whole(2);
     Ledger ledger = site.register.ledger();
     FakeProcess observer = watch(site, OBSERVER, directory);
@@ -36,7 +36,7 @@ class ObserversTest {
   }
 
   @Test
-  void shouldNotMissItWhenItDiesAndLetItsNextProcessInAtOnce() {
+  void shouldIgnoreAnObserversDeathAndRegisterItsNextProcessAtOnce() {
     FakeSite site = FakeSite.whole(2);
     watch(site, OBSERVER, directory);
     site.run(100 * MS);

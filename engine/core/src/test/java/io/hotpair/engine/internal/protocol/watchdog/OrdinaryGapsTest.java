@@ -34,7 +34,7 @@ class OrdinaryGapsTest {
   }
 
   @Test
-  void shouldLearnGapsOfAWholePair() {
+  void shouldLearnGapsWhileFullyRedundant() {
     gap(0);
     cluster.run(FORGOTTEN_NS);
     assertTrue(patienceNs() > 2 * GAP_NS, "patience " + patienceNs());
@@ -72,7 +72,7 @@ class OrdinaryGapsTest {
   }
 
   @Test
-  void shouldNotBeMorePatientAfterAFalseSuspicionOfANodeThatIsAlone() {
+  void shouldNotRaiseTheTimeoutAfterAFalseSuspicionOfALoneNode() {
     cluster.node(1).kill();
     cluster.run(10 * MS);
     cluster.node(1).restart();

@@ -41,7 +41,7 @@ class ProcessPrecedenceTest {
   }
 
   @Test
-  void shouldListenToTheMemberAsLongAsItSpeaks() {
+  void shouldPreferTheMemberWhileItSendsHeartbeats() {
     assertFalse(precedence.counts(heardAs(5), 7, WITH_IT, NOW_NS));
     assertTrue(precedence.counts(heardAs(5), 7, WITH_IT, LATER_NS), "the member is silent");
     assertTrue(precedence.counts(heardAs(7), 5, WITH_IT, NOW_NS), "it speaks again");
@@ -60,14 +60,14 @@ class ProcessPrecedenceTest {
   }
 
   @Test
-  void shouldNotListenToAReplacedProcessWhosePlaceIsForgotten() {
+  void shouldIgnoreAReplacedProcessWhoseDirectoryIsUnknown() {
     NodeWatch unheard = new NodeWatch(1, FakeCluster.timings(), NOW_NS);
     assertFalse(precedence.counts(unheard, 4, View.NONE, NOW_NS));
     assertTrue(precedence.counts(unheard, 5, View.NONE, NOW_NS), "its place is known");
   }
 
   @Test
-  void shouldNotListenToWhomOnlyTheRegisterBeforeAMoveLetIn() {
+  void shouldIgnoreAProcessRegisteredOnlyBeforeTheRegisterMoved() {
     assertTrue(precedence.counts(heardAs(8), 9, WITHOUT_IT, NOW_NS));
     register.takeOver(2L << 32, 7, register.read(), List.of(), register.ledger());
     assertFalse(precedence.counts(heardAs(8), 9, WITHOUT_IT, NOW_NS));

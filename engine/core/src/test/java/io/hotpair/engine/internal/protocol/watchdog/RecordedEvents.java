@@ -18,7 +18,7 @@ final class RecordedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void letIn(int nodeId, long incarnation, String place, long atNs) {
+  public void registered(int nodeId, long incarnation, String place, long atNs) {
     lines.add("let in " + nodeId + "." + incarnation + " " + place);
   }
 
@@ -83,7 +83,7 @@ final class RecordedEvents implements WatchdogEvents {
   }
 
   @Override
-  public void standsBy(Reason cause, long atNs) {
+  public void becameStandby(Reason cause, long atNs) {
     lines.add("standby " + cause.code());
   }
 

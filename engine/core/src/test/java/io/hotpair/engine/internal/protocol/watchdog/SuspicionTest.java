@@ -50,7 +50,7 @@ class SuspicionTest {
   }
 
   @Test
-  void shouldFindTheDeadInTimeWhenTheLivingBeatsSeldom() {
+  void shouldDetectAFailureInTimeWhenTheSurvivorsHeartbeatsAreSparse() {
     long patienceNs = 8 * MS;
     FakeCluster cluster = new FakeCluster(2, FakeCluster.timings().patienceFloorNs(patienceNs));
     cluster.makeAllHot();
@@ -65,7 +65,7 @@ class SuspicionTest {
   }
 
   @Test
-  void shouldNotCountASilenceInFullThatIsAGapInWhatItHears() {
+  void shouldNotCountASilenceInFullIfHeartbeatsWereLost() {
     FakeCluster cluster = FakeCluster.allHot(2);
     View before = cluster.view();
     FakeNode cutOff = cluster.node(0);
@@ -147,7 +147,7 @@ class SuspicionTest {
   }
 
   @Test
-  void shouldBeMorePatientAfterAFalseSuspicionForAWhile() {
+  void shouldRaiseTheTimeoutTemporarilyAfterAFalseSuspicion() {
     FakeCluster cluster = FakeCluster.allHot(3);
     FakeNode node = cluster.node(2);
     assertEquals(2 * MS, cluster.watchdog.node(2).patienceNs(cluster.nowNs));
@@ -250,7 +250,7 @@ class SuspicionTest {
   }
 
   @Test
-  void shouldBeCalmUntilANodeIsSilentForHalfTheLeastPatience() {
+  void shouldBeCalmUntilANodeIsSilentForHalfTheMinimumTimeout() {
     FakeCluster cluster = FakeCluster.allHot(2);
     long halfNs = cluster.timings.patienceFloorNs() / 2;
     assertTrue(cluster.watchdog.isCalm(cluster.nowNs));

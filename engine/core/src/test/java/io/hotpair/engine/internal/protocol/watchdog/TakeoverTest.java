@@ -35,7 +35,7 @@ class TakeoverTest {
   }
 
   @Test
-  void shouldMakeALostRegisterAnewWhileThePairServes() {
+  void shouldRebuildALostRegisterWhileTheClusterServes() {
     FakeSite site = FakeSite.whole(2);
     View before = site.view();
     Terms terms = site.register.ledger().terms();
@@ -50,7 +50,7 @@ class TakeoverTest {
   }
 
   @Test
-  void shouldMakeItAnewWhenAllHadEnded() {
+  void shouldRebuildALostRegisterAfterAllProcessesExited() {
     FakeSite site = FakeSite.whole(2);
     site.killAll();
     loseRegister(site);
@@ -105,7 +105,7 @@ class TakeoverTest {
   }
 
   @Test
-  void shouldLeaveTheDecidingOneAloneAsLongAsAMemberHearsIt() {
+  void shouldNotTakeOverWhileAMemberReachesTheActiveWatchdog() {
     FakeSite site = FakeSite.whole(2);
     MemoryRegister register = site.register;
     WatchdogProtocol deciding = site.watchdog;
@@ -141,7 +141,7 @@ class TakeoverTest {
   }
 
   @Test
-  void shouldSayHowToGoOnWhereANodeFollowsAnotherWatchdogAndNoneKeepsAView() {
+  void shouldGiveARemedyWhenANodeFollowsAnotherWatchdogAndNoViewIsStored() {
     FakeSite site = FakeSite.whole(2);
     long version = site.view().version();
     promiseToAnother(site, 0);
@@ -178,7 +178,7 @@ class TakeoverTest {
    * copy for testing.
    */
   @Test
-  void shouldGoOnWithAPairThatWasCopiedAsAWhole() {
+  void shouldResumeAClusterThatWasCopiedAsAWhole() {
     FakeSite site = FakeSite.whole(2);
     site.killAll();
     site.register = site.register.copiedElsewhere();
@@ -227,7 +227,7 @@ class TakeoverTest {
   }
 
   @Test
-  void shouldForceANodeThatNobodyHasLetInForTheVersionThatItKeeps() {
+  void shouldForceAnUnregisteredNodeForItsStoredVersion() {
     FakeSite site = FakeSite.whole(2);
     long version = site.view().version();
     assertForcedWithoutRegister(site, version);
@@ -280,7 +280,7 @@ class TakeoverTest {
   }
 
   @Test
-  void shouldSayHowToGoOnWhereOnlyThePrimaryIsLeft() {
+  void shouldGiveARemedyWhenOnlyThePrimaryIsLeft() {
     FakeSite site = FakeSite.whole(2);
     site.kill(1);
     loseRegister(site);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class TellingTest {
   @Test
-  void shouldTellANewViewAtOnceAndAgainUntilItIsAdopted() {
+  void shouldSendANewViewAtOnceAndResendItUntilInstalled() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.node(1).hearsWatchdog = false;
     cluster.node(0).kill();
@@ -27,7 +27,7 @@ class TellingTest {
   }
 
   @Test
-  void shouldTellTheIncarnationLastHeard() {
+  void shouldSendTheViewToTheLatestIncarnation() {
     FakeCluster cluster = FakeCluster.allHot(2);
     cluster.node(1).kill();
     cluster.run(10 * MS);

@@ -51,7 +51,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldBeginWithTheNewestThatTheWatchdogAndTheFirstNodeSpeak() {
+  void shouldBeginWithTheNewestVersionOfTheWatchdogAndTheFirstNode() {
     FakeSite fresh = new FakeSite(2);
     fresh.roster = Roster.alone(SIX);
     fresh.startWatchdog();
@@ -61,7 +61,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldKeepTheWayBackOpenUntilTheLastProcessSpeaksTheNextVersion() {
+  void shouldAllowRollbackUntilAllProcessesSupportTheNextVersion() {
     replace(1, FIVE);
     assertEquals("wire 4 [node 0 (older build), watchdog 0 (older build)]", lastTold());
     replace(1, FOUR);
@@ -76,7 +76,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldWaitForObserversAndForWatchdogsThatStandBy() {
+  void shouldWaitForObserversAndStandbyWatchdogs() {
     upgradeAll(new Roster(Set.of(7), 2, 0, FIVE));
     assertEquals("wire 4 [node 7 (away), watchdog 1 (away)]", lastTold());
     site.watchdog.onSpeaks(7, 1, 4, 5, site.nowNs);
@@ -89,7 +89,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldNotTakeWhatAnEarlierProcessSaidForWhatANodeSpeaks() {
+  void shouldIgnoreTheVersionsOfAnEarlierProcess() {
     long earlier = site.node(0).incarnation;
     replace(0, FOUR);
     replace(1, FIVE);
@@ -102,7 +102,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldRiseWithoutWhoIsAwayOnceAnOperatorNamesAllOfThem() {
+  void shouldRiseWithoutAbsentProcessesOnceAnOperatorNamesThemAll() {
     upgradeAll(new Roster(Set.of(7), 2, 0, FIVE));
     long both = 1L << 7 | 1L << SpeakerIds.watchdog(1);
     String why = assertThrows(IllegalStateException.class, () -> raise(5, 1L << 7)).getMessage();
@@ -131,7 +131,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldLetInABuildOnlyOnceItSpeaksThePairsVersion() {
+  void shouldRegisterABuildOnlyOnceItSupportsTheClusterVersion() {
     replaceWatchdog(Roster.alone(FIVE));
     FakeProcess early = replace(1, SIX);
     assertEquals(0, early.incarnation);
@@ -148,7 +148,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldLetInTheVersionBeforeUntilTheNextReleaseIsThere() {
+  void shouldRegisterThePreviousVersionUntilTheNextRelease() {
     upgradeAll(Roster.alone(FIVE));
     assertTrue(replace(1, FOUR).isMember());
     assertEquals(5, version());
@@ -170,7 +170,7 @@ class WireVersionTest {
   }
 
   @Test
-  void shouldNotDecideWithABuildThatDoesNotSpeakThePairsVersion() {
+  void shouldNotBeActiveWithABuildThatLacksTheClusterVersion() {
     replace(1, FIVE);
     replace(0, FIVE);
     long registerId = site.register.id();

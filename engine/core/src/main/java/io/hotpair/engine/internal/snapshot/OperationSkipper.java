@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  *
  * @param services supplies new, empty instances of the node's service
  */
-public record LeftOutOperation(
+public record OperationSkipper(
     Journal journal,
     Path directory,
     String cluster,

@@ -15,12 +15,12 @@ import java.nio.file.StandardOpenOption;
  * through the cache waits for all other writeback on the host, and takes milliseconds instead of
  * tens of microseconds. That wait would delay a failover.
  */
-final class ForcedPages implements AutoCloseable {
+final class SyncPageWriter implements AutoCloseable {
   private final FileChannel channel;
   private final ByteBuffer page;
 
   /** Opens the file. The page length must be a power of two. */
-  ForcedPages(Path file, int pageLength) throws IOException {
+  SyncPageWriter(Path file, int pageLength) throws IOException {
     page = ByteBuffer.allocateDirect(2 * pageLength).alignedSlice(pageLength).slice(0, pageLength);
     channel = openChannel(file, pageLength);
   }

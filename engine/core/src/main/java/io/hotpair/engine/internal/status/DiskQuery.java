@@ -8,10 +8,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Runs a query that accesses the disk, without hanging if the disk is stalled. */
-public final class DiskAnswer {
+public final class DiskQuery {
   private static final long PATIENCE_S = 5;
 
-  private DiskAnswer() {}
+  private DiskQuery() {}
 
   /**
    * Runs the query on a new thread. If it does not finish within a few seconds, abandons the thread

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Tests that an operator's decision applies only once, and that a copied register makes no
  * decisions.
  */
-class OperatorWordTest {
+class OperatorDecisionTest {
   private static final OperatorDecision FORCE =
       new OperatorDecision(Kind.FORCE, 1, OperatorDecision.UNNAMED);
 
@@ -125,7 +125,7 @@ class OperatorWordTest {
   }
 
   @Test
-  void shouldTakeTheWordThatNoOtherWatchdogDecides() {
+  void shouldAcceptAConfirmationThatNoOtherWatchdogIsActive() {
     FakeSite site = FakeSite.whole(2);
     site.register = site.register.copiedElsewhere();
     site.startWatchdog();

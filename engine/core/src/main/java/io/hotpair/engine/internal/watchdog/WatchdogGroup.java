@@ -29,7 +29,7 @@ import org.agrona.concurrent.SleepingIdleStrategy;
  * The resources shared by the watchdogs of a system's components: a media driver, one duty thread,
  * and the scheduler that places the primaries. Thread-safe.
  */
-public final class SharedWatch implements AutoCloseable {
+public final class WatchdogGroup implements AutoCloseable {
   private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
   private static final long SCHEDULE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -48,7 +48,7 @@ public final class SharedWatch implements AutoCloseable {
    * @throws io.hotpair.engine.config.SettingsException if a setting is invalid
    * @throws io.hotpair.transport.TransportException if the media driver cannot be started
    */
-  public SharedWatch(SystemSettings system, PlacementPolicy policy, ErrorHandler errorHandler) {
+  public WatchdogGroup(SystemSettings system, PlacementPolicy policy, ErrorHandler errorHandler) {
     this.system = system;
     this.errorHandler = errorHandler;
     long seconds = system.returnAfterSeconds();

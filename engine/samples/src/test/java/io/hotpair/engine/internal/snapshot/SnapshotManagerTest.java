@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * CPU share.
  */
 @Tag("slow")
-class SnapshotKeeperTest {
+class SnapshotManagerTest {
   private static final long SLICE_NS = 100_000;
   private static final int PERCENT = 25;
 
@@ -37,7 +37,7 @@ class SnapshotKeeperTest {
   @TempDir private Path directory;
   private final Set<Long> rests = new HashSet<>();
   private SnapshotFixture node;
-  private SnapshotKeeper keeper;
+  private SnapshotManager keeper;
   private long nowNs;
 
   @BeforeEach
@@ -54,7 +54,7 @@ class SnapshotKeeperTest {
             pacer,
             SystemNanoClock.INSTANCE);
     keeper =
-        new SnapshotKeeper(
+        new SnapshotManager(
             snapshotter,
             new Retention(
                 node.store, node.journal(), 9, () -> 1, Pacer.none(), SnapshotEvents.NONE),

@@ -14,7 +14,7 @@ import org.agrona.concurrent.NanoClock;
  * failures are reported and retried instead of thrown. Use this class from a single background
  * thread.
  */
-public final class SnapshotKeeper {
+public final class SnapshotManager {
   /**
    * Creating a file of this name in the snapshot directory requests a snapshot. The file is deleted
    * when the snapshot is complete.
@@ -58,7 +58,7 @@ public final class SnapshotKeeper {
   private boolean isRequestStuck;
 
   /** The snapshot in progress, with the live state's digest at its last record. */
-  private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isPressing) {}
+  private record Goal(long sequence, long liveDigest, boolean isRequested, boolean isUrgent) {}
 
   /**
    * Creates the keeper.
@@ -66,7 +66,7 @@ public final class SnapshotKeeper {
    * @param factor supplies a multiplier for the snapshot intervals, which depends on the node's
    *     role; 0 disables scheduled snapshots
    */
-  public SnapshotKeeper(
+  public SnapshotManager(
       Snapshotter snapshotter,
       Retention retention,
       SnapshotSchedule schedule,
@@ -101,13 +101,13 @@ public final class SnapshotKeeper {
       count++;
     }
     if (isRetentionDue && !retentionBackoff.isWaiting(clock.nanoTime())) {
-      isRetentionDue = letGo();
+      isRetentionDue = runRetention();
       count += isRetentionDue ? 0 : 1; // Waiting for a joining replica does not count as work.
     }
     return count;
   }
 
-  private boolean letGo() {
+  private boolean runRetention() {
     try {
       boolean isHeldBack = retention.run();
       if (retentionBackoff.hasFailed()) {
@@ -126,7 +126,7 @@ public final class SnapshotKeeper {
     if (snapshotBackoff.hasFailed()) {
       return factor.getAsInt() > 0 && !snapshotBackoff.isWaiting(clock.nanoTime());
     }
-    return isPressing()
+    return isUrgent()
         || (factor.getAsInt() > 0
             && schedule.isReplayLong(target() - lastSequence, store.newest()));
   }
@@ -136,7 +136,7 @@ public final class SnapshotKeeper {
    * next start. If the replay falls behind under load, this eventually becomes true, which keeps
    * the journal bounded.
    */
-  private boolean isPressing() {
+  private boolean isUrgent() {
     long bytes = source.journal().appendedBytes() - lastBytes;
     long elapsedNs = clock.nanoTime() - lastNs;
     return schedule.isDue(target() - lastSequence, bytes, elapsedNs, factor.getAsInt());
@@ -155,11 +155,11 @@ public final class SnapshotKeeper {
     boolean isRequested = !isRequestStuck && Files.exists(request);
     long sequence = target();
     if (sequence > lastSequence && (isRequested || isDue())) {
-      boolean isPressing = isRequested || snapshotBackoff.hasFailed() || isPressing();
+      boolean isUrgent = isRequested || snapshotBackoff.hasFailed() || isUrgent();
       lastBytes = source.journal().appendedBytes();
       lastNs = clock.nanoTime();
       lastSequence = sequence;
-      goal = new Goal(sequence, source.digest(sequence), isRequested, isPressing);
+      goal = new Goal(sequence, source.digest(sequence), isRequested, isUrgent);
     } else if (isRequested) {
       deleteRequest();
     }
@@ -172,8 +172,8 @@ public final class SnapshotKeeper {
       if (!now.isRequested()) { // an operator may know better than the estimate
         snapshotter.requireRoom();
       }
-      boolean isPressing = now.isPressing() || isPressing();
-      if (snapshotter.follow(now.sequence(), PIECE_RECORDS, isPressing) < now.sequence()) {
+      boolean isUrgent = now.isUrgent() || isUrgent();
+      if (snapshotter.follow(now.sequence(), PIECE_RECORDS, isUrgent) < now.sequence()) {
         goal = now;
         return;
       }

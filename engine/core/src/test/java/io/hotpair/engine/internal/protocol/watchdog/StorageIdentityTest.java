@@ -13,7 +13,7 @@ import io.hotpair.engine.protocol.View;
 import org.junit.jupiter.api.Test;
 
 /** Tests missing, emptied, cloned and restored directories, and duplicate node ids. */
-class WhoIsWhoTest {
+class StorageIdentityTest {
   private static final FakeHost SPARE = new FakeHost("spare");
 
   /** Returns a cluster in which node 1 has died and node 0 serves alone. */
@@ -55,7 +55,7 @@ class WhoIsWhoTest {
   }
 
   @Test
-  void shouldWaitForTheDirectoryOfTheOnlyMemberAndLetItIn() {
+  void shouldWaitForTheDirectoryOfTheOnlyMemberAndRegisterIt() {
     FakeSite site = sole();
     site.kill(0);
     FakeDirectory unmounted = new FakeDirectory(site.hosts[0], "/mount-point");
@@ -100,7 +100,7 @@ class WhoIsWhoTest {
   }
 
   @Test
-  void shouldNotBeginAnewWithEmptyDirectoriesUnderAnExistingRegister() {
+  void shouldNotReinitializeFromEmptyDirectoriesUnderAnExistingRegister() {
     FakeSite site = FakeSite.whole(2);
     site.killAll();
     site.run(SECOND);
@@ -184,7 +184,7 @@ class WhoIsWhoTest {
   }
 
   @Test
-  void shouldLetAProcessInOnceHoweverOftenItAsks() {
+  void shouldRegisterAProcessOnceDespiteRetries() {
     FakeSite site = sole();
     FakeProcess process = site.start(1);
     site.watchdog.onClaim(process.claim(), site.nowNs);
@@ -235,7 +235,7 @@ class WhoIsWhoTest {
   }
 
   @Test
-  void shouldGoOnAtOnceWithTheLastPrimaryAlone() {
+  void shouldResumeAtOnceWithTheLastPrimaryAlone() {
     FakeSite site = FakeSite.whole(2);
     site.killAll();
     site.run(SECOND);
@@ -245,7 +245,7 @@ class WhoIsWhoTest {
   }
 
   @Test
-  void shouldGoOnAtOnceAfterAStartOfTheWatchdogOnceEveryNodeWasHeard() {
+  void shouldResumeAfterAWatchdogRestartOnceEveryNodeHasReported() {
     FakeSite site = sole();
     site.killAll();
     site.startWatchdog();

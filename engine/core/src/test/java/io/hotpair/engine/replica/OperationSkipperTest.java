@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.hotpair.engine.client.AnswerListener;
 import io.hotpair.engine.client.HotpairClient;
 import io.hotpair.engine.config.Setting;
-import io.hotpair.engine.internal.snapshot.LeftOutOperation;
+import io.hotpair.engine.internal.snapshot.OperationSkipper;
 import io.hotpair.engine.internal.snapshot.SnapshotException;
 import io.hotpair.engine.service.Operation;
 import io.hotpair.engine.service.ReplicatedService;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * operation.
  */
 @Tag("slow")
-class LeftOutOperationTest implements AnswerListener {
+class OperationSkipperTest implements AnswerListener {
   private static final long POISON = -1;
   private static final int OPERATIONS = 50;
 
@@ -85,7 +85,7 @@ class LeftOutOperationTest implements AnswerListener {
                 .directory(node)
                 .clusterName(pair.settings(nodeId).get(Setting.CLUSTER))
                 .nodeId(nodeId))) {
-      return new LeftOutOperation(journal, node, "hotpair", Fragile::new, 4096).leaveOut(sequence);
+      return new OperationSkipper(journal, node, "hotpair", Fragile::new, 4096).leaveOut(sequence);
     }
   }
 

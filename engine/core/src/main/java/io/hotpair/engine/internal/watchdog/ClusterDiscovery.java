@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * Discovers the cluster id by cluster name, for a watchdog whose register is empty. Waits briefly
  * before choosing, in case two clusters have the same name. Not thread-safe.
  */
-final class PairByName {
+final class ClusterDiscovery {
 
   private static final String NOTICE = "pair";
   private static final int MAX_NAMED = 8;
@@ -22,7 +22,7 @@ final class PairByName {
   private final Set<String> heard = new TreeSet<>();
   private long firstHeardNs;
 
-  PairByName(ClusterId cluster, Notices notices, String name, long discoveryNs) {
+  ClusterDiscovery(ClusterId cluster, Notices notices, String name, long discoveryNs) {
     this.cluster = cluster;
     this.notices = notices;
     this.name = name;

@@ -22,7 +22,7 @@ import java.lang.reflect.Proxy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A node that only sends heartbeats and installs views, using the real wire protocol. */
-final class BeatingNode implements ControlHandler, AutoCloseable {
+final class HeartbeatingNode implements ControlHandler, AutoCloseable {
   final int id;
   final long incarnation;
   private final NodeTransport transport;
@@ -34,7 +34,7 @@ final class BeatingNode implements ControlHandler, AutoCloseable {
   /** The applied position reported in the next heartbeats. */
   long applied;
 
-  BeatingNode(Aeron aeron, Topology topology, long clusterId, int id, long incarnation) {
+  HeartbeatingNode(Aeron aeron, Topology topology, long clusterId, int id, long incarnation) {
     ClusterId cluster = new ClusterId((other, source) -> {});
     cluster.set(clusterId);
     this.id = id;
@@ -118,7 +118,7 @@ final class BeatingNode implements ControlHandler, AutoCloseable {
     return registerId != 0 && beats >= beatsAtFollowing + 2;
   }
 
-  void askFor(BeatingNode newcomer) {
+  void askFor(HeartbeatingNode newcomer) {
     PeerMessage request =
         new PeerMessage.AdmitRequest(
             new Member(id, incarnation),

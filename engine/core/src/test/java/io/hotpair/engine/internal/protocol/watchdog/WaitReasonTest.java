@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
  * Tests that a waiting node receives the reason for the wait, so that it can pass the reason on to
  * clients.
  */
-class WhyNobodyServesTest {
+class WaitReasonTest {
   private static final long MS = 1_000_000;
 
   private static String told(FakeSite site, FakeProcess process) {
@@ -18,7 +18,7 @@ class WhyNobodyServesTest {
   }
 
   @Test
-  void shouldSayForWhomThePairWaits() {
+  void shouldNameTheNodesThatTheClusterWaitsFor() {
     FakeSite site = new FakeSite(2);
     FakeProcess first = site.start(0);
     site.run(500 * MS);

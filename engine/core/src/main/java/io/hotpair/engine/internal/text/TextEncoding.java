@@ -12,12 +12,12 @@ import java.nio.charset.StandardCharsets;
  * Normalizes text files to plain UTF-8. Accepts UTF-16, and UTF-8 with a byte-order mark as written
  * by Windows programs and spreadsheets.
  */
-public final class SavedText {
+public final class TextEncoding {
   private static final int LOOK_LENGTH = 4;
   private static final int UTF_8_MARK_LENGTH = 3;
   private static final int UTF_16_MARK_LENGTH = 2;
 
-  private SavedText() {}
+  private TextEncoding() {}
 
   /**
    * Returns the content with any byte-order mark removed and UTF-16 converted to UTF-8. Other

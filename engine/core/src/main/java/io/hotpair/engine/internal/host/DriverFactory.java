@@ -22,7 +22,7 @@ import org.agrona.ErrorHandler;
  * be started or found, or has too little memory. The error handler receives later errors and
  * low-memory warnings.
  */
-public record DriverStart(Settings settings, ThreadSettings threads, Topology topology) {
+public record DriverFactory(Settings settings, ThreadSettings threads, Topology topology) {
   /** The maximum number of sessions in a cluster, plus the same number of subscribers. */
   private static final int CLIENTS = 2 * 1024;
 

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /** A file channel whose fsync can be made to fail. */
-final class RefusingChannel extends FileChannel {
+final class FailingChannel extends FileChannel {
   private final FileChannel file;
   boolean isRefusing;
 
-  RefusingChannel(Path path) throws IOException {
+  FailingChannel(Path path) throws IOException {
     file = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
   }
 
