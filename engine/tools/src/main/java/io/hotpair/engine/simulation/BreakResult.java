@@ -5,25 +5,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Whether, and how soon, the simulator detected an injected bug.
+ * The result of searching for a simulation run that detects an injected bug.
  *
- * @param what the bug.
- * @param seeds how many runs it took, or the limit if none detected the bug.
- * @param caught the run that detected the bug, or null.
- * @param others how often each other invariant failed on the way.
+ * @param what the injected bug.
+ * @param seeds the number of seeds tried.
+ * @param caught the run that detected the bug, or null if no run did.
+ * @param others the number of failures of each other invariant during the search.
  */
 public record BreakResult(Break what, long seeds, WorldResult caught, Map<String, Integer> others) {
   /** The heading of a table of results. */
   public static final String HEADING = row("injected bug", "rule", "seeds", "detected by");
 
   /**
-   * Finds the first run in which the expected invariant fails with the bug, and nothing fails
-   * without it.
+   * Finds the first seed that violates the expected invariant with the bug and passes without the
+   * bug.
    *
-   * @param what the bug.
    * @param from the first seed.
-   * @param limit the most seeds to try.
-   * @return the result.
+   * @param limit the maximum number of seeds to try.
    */
   public static BreakResult search(Break what, long from, long limit) {
     Focus focus = Focuses.of(what);
@@ -41,11 +39,7 @@ public record BreakResult(Break what, long seeds, WorldResult caught, Map<String
     return new BreakResult(what, limit, null, others);
   }
 
-  /**
-   * Whether the bug was detected.
-   *
-   * @return true if so.
-   */
+  /** Returns whether the bug was detected. */
   public boolean isCaught() {
     return caught != null;
   }

@@ -3,7 +3,7 @@ package io.hotpair.engine.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** The one source of chance in a world: the same seed gives the same choices. */
+/** The source of randomness in a simulation run. The same seed produces the same values. */
 final class Chance {
   private final SplittableRandom random;
 
@@ -15,7 +15,7 @@ final class Chance {
     this.random = random;
   }
 
-  /** A source of its own, so that what one part of a world draws does not disturb the others. */
+  /** Returns an independent generator, so that one component's draws do not affect the others. */
   Chance split() {
     return new Chance(random.split());
   }
@@ -36,12 +36,12 @@ final class Chance {
     return least + random.nextDouble() * (greatest - least);
   }
 
-  /** Spread evenly over the orders of magnitude. */
+  /** Returns a log-uniformly distributed value between the bounds. */
   long scaled(long least, long greatest) {
     return (long) (least * Math.exp(random.nextDouble() * Math.log((double) greatest / least)));
   }
 
-  /** Exponentially spread, at most ten times the mean. */
+  /** Returns an exponentially distributed value, capped at about ten times the mean. */
   long about(long mean) {
     return 1 + (long) Math.min(10.0 * mean, -Math.log(1.0 - random.nextDouble()) * mean);
   }

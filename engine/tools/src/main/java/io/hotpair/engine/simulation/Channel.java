@@ -24,7 +24,7 @@ final class Channel {
     envelopes.addLast(new Envelope(frame, lastArrivalNs));
   }
 
-  /** The next message that has arrived, null if there is none. */
+  /** Returns the next frame that has arrived, or null if there is none. */
   Frame peek(long nowNs) {
     Envelope first = envelopes.peekFirst();
     return first == null || first.arrivalNs() > nowNs ? null : first.frame();

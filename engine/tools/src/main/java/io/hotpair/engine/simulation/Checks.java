@@ -20,12 +20,12 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The invariants that are looked at after every step of a node. */
+/** Checks the protocol's invariants. Most of them are checked after every step of a node. */
 final class Checks {
   private static final long NOBODY = -1;
   private static final int TAIL_SHOWN = 4;
 
-  /** A guest that has a timer pending after so long may have one for ever. */
+  /** How long to wait for the timers of a user's service, which may schedule new ones forever. */
   private static final long LONGEST_TIMERS_NS = 100_000_000;
 
   private final World world;
@@ -50,7 +50,7 @@ final class Checks {
     checkedApplied[node.endpoint()] = 0;
   }
 
-  /** The register has a new view. */
+  /** Checks a view that is being written to the register. */
   void onRegister(View view) {
     for (Member member : view.members()) {
       if (world.processOf(member) == null) {
@@ -68,7 +68,7 @@ final class Checks {
     }
   }
 
-  /** A node that is added to the newest view has appended all that is committed (P8). */
+  /** Checks that a node added to the newest view has appended every committed record (P8). */
   private void checkAdded(View last, View next) {
     if (next.epoch() != last.epoch() || next.version() < world.watchdog().view().version()) {
       return;
@@ -84,14 +84,16 @@ final class Checks {
     }
   }
 
-  /** A new register starts counting views and epochs again. What was committed must stay. */
+  /**
+   * Forgets all views and epochs when a new register is created. Committed records must survive.
+   */
   void onNewCluster() {
     views.clear();
     sequencerOf.clear();
     takenUpVersion = 0;
   }
 
-  /** A standby watchdog asks the nodes for their promises. */
+  /** Records that a standby watchdog has asked the nodes for their promises. */
   void onBallot(long ballot) {
     if (ballot > highestBallot) {
       highestBallot = ballot;
@@ -103,12 +105,12 @@ final class Checks {
     return highestBallot;
   }
 
-  /** When the highest ballot was first sent. */
+  /** Returns the time at which the highest ballot was first sent. */
   long highestBallotNs() {
     return highestBallotNs;
   }
 
-  /** P12: nothing waits for an observer, so no primary has it admitted. */
+  /** Checks that the primary never asks to add an observer, which must not delay commits (P12). */
   void onAdmitRequest(Frame frame) {
     PeerMessage.AdmitRequest request =
         (PeerMessage.AdmitRequest)
@@ -119,7 +121,7 @@ final class Checks {
     }
   }
 
-  /** A node takes a view as its own. */
+  /** Checks a view that a node has installed. */
   void onAdopted(SimNode node, View view) {
     View granted = views.get(view.version());
     if (granted != null && granted.epoch() != view.epoch()) {
@@ -131,7 +133,7 @@ final class Checks {
     int id = node.endpoint();
     ReplicaProtocol protocol = node.protocol();
     if (protocol.view().names(node.id(), node.incarnation())) {
-      // Also where the step ended in a crash, before the node could say that it had adopted it.
+      // This also covers a step in which the node crashed before it reported the new view.
       takenUpVersion = Math.max(takenUpVersion, protocol.view().version());
     }
     long committed = protocol.committed();
@@ -170,7 +172,7 @@ final class Checks {
     }
   }
 
-  /** P5: in the newest view, every member has held what is committed, in the incarnation named. */
+  /** Checks that every member of the newest view has appended all committed records (P5). */
   private void checkHolds(SimNode node, long committed) {
     View view = world.watchdog().view();
     if (view.version() != node.protocol().view().version()) {
@@ -189,11 +191,14 @@ final class Checks {
   }
 
   /**
-   * Whether a host may lose power now without the promise of the durability in force allowing a
-   * loss: another member has kept all it ever held, or the node is alone, knows it, and forces. As
-   * long as no member has taken the view up, a member of the last one that was taken up will do.
-   * One that was left behind before that will not, though the register may still remember it:
-   * others have committed without it since.
+   * Returns whether the node's host may lose power now without a loss of committed records that the
+   * durability mode permits. A power failure is safe if the node fsyncs every record, or if a
+   * member on another host has lost no records. It is also safe if the node fsyncs when alone and
+   * has installed a view in which it is the only member.
+   *
+   * <p>Until a member installs the newest view, the members of the last installed view count too. A
+   * node that was removed before that view does not count, even if the register still lists it,
+   * because records have since been committed without it.
    */
   boolean mayLosePower(SimNode node) {
     Durability durability = world.swarm().durability();
@@ -212,7 +217,7 @@ final class Checks {
         && node.protocol().view().version() == view.version();
   }
 
-  /** Whether another member of the view has kept all that was ever committed. */
+  /** Returns whether a member on another host still has every committed record. */
   boolean hasIntactOther(SimNode node) {
     return hasIntactOther(node, world.watchdog().view().members());
   }
@@ -233,7 +238,7 @@ final class Checks {
     return false;
   }
 
-  /** Whether every node is a running member that has installed the current view. */
+  /** Returns whether every node is a running member that has installed the current view. */
   boolean isRedundant() {
     View view = world.watchdog().view();
     for (Member member : view.members()) {
@@ -251,7 +256,7 @@ final class Checks {
     return view.members().size() == world.swarm().nodes();
   }
 
-  /** Whether everyone is hot again and level, and every client has its answers. */
+  /** Returns whether all nodes are caught up members and every client has received its answers. */
   boolean isWell() {
     View view = world.watchdog().view();
     long end = world.history().committed();
@@ -287,7 +292,10 @@ final class Checks {
     return true;
   }
 
-  /** Whether it has applied all there is; where that never ends, all there was at a moment. */
+  /**
+   * Returns whether the node has applied all records, or all up to a fixed point if timers never
+   * end.
+   */
   private boolean isLevel(SimNode node, long end) {
     return node.pipeline().applied() >= Math.min(end, endOfWaiting);
   }
@@ -300,7 +308,7 @@ final class Checks {
     return link != null && link.lastClientSequence() == world.source().last();
   }
 
-  /** Says what is not well. */
+  /** Describes the state of the nodes and clients for a failure message. */
   String whatIsWrong() {
     StringBuilder text = new StringBuilder();
     View view = world.watchdog().view();
@@ -358,7 +366,10 @@ final class Checks {
     return text.append(']').toString();
   }
 
-  /** What was answered must be in some journal at the end; everyone being level is judged apart. */
+  /**
+   * Checks that no frame was invalid, and that some journal still reaches the last acknowledged
+   * operation.
+   */
   void atEnd() {
     FrameRejections rejections = world.rejections();
     if (rejections.total() > rejections.count(FrameRejections.Reason.CLUSTER)) {

@@ -33,7 +33,7 @@ record Core(
     return new Core(watchdog, world.processOf(member), member, client, watchdog != active);
   }
 
-  /** A watchdog that a higher ballot is about to depose is active in name only. */
+  /** Returns whether the watchdog is active and is not about to be deposed by a higher ballot. */
   private static boolean isActive(World world, SimWatchdog watchdog) {
     return watchdog.isUp()
         && !watchdog.protocol().isStandingBy()

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Breaks of when records reach the disk; {@link Break} names the rule of each. */
+/** Injected bugs that affect when records reach the disk. {@link Break} names their rules. */
 final class DiskBreaks {
   private DiskBreaks() {}
 
@@ -16,7 +16,7 @@ final class DiskBreaks {
         && node.protocol().view().members().size() == 1;
   }
 
-  /** A node that is alone forces only in the step after the one in which it should. */
+  /** The only remaining member fsyncs one step late. */
   private static class ForcedNextStep implements Sabotage {
     private final Set<Integer> due = new HashSet<>();
 
@@ -46,7 +46,7 @@ final class DiskBreaks {
     }
   }
 
-  /** A node that is alone forces nothing. */
+  /** The only remaining member never fsyncs. */
   static final class NeverForced implements Sabotage {
     @Override
     public void force(SimNode node) {
@@ -56,7 +56,7 @@ final class DiskBreaks {
     }
   }
 
-  /** A node that is alone forces, and applies, only in the step after the one in which it sends. */
+  /** The only remaining member sends a record first, and fsyncs and applies it in the next step. */
   static final class ForcedLate extends ForcedNextStep {
     @Override
     public boolean isApplying(SimNode node) {
@@ -64,7 +64,7 @@ final class DiskBreaks {
     }
   }
 
-  /** A node that is left alone forces what comes, but not at once what it holds. */
+  /** The only remaining member fsyncs new records, but not its existing ones on the view change. */
   static final class HeldNotForced implements Sabotage {
     @Override
     public void force(SimNode node) {
@@ -74,7 +74,9 @@ final class DiskBreaks {
     }
   }
 
-  /** A node that is alone applies, and answers, at once; it forces and sends in the next step. */
+  /**
+   * The only remaining member applies and answers at once, and fsyncs and sends in the next step.
+   */
   static final class AppliedUnforced extends ForcedNextStep {
     @Override
     public boolean isSending(SimNode node) {
@@ -82,7 +84,7 @@ final class DiskBreaks {
     }
   }
 
-  /** Records are forced, and the cut that came before them is not. */
+  /** An fsync makes the records durable, but not the truncation that preceded them. */
   static final class CutNotForced implements Sabotage {
     @Override
     public void force(SimNode node) {
@@ -91,11 +93,11 @@ final class DiskBreaks {
   }
 
   /**
-   * What a primary appends reaches its disk only when its next step begins, after it was sent: a
-   * process that dies before that leaves a journal without it.
+   * The primary's records reach its journal only at the start of the next step, after they were
+   * sent. If the process crashes before then, its journal lacks those records.
    */
   static final class SendBeforeJournaling implements Sabotage {
-    /** Where the journals of primaries end on the disk, by node id. */
+    /** The last sequence that has reached each primary's journal, by node id. */
     private final Map<Integer, Long> journaled = new HashMap<>();
 
     @Override

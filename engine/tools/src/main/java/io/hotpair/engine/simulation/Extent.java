@@ -5,17 +5,17 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * How much of a world takes place.
+ * Limits a simulation run, so that a failure can be minimized.
  *
- * @param lengthNs after which everything heals.
- * @param operations that are offered.
- * @param leftOut what does not go wrong.
+ * @param lengthNs the simulated time after which all faults are repaired.
+ * @param operations the maximum number of operations to offer.
+ * @param leftOut the faults that are not injected.
  */
 public record Extent(long lengthNs, int operations, Set<SingleFault> leftOut) {
-  /** The whole world. */
+  /** No limits. */
   public static final Extent ALL = new Extent(Long.MAX_VALUE, Integer.MAX_VALUE, Set.of());
 
-  /** Copies the set. */
+  /** Makes an immutable copy of the set of faults. */
   public Extent {
     leftOut = Set.copyOf(leftOut);
   }

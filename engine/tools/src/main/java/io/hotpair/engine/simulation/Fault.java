@@ -3,96 +3,95 @@ package io.hotpair.engine.simulation;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What may go wrong in a world. */
+/** The kinds of fault that the simulator injects. */
 public enum Fault {
-  /** A node's process dies between two steps, and restarts. */
+  /** A node process crashes between two steps, and restarts. */
   CRASH,
-  /** A node's process dies inside a step: at any call of its journal or its network. */
+  /** A node process crashes during a step, at any call to its journal or the network. */
   CRASH_INSIDE,
-  /** The process of the register's primary dies and is back at once. */
+  /** The primary crashes and restarts immediately. */
   BLINK,
-  /** A node that was just made primary dies and is back at once, often with the watchdog. */
+  /** A newly promoted primary crashes and restarts immediately. The watchdog often crashes too. */
   BLINK_AFTER_PROMOTION,
-  /** All nodes' processes die at nearly the same time. */
+  /** All node processes crash at nearly the same time. */
   CRASH_ALL,
-  /** A host loses power: what was not forced may be gone, and the last record torn. */
+  /** A host loses power. Data that was not fsynced may be lost, and the last record may be torn. */
   POWER_LOSS,
-  /** A node does nothing for a while. */
+  /** A node pauses for a while. */
   STALL,
-  /** Appends and forced writes take long. */
+  /** Appends and fsyncs are slow. */
   SLOW_DISK,
-  /** A disk takes nothing more for a while. */
+  /** A disk is full for a while. */
   FULL_DISK,
-  /** The watchdog dies, before or after the register's write, and restarts. */
+  /** The watchdog crashes, before or after writing the register, and restarts. */
   WATCHDOG_CRASH,
-  /** The watchdog does nothing for a while. */
+  /** The watchdog pauses for a while. */
   WATCHDOG_STALL,
-  /** A client dies and comes back with a new session. */
+  /** A client crashes and restarts with a new session. */
   CLIENT_CRASH,
-  /** Links are cut, one way or both, between nodes. */
+  /** Two nodes are partitioned, in one direction or both. */
   CUT_NODES,
-  /** Links are cut, one way or both, between the watchdog and a node. */
+  /** A watchdog and a node are partitioned, in one direction or both. */
   CUT_WATCHDOG,
-  /** The register's primary and the watchdog do not hear each other; everyone else hears both. */
+  /** The primary is partitioned from the watchdog. All other links keep working. */
   ISOLATE_PRIMARY,
-  /** Links are cut, one way or both, between a client and nodes. */
+  /** A client and a node are partitioned, in one direction or both. */
   CUT_CLIENT,
-  /** Single messages vanish. */
+  /** Individual messages are lost. */
   LOSS,
-  /** Single messages come a second time, much later, outside of their stream. */
+  /** Individual messages are duplicated. The duplicate arrives much later and out of order. */
   REPEAT,
   /** Links are slow for a while. */
   DELAY,
   /** A wall clock jumps. */
   CLOCK_JUMP,
-  /** Sends find no room for a while. */
+  /** A node's sends are back pressured for a while. */
   BACK_PRESSURE,
-  /** A node applies late. */
+  /** A node is slow to apply committed records. */
   APPLY_LAG,
   /**
-   * A node takes a snapshot and prunes its journal behind it; who has fallen behind that gets it.
+   * A node takes a snapshot and prunes its journal. A replica that needs pruned records receives
+   * the snapshot.
    */
   SNAPSHOT,
-  /** The clock of one host, a node's or the watchdog's, is seconds to weeks off. */
+  /** The clock of one node or of the watchdog is wrong by seconds to weeks. */
   CLOCK_HOURS_OFF,
-  /** A client closes its session and begins another one; what it sent may still come. */
+  /**
+   * A client closes its session and opens a new one. Messages of the old session may arrive late.
+   */
   CLIENT_CLOSE,
-  /** Clients have timers moved, cancelled and used again, often just before they are due. */
+  /** Operations reschedule, cancel and reuse timers, often just before the timers are due. */
   TIMER_MOVE,
-  /** Clients ask for what the service answers at greater length than anybody can be given. */
+  /** Clients send operations whose answers exceed the maximum length. */
   LONG_ANSWER,
-  /** A node's service throws in the middle of an operation, and its process ends of that. */
+  /** A node's service throws during an operation, which terminates the process. */
   SERVICE_THROWS,
-  /** Nodes restart, one by one, with a build that has newer rules. */
+  /** Nodes restart, one at a time, with a build that has a newer service version. */
   UPGRADE,
-  /** A node's id is given to a second process, with a clone of the directory or an empty one. */
+  /** A second process starts with a node's id, in a clone of its directory or in an empty one. */
   SECOND_PROCESS,
   /** A node starts without its volume, in an empty directory. */
   WRONG_VOLUME,
-  /** A directory is emptied, or put back from an earlier copy. */
+  /** A directory is emptied, or restored from an old copy. */
   LOST_DIRECTORY,
-  /** An operator's force is said again by a start script. */
+  /** A start script repeats an operator's forced promotion. */
   FORCE_SCRIPT,
   /** The register is copied, and a second watchdog runs with the copy. */
   REGISTER_COPY,
-  /** Another pair with the same settings is on the network, and its watchdog speaks. */
+  /** The watchdog of another cluster with the same settings sends views on the same network. */
   OTHER_PAIR,
-  /** Somebody has another node be primary while all live. */
+  /** An operator requests a switchover, or drains a host. */
   MOVE,
-  /** The watchdog is started anew with a node less, and later with that one again. */
+  /** The watchdog restarts with one node removed from its node list, and later with all nodes. */
   NODE_LIST,
-  /** A watchdog's register is gone with its disk, or an earlier copy is put in its place. */
+  /** A watchdog's register is lost with its disk, or is replaced by an old copy. */
   LOST_REGISTER,
-  /** Processes are replaced by builds with the next version of the wire, or the one before. */
+  /** Processes restart with builds that support the next or the previous wire version. */
   MIXED_WIRE,
   /** An fsynced record, output or snapshot becomes corrupt, on one node at a time. */
   CORRUPTION;
 
-  /**
-   * All of them.
-   *
-   * @return a new set.
-   */
+  /** Returns a new set that contains every kind of fault. */
   public static Set<Fault> all() {
     return EnumSet.allOf(Fault.class);
   }

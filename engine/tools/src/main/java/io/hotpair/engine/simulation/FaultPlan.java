@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the faults of a world happen, and ends those that last. */
+/** Injects the faults of a simulation run, and repairs the temporary ones. */
 final class FaultPlan {
   private static final String NAME = "fault";
   private static final long PROMOTION_NS = 10_000_000;
@@ -31,7 +31,7 @@ final class FaultPlan {
   private boolean isInjecting = true;
   private boolean isHealed;
 
-  /** Of the fault that happens now: each has its own, so that one can be left out alone. */
+  /** The current fault's own generator, so that omitting one fault does not change the others. */
   private Chance chance;
 
   private record Repair(long atNs, Runnable action) {}
@@ -125,7 +125,7 @@ final class FaultPlan {
       case ISOLATE_PRIMARY -> isolatePrimary();
       case CUT_CLIENT -> cut(node.id(), world.clients()[chance.below(swarm.clients())].endpoint());
       case LOSS, REPEAT, BLINK_AFTER_PROMOTION, TIMER_MOVE, LONG_ANSWER -> {
-        // all the time
+        // Other code injects these faults throughout the run.
       }
       case DELAY -> delay();
       case CLOCK_JUMP -> node.jumpClock(chance.between(-100_000_000, 100_000_000));
@@ -179,7 +179,7 @@ final class FaultPlan {
     }
   }
 
-  /** Of the one host whose clock may be wrong: where two are, nobody can tell. */
+  /** Skews the clock of one fixed host, because two wrong clocks could not be outvoted. */
   private void setClock() {
     long byNs = chance.scaled(LEAST_CLOCK_OFF_NS, MOST_CLOCK_OFF_NS);
     long signedNs = chance.happens(0.5) ? byNs : -byNs;
@@ -216,7 +216,7 @@ final class FaultPlan {
     }
   }
 
-  /** The register has a new view. */
+  /** Schedules a crash of the new primary after a promotion, if the run has that fault. */
   void onRegister(View former, View next) {
     boolean isPromotion = former.primaryId() != next.primaryId();
     if (!isInjecting || !isPromotion || !swarm.has(Fault.BLINK_AFTER_PROMOTION)) {
@@ -312,7 +312,7 @@ final class FaultPlan {
     isBackPressured[nodeId] = false;
   }
 
-  /** No new fault begins, and the current ones stay until {@link #heal}. */
+  /** Stops injecting faults. The current faults remain until {@link #heal} is called. */
   void freeze() {
     isInjecting = false;
     Arrays.fill(dueNs, Long.MAX_VALUE);
@@ -320,12 +320,12 @@ final class FaultPlan {
     repairs.clear();
   }
 
-  /** Whether new faults may still begin. */
+  /** Returns whether new faults may still begin. */
   boolean isInjecting() {
     return isInjecting;
   }
 
-  /** Repairs every fault, and no new one begins. */
+  /** Repairs every fault and stops injecting new ones. */
   void heal() {
     freeze();
     isHealed = true;

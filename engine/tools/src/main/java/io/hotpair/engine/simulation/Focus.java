@@ -5,11 +5,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The runs that provoke an injected bug, and the invariant that must detect it. A focused run has a
- * high load, and all of its faults occur frequently.
+ * Defines the runs that trigger an injected bug, and the invariant that must detect the bug. A
+ * focused run has a high load, and all of its faults occur frequently.
  *
- * @param durability of every run, or null if each seed draws one.
- * @param scenario that replaces the fault phase, or null. The random faults occur during it, too.
+ * @param durability the durability mode of every run, or null if the seed chooses the mode.
+ * @param scenario a script that replaces the fault phase, or null. Random faults also occur during
+ *     the script.
  */
 record Focus(
     String invariant,
@@ -23,12 +24,12 @@ record Focus(
   private static final Set<String> DIVERGENCE =
       Set.of("one-operation-per-sequence", "one-history", "exactly-once");
 
-  /** Transient faults in a cluster of two nodes and one watchdog. */
+  /** Returns a focus with transient faults, two nodes and one watchdog. */
   static Focus detectedBy(String invariant, Fault... faults) {
     return new Focus(invariant, RunKind.TRANSIENT, 2, 1, Set.of(faults), null, null);
   }
 
-  /** Whether a failure of this invariant is the expected one. */
+  /** Returns whether a violation of the given invariant counts as detecting the bug. */
   boolean expects(String failed) {
     return failed.equals(invariant)
         || (DIVERGENCE.contains(invariant) && DIVERGENCE.contains(failed));

@@ -4,7 +4,7 @@ import static io.hotpair.engine.simulation.Focus.detectedBy;
 
 import io.hotpair.engine.internal.node.Durability;
 
-/** The focus of each injected bug. */
+/** Maps each injected bug to its {@link Focus}. */
 final class Focuses {
   private Focuses() {}
 

@@ -6,15 +6,15 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One encoded message in the simulated network. It never changes, so all receivers share it.
+ * One encoded message in the simulated network. A frame never changes, so all receivers share it.
  *
- * @param clusterId with which the sender stamped it.
+ * @param clusterId the cluster id that the sender put on the frame.
  * @param buffer contains exactly the message.
  */
 record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
   private static final int NO_TEMPLATE = -1;
 
-  /** The SBE template id. A live record has no message header, and so no template. */
+  /** Returns the SBE template id, or -1 for a live record, which has no message header. */
   int templateId() {
     int offset = MessageHeaderDecoder.templateIdEncodingOffset();
     return stream == StreamType.RECORDS
@@ -30,12 +30,12 @@ record Frame(StreamType stream, long clusterId, UnsafeBuffer buffer) {
     return buffer.capacity();
   }
 
-  /** A frame with the same content, which the caller may edit before it is delivered. */
+  /** Returns a copy, which the caller may edit before it is delivered. */
   Frame copy() {
     return with(buffer, length());
   }
 
-  /** A frame of the same stream and cluster with other content. */
+  /** Returns a frame with the same stream and cluster id, and the given content. */
   Frame with(DirectBuffer content, int length) {
     byte[] bytes = new byte[length];
     content.getBytes(0, bytes);

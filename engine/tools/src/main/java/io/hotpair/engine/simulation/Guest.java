@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A service of the user's that goes through each world beside the simulator's own: each operation
- * of a client brings it one of its own.
+ * A user's service that runs alongside the simulator's own service. For each simulated operation,
+ * the user's service receives one of the given operations.
  *
- * @param services makes new instances; null for no guest.
- * @param operations that it gets, again and again.
+ * @param services creates instances of the service, or is null if there is no service.
+ * @param operations the operations that the service receives, repeated as often as needed.
  */
 public record Guest(Supplier<ReplicatedService> services, List<byte[]> operations) {
-  /** No guest. */
+  /** No user service. */
   public static final Guest NONE = new Guest(null, List.of());
 
   boolean isThere() {

@@ -16,11 +16,11 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The simulator's service with a guest beside it. All that the guest answers, says and has as its
- * digest goes into one hash, which must be the same on every node.
+ * Runs a user's service (the guest) alongside the simulator's service. The guest's answers, outputs
+ * and digests are combined into one hash, which must be equal on all nodes.
  */
 final class GuestService implements ReplicatedService {
-  /** Tells the guest's timers from the simulator's, whose ids have nothing in their upper half. */
+  /** Marks the guest's timer ids. The simulator's own timer ids do not use the upper 32 bits. */
   private static final long OF_GUEST = 0x5EED_0000_0000_0000L;
 
   private static final int UPPER_HALF = 32;
@@ -32,18 +32,18 @@ final class GuestService implements ReplicatedService {
 
   private final ExpandableArrayBuffer answer = new ExpandableArrayBuffer();
 
-  /** The last number of each stream that the guest has said anything on. */
+  /** The last output number of each stream to which the guest has published. */
   private final SortedMap<Long, Long> numbers = new TreeMap<>();
 
   private long hash;
 
-  /** Sees what the guest was like after each operation. */
+  /** Receives the guest's hash after each operation. */
   @FunctionalInterface
   interface Observer {
     void onApplied(long sequence, long guestHash);
   }
 
-  /** What the guest may ask for; what it says is not sent, but compared. */
+  /** The guest's context. Outputs are added to the hash instead of being sent. */
   private final class GuestContext implements ServiceContext, Outputs {
     private final ServiceContext context;
     private final UnsafeBuffer said = new UnsafeBuffer(new byte[MAX_LENGTH]);
@@ -146,7 +146,8 @@ final class GuestService implements ReplicatedService {
             .by(carrier.sessionId(), carrier.clientSequence());
     requireToGoOn(
         () -> {
-          int answerLength = answerOf(operation); // what it says meanwhile changes the hash
+          // Read the hash only now, because the guest's outputs have changed it.
+          int answerLength = answerOf(operation);
           hash = Mix.of(hash, answer, 0, answerLength);
         });
     hash = Mix.of(hash, guest.digest());
@@ -159,7 +160,7 @@ final class GuestService implements ReplicatedService {
     return own.onQuery(query, offset, length, into);
   }
 
-  /** Has the guest answer as a replica does it; returns the length. */
+  /** Applies an operation to the guest as a replica would, and returns the answer's length. */
   private int answerOf(Operation offered) {
     try {
       return guest.onOperation(offered, answer);
@@ -168,7 +169,7 @@ final class GuestService implements ReplicatedService {
     }
   }
 
-  /** What stops a replica breaks a promise here. */
+  /** Runs a callback, and fails the run on an exception that would stop a real replica. */
   private static void requireToGoOn(Runnable callback) {
     try {
       callback.run();

@@ -7,13 +7,15 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The one history of a world, as its nodes have shown it so far: what is committed at each
- * sequence, what was applied, what was answered. Whoever says something else breaks a promise.
+ * The global history of a simulation run: the records that the nodes have committed, applied and
+ * answered so far. A node that contradicts this history violates an invariant.
  */
 final class History {
   private static final long NONE = 0;
 
-  /** What two right clocks may differ by, and what a third one may be off without being noticed. */
+  /**
+   * The largest clock error that may go undetected, plus the difference between two correct clocks.
+   */
   private static final long MOST_OFF_NS = HostClocks.AGREEING_NS + 1_000_000_000;
 
   private final LongArrayList committed = new LongArrayList();
@@ -31,7 +33,7 @@ final class History {
     private final Known answers = new Known();
   }
 
-  /** A number for each place in an order, as soon as somebody has said it. */
+  /** Stores the first value that was reported for each index. */
   private static final class Known {
     private final LongArrayList numbers = new LongArrayList();
 
@@ -39,7 +41,7 @@ final class History {
       return place < numbers.size() ? numbers.getLong((int) place) : NONE;
     }
 
-    /** Takes a number for good where there is none yet; returns the one that is there. */
+    /** Stores the value unless the index already has one, and returns the stored value. */
     long keep(long place, long number) {
       while (numbers.size() <= place) {
         numbers.addLong(NONE);
@@ -51,7 +53,7 @@ final class History {
     }
   }
 
-  /** A node knows a record to be committed. */
+  /** Checks and records a record that a node has committed. */
   void onCommitted(String node, long sequence, long digest) {
     if (sequence <= committed.size()) {
       if (committed.getLong((int) sequence - 1) != digest) {
@@ -66,17 +68,18 @@ final class History {
     }
   }
 
-  /** A node takes it for another time than it is. */
+  /** Checks that a node's time is close enough to the true time. */
   void onTime(String node, long aheadNs) {
     if (Math.abs(aheadNs) > MOST_OFF_NS) {
       throw new Violation("time-stays-true", node + "'s time is " + aheadNs + " ns ahead");
     }
   }
 
-  /** The service of a node has applied an operation. */
+  /** Checks and records an operation that a node's service has applied. */
   void onApplied(String node, Operation operation, long stateHash, long trueNs) {
     long sequence = operation.sequence();
-    onTime(node, Math.max(0, operation.timestampNs() - trueNs)); // it may have waited for long
+    // The timestamp may be old, because an operation can be applied long after it was sequenced.
+    onTime(node, Math.max(0, operation.timestampNs() - trueNs));
     if (states.keep(sequence, stateHash) != stateHash) {
       throw new Violation(
           "one-history", node + " applied another history up to sequence " + sequence);
@@ -102,7 +105,7 @@ final class History {
     }
   }
 
-  /** A node gives an answer. */
+  /** Checks and records an answer that a node sends. */
   void onAnswer(String node, long sessionId, long clientSequence, long sequence, byte[] bytes) {
     SessionHistory session = session(sessionId);
     answer.wrap(bytes);
@@ -122,7 +125,7 @@ final class History {
     }
   }
 
-  /** A user's service has applied an operation. */
+  /** Checks that the user's service has the same hash on every node after an operation. */
   void onGuest(String node, long sequence, long stateHash) {
     if (guestStates.keep(sequence, stateHash) != stateHash) {
       throw new Violation(
@@ -131,7 +134,10 @@ final class History {
     }
   }
 
-  /** A follower takes an output: the state after an operation. */
+  /**
+   * Checks an output that a subscriber received. The output contains the state hash after an
+   * operation.
+   */
   void onOutput(String name, long streamId, long number, long madeBy, long stateHash) {
     if (states.at(madeBy) != stateHash) {
       throw new Violation(
@@ -146,7 +152,7 @@ final class History {
     }
   }
 
-  /** A named client's session continues its earlier ones, so they share one history. */
+  /** Makes a named client's new session share one history with its earlier sessions. */
   void continues(long sessionId, int client) {
     sessions.put(sessionId, names.computeIfAbsent(client, key -> new SessionHistory()));
   }
@@ -155,12 +161,12 @@ final class History {
     return sessions.computeIfAbsent(sessionId, id -> new SessionHistory());
   }
 
-  /** Sequence up to which some node knew the history to be committed. */
+  /** Returns the highest sequence that any node has committed. */
   long committed() {
     return committed.size();
   }
 
-  /** The highest sequence that was answered. */
+  /** Returns the highest sequence that was answered. */
   long lastAnswered() {
     return lastAnswered;
   }

@@ -3,10 +3,10 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.protocol.View;
 
 /**
- * Breaks no rule, but stages the case that W3 exists for. As soon as the register has added a
- * second member, the primary restarts without having received that view. From then on it reaches
- * only the standby watchdog, which in turn reaches no other process. The standby must not take
- * over, because the active watchdog may promote the new member.
+ * Sets up a situation in which a takeover would be unsafe (W3), without injecting a bug. As soon as
+ * the register has added a second member, the primary restarts without having received that view.
+ * From then on, the primary reaches only the standby watchdog, which reaches no other process. The
+ * standby watchdog must not take over, because the active watchdog may promote the new member.
  */
 class IsolatedPrimary implements Sabotage {
   private static final long DOWN_NS = 1_000_000;

@@ -9,17 +9,17 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * What it takes of a failed world to break the same promise: kinds of faults, single faults,
- * operations and time are left out as long as it is broken all the same.
+ * A failed simulation run, minimized. Kinds of fault, individual faults, operations and time are
+ * removed for as long as the run still violates the same invariant.
  *
- * @param kinds of faults that it takes.
- * @param result of what is left, with its trace.
+ * @param kinds the kinds of fault that the failure needs.
+ * @param result the result of the minimized run, with its trace.
  */
 public record LeastWorld(Set<Fault> kinds, WorldResult result) {
-  /** Each goes on where the one before it ended; later ones find little. */
+  /** Each round continues from the previous result. Further rounds rarely remove more. */
   private static final int ROUNDS = 3;
 
-  /** Tries one cut after the other, and keeps those with which it fails. */
+  /** Tries one reduction after another, and keeps each reduction with which the run still fails. */
   private static final class Search {
     private final SimulationOptions options;
     private final WorldResult failed;
@@ -67,7 +67,7 @@ public record LeastWorld(Set<Fault> kinds, WorldResult result) {
       }
     }
 
-    /** Many at a time first, then fewer. */
+    /** Removes faults in batches of decreasing size. */
     private void leaveOutFaults() {
       List<SingleFault> all = run(0).happened();
       for (int size = all.size(); size > 0; size /= 2) {
@@ -80,7 +80,7 @@ public record LeastWorld(Set<Fault> kinds, WorldResult result) {
       }
     }
 
-    /** Halves what is left again and again. */
+    /** Finds the smallest limit with which the run still fails, by binary search. */
     private void cut(ToLongFunction<Extent> size, LongFunction<Extent> cutTo) {
       long tooLittle = -1;
       long enough = size.applyAsLong(run(0).extent());
@@ -96,13 +96,11 @@ public record LeastWorld(Set<Fault> kinds, WorldResult result) {
   }
 
   /**
-   * Looks for it. The same world always leads to the same, but for a service that is not
-   * deterministic: where what is left passes in the end, the whole world is returned.
+   * Minimizes a failed run. The result is reproducible if the service is deterministic. Otherwise
+   * the minimized run may pass, and this method then returns the original run.
    *
-   * @param failed world.
-   * @param options with which it was run.
-   * @param events how many of the last events are kept.
-   * @return what is left of it.
+   * @param options the options of the failed run.
+   * @param events how many of the last events to keep in the trace.
    */
   public static LeastWorld of(WorldResult failed, SimulationOptions options, int events) {
     Search search = new Search(failed, options);
@@ -120,7 +118,7 @@ public record LeastWorld(Set<Fault> kinds, WorldResult result) {
     return count == 0 ? kind.name() : kind + " x " + count;
   }
 
-  /** What it takes, in one line. */
+  /** Returns a one-line summary of the faults, operations and time that the failure needs. */
   @Override
   public String toString() {
     return String.format(

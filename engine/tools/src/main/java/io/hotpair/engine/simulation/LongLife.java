@@ -12,7 +12,7 @@ final class LongLife {
   private static final int EPISODES_PER_SIZE_CHECK = 10;
   private static final long MEAN_PAUSE_NS = 5_000_000;
 
-  /** A node forgets a subscriber after five silent seconds, and a session sooner. */
+  /** A node removes a subscriber after five seconds of silence. Sessions expire sooner. */
   private static final long EXPIRY_NS = 5_500_000_000L;
 
   private final World world;

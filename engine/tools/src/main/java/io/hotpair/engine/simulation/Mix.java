@@ -3,7 +3,7 @@ package io.hotpair.engine.simulation;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/** Digests for comparing; the mixing step is the finaliser of MurmurHash3 (Austin Appleby). */
+/** Hash functions for digests. The mixing step is the finaliser of MurmurHash3 (Austin Appleby). */
 final class Mix {
   private Mix() {}
 

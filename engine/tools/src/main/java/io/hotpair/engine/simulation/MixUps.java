@@ -30,7 +30,7 @@ final class MixUps {
     }
   }
 
-  /** One more process gets a node's id, with a clone of its directory or an empty one. */
+  /** Starts a second process with the node's id, in a clone of its directory or in an empty one. */
   SimNode startSecond(SimNode node) {
     if (!world.hasRoomForAnother()) {
       return null;
@@ -42,7 +42,7 @@ final class MixUps {
     return world.startAnother(node.id(), disk);
   }
 
-  /** A second process is stopped, unless it has become the one that serves. */
+  /** Stops a second process, unless that process has become a member. */
   void endSecond(SimNode second) {
     if (!second.isEnded() && !isMember(second)) {
       say(second, "stops the other node-# on host #");
@@ -50,7 +50,9 @@ final class MixUps {
     }
   }
 
-  /** The process starts without its volume, if it has it; what is in there is safe. */
+  /**
+   * Restarts the process without its volume, whose data stays intact. Returns false if it cannot.
+   */
   boolean unmount(SimNode node) {
     if (node.isEnded() || !unmounted.add(node)) {
       return false;
@@ -60,7 +62,9 @@ final class MixUps {
     return true;
   }
 
-  /** The volume is there again, unless the node has served without it. */
+  /**
+   * Restarts the process with its volume, unless the node has become a member without the volume.
+   */
   void mount(SimNode node, SimDisk volume) {
     unmounted.remove(node);
     if (!isMember(node) && !node.isEnded() && node.disk() != volume) {
@@ -70,8 +74,8 @@ final class MixUps {
   }
 
   /**
-   * A directory is emptied, or an earlier copy is put back into it: only where another member has
-   * all that was answered.
+   * Copies the node's directory, empties it, or restores it from an earlier copy. Data is destroyed
+   * only if another member has every acknowledged operation.
    */
   void destroy(SimNode node) {
     SimDisk disk = node.disk();
@@ -99,14 +103,16 @@ final class MixUps {
   }
 
   /**
-   * Whether the register has noted more on the node's disk than the copy has: what a node did since
-   * the last note is known to nobody.
+   * Returns whether every register has recorded a later fsynced position than the copy has.
+   * Otherwise the watchdog cannot detect that the copy is out of date.
    */
   private boolean isMissed(SimNode node, SimDisk copy) {
     return world.watchdogs().stream().allMatch(watchdog -> watchdog.hasNotedMore(node, copy));
   }
 
-  /** {@code --force} was left in the watchdog's start script. */
+  /**
+   * Repeats a forced promotion, as if {@code --force} had been left in the watchdog's start script.
+   */
   void forceAgain(int nodeId) {
     SimWatchdog watchdog = world.watchdog();
     View view = watchdog.view();
@@ -130,16 +136,18 @@ final class MixUps {
         throw new Violation("decisions-count-once", "node " + nodeId + " was forced in " + view);
       }
     } catch (SpentDecisionException | IllegalStateException e) {
-      // it does nothing, as it should
+      // Expected: the watchdog rejects the command.
     } catch (IllegalArgumentException e) {
-      // Only a watchdog that does not speak the pair's wire refuses so.
+      // This is expected only from a watchdog that does not support the cluster's wire version.
       if (!watchdog.hasWrongBuild()) {
         throw e;
       }
     }
   }
 
-  /** Leaves each node with one process: the one that is a member, or else the first. */
+  /**
+   * Leaves one process for each node: the member if there is one, and otherwise the first process.
+   */
   void heal() {
     for (int id = 0; id < world.swarm().nodes(); id++) {
       int nodeId = id;
@@ -151,7 +159,7 @@ final class MixUps {
     }
   }
 
-  /** Whether the current view names this process with its present directory. */
+  /** Returns whether the current view names this process with its present directory. */
   private boolean isMember(SimNode process) {
     long incarnation = world.watchdog().view().incarnationOf(process.id());
     return process.past().diskOf(incarnation) == process.disk();
@@ -161,7 +169,9 @@ final class MixUps {
     return new OperatorDecision(OperatorDecision.Kind.FORCE, nodeId, OperatorDecision.UNNAMED);
   }
 
-  /** Whether the watchdog may rightly refuse to go on without an operator. */
+  /**
+   * Returns whether a directory was destroyed, in which case the watchdog may wait for an operator.
+   */
   boolean isDestroyed() {
     return isDestroyed;
   }

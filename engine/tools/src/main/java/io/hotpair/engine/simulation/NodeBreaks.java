@@ -23,17 +23,17 @@ import java.util.List;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Breaks of what nodes hear and say; {@link Break} names the rule of each. */
+/** Injected bugs that alter what nodes send and receive. {@link Break} names their rules. */
 final class NodeBreaks {
   private static final long EVERYTHING = Long.MAX_VALUE / 2;
   private static final int ALL_RULES = 1_000;
 
-  /** Often enough to show, seldom enough for the rest to go on. */
+  /** Frequent enough to be detected, and rare enough for the run to make progress. */
   private static final int ONE_NUMBER_IN = 64;
 
   private NodeBreaks() {}
 
-  /** Every member but the primary seems to hold everything. */
+  /** Every member except the primary appears to have appended all records. */
   static Frame holdingAll(SimNode node, Frame frame) {
     return FrameEdits.ack(
         frame,
@@ -105,7 +105,7 @@ final class NodeBreaks {
         });
   }
 
-  /** The Admit record that reaches the others is of a version long past, and binds nobody. */
+  /** The Admit record reaches the other nodes with an obsolete view version, so they ignore it. */
   static Frame bindingNobody(SimNode node, Frame frame) {
     return FrameEdits.record(
         frame,
@@ -164,7 +164,7 @@ final class NodeBreaks {
     return FrameEdits.isAnswer(frame, AnswerStatus.REPEAT) ? null : frame;
   }
 
-  /** What a node once held it holds for good, in whatever incarnation a view names it. */
+  /** A node's highest ack keeps counting for whichever of its incarnations the view names. */
   static final class HoldsOfEarlierIncarnation implements Sabotage {
     private static final class Holds {
       private long receiver;
@@ -205,7 +205,7 @@ final class NodeBreaks {
     }
   }
 
-  /** A follower says, in the name of the new epoch, what it held before it was aligned with it. */
+  /** A standby acks its old append position in the new epoch before it has aligned its journal. */
   static final class HoldBeforeAligned implements Sabotage {
     @Override
     public void beforeStep(SimNode node) {
@@ -223,7 +223,7 @@ final class NodeBreaks {
     }
   }
 
-  /** The primary answers that the journals agree as far as both of them reach. */
+  /** The primary replies that the journals match up to the end of the shorter journal. */
   static final class CutByLength implements Sabotage {
     @Override
     public Frame leaving(SimNode node, Frame frame) {
@@ -244,8 +244,8 @@ final class NodeBreaks {
   }
 
   /**
-   * A follower takes the primary's first answer for the last word: it keeps all that it has of
-   * epochs up to the one that the answer names, as KIP-101 alone has it.
+   * A standby treats the primary's first alignment reply as final. It keeps all of its records up
+   * to the epoch in that reply, as in Kafka's original KIP-101.
    */
   static final class AskForThePrefixOnce implements Sabotage {
     @Override
@@ -267,8 +267,8 @@ final class NodeBreaks {
   }
 
   /**
-   * A primary whose request for a newcomer is not answered at once takes the Admit back, commits
-   * without the newcomer, and asks for it again later.
+   * If an admission request is not granted at once, the primary cancels the Admit record and
+   * commits without the joining replica. It sends the same request again later.
    */
   static final class GiveUpNewcomer implements Sabotage {
     private static final int PATIENCE = 2;
@@ -294,8 +294,8 @@ final class NodeBreaks {
   }
 
   /**
-   * An observer acknowledges what it has, and views name its place, so the primary takes it for
-   * somebody to be admitted.
+   * An observer sends acks and appears as registered in views, so the primary mistakes it for a
+   * joining replica.
    */
   static final class ObserverSaysWhatItHolds implements Sabotage {
     private Member observer;

@@ -4,7 +4,9 @@ import java.util.Collection;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** What a simulated process was let in as, and what it held as that: the checks go by it. */
+/**
+ * Records the incarnations of a simulated process and their append positions, for {@link Checks}.
+ */
 final class NodePast {
 
   private final Long2LongHashMap heldMost = new Long2LongHashMap(-1);
@@ -36,49 +38,51 @@ final class NodePast {
     }
   }
 
-  /** The power of its host was lost, and records maybe with it. */
+  /** Records a power failure, after which the journal is intact only up to {@code kept}. */
   void onPowerLoss(long last, long kept) {
     if (kept < last && kept >= foundLast) {
       lostRecordsAs = Math.max(lostRecordsAs, incarnation);
     }
   }
 
-  /** What was in its directory is gone. */
+  /** Records that the content of the directory was destroyed. */
   void onDestroyed() {
     for (Long2LongHashMap.KeyIterator been = heldMost.keySet().iterator(); been.hasNext(); ) {
       lostRecordsAs = Math.max(lostRecordsAs, been.nextValue());
     }
   }
 
-  /** The number of the process; 0 until it is let in. */
+  /** Returns the current incarnation, or 0 until the process is registered. */
   long incarnation() {
     return incarnation;
   }
 
-  /** Whether this process is, or was, the given incarnation of its node. */
+  /** Returns whether this process is, or was, the given incarnation of its node. */
   boolean hasBeen(long ofIncarnation) {
     return ofIncarnation == incarnation || heldMost.containsKey(ofIncarnation);
   }
 
-  /** Every directory with which this process has been registered. */
+  /** Returns every directory with which this process has been registered. */
   Collection<SimDisk> disks() {
     return disks.values();
   }
 
-  /** The directory that an incarnation of this process had. */
+  /** Returns the directory that the given incarnation used. */
   SimDisk diskOf(long ofIncarnation) {
     return disks.get(ofIncarnation);
   }
 
   /**
-   * Whether the host's power loss has taken records that the given incarnation, or a later one,
-   * appended. What an incarnation found at its start is to be forced, so it counts as kept.
+   * Returns whether the given incarnation, or a later one, has lost records that it appended.
+   * Records that an incarnation found at startup must be fsynced, so they never count as lost.
    */
   boolean hasLostRecordsSince(long ofIncarnation) {
     return lostRecordsAs >= ofIncarnation;
   }
 
-  /** The most that the node has ever held in an incarnation; its journal ends at last now. */
+  /**
+   * Returns an incarnation's highest append position. {@code last} is the journal's current end.
+   */
   long heldMost(long ofIncarnation, long last) {
     return ofIncarnation == incarnation
         ? Math.max(heldMost.get(incarnation), last)

@@ -5,7 +5,7 @@ import io.hotpair.engine.internal.node.NodeState;
 import io.hotpair.engine.internal.protocol.NodeRole;
 import io.hotpair.engine.protocol.View;
 
-/** Traces what one start of a node says of itself, and ends the run if that may not be. */
+/** Traces the events of one node process, and fails the run if an event violates an invariant. */
 final class NodeTrace implements NodeEvents {
   private final World world;
   private final SimNode node;

@@ -193,7 +193,7 @@ final class PermanentFaults {
     world.line(NAME, "broken links: " + world.network().brokenLinks());
   }
 
-  /** Whether the core's node can relay the client's messages to another one (L4). */
+  /** Returns whether the core's node can relay the client's messages to another one (L4). */
   private boolean canRelay(SimNode to) {
     int from = core.node().endpoint();
     return !world.network().isBroken(from, to.endpoint())
@@ -237,9 +237,10 @@ final class PermanentFaults {
   }
 
   /**
-   * L1 covers a core that stays. Failure detection depends on timing, so the watchdog may remove
-   * the core's member after a late heartbeat. It may also prefer another member, but only one that
-   * then serves.
+   * Returns whether the core has legitimately ceased to exist, in which case progress is not
+   * required (L1). Failure detection depends on timing, so the watchdog may remove the core's
+   * member after a late heartbeat. The watchdog may also choose another member, provided that this
+   * member then serves.
    */
   private boolean hasCoreEnded() {
     long settledNs = startNs + SETTLING_NS;

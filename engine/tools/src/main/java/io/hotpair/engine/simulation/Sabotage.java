@@ -1,57 +1,62 @@
 package io.hotpair.engine.simulation;
 
 /**
- * A deliberate break of one rule, made from outside: by changing what the production code is told,
- * or what becomes of what it does. One object for each world. The default breaks nothing.
+ * Hooks that inject a bug from outside the production code, by altering its inputs or its effects.
+ * Each simulation run has its own instance. The default methods inject nothing.
  */
 interface Sabotage {
-  /** Breaks nothing. */
+  /** Injects no bug. */
   Sabotage NONE = new Sabotage() {};
 
   /**
-   * Whether a simulated part is to leave out what it does for a rule: where that is all it takes.
+   * Returns whether the given bug is enabled. Simulated components that inject a bug themselves
+   * call this.
    */
   default boolean breaks(Break rule) {
     return false;
   }
 
-  /** A message that reaches a node. */
+  /** Returns the frame that a node receives in place of the given frame. */
   default Frame arriving(SimNode node, Frame frame) {
     return frame;
   }
 
-  /** A message that reaches the watchdog. */
+  /** Returns the frame that a watchdog receives in place of the given frame. */
   default Frame arriving(SimWatchdog watchdog, Frame frame) {
     return frame;
   }
 
-  /** A control frame or an answer that a node sends. Returns null to drop it. */
+  /**
+   * Returns the control frame or answer to send in place of the given frame, or null to drop it.
+   */
   default Frame leaving(SimNode node, Frame frame) {
     return frame;
   }
 
-  /** A node begins a step. */
+  /** Called before each step of a node. */
   default void beforeStep(SimNode node) {}
 
-  /** Whether a node may send records in this step. */
+  /** Returns whether the node may send records in this step. */
   default boolean isSending(SimNode node) {
     return true;
   }
 
-  /** Whether a node may apply in this step. */
+  /** Returns whether the node may apply records in this step. */
   default boolean isApplying(SimNode node) {
     return true;
   }
 
-  /** A node forces its journal. */
+  /** Fsyncs the node's journal. */
   default void force(SimNode node) {
     node.disk().force();
   }
 
-  /** A node's process dies. */
+  /** Called when a node process crashes. */
   default void onDeath(SimNode node) {}
 
-  /** The watchdog has made a step; true if it is to begin anew because the register was moved. */
+  /**
+   * Called after each step of a watchdog. Returns true if the watchdog must reload its register.
+   */
   default boolean afterStep(SimWatchdog watchdog) {
     return false;
   }

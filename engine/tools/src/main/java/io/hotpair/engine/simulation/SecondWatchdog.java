@@ -10,7 +10,9 @@ import io.hotpair.engine.internal.protocol.watchdog.WatchdogProtocol;
 import io.hotpair.engine.protocol.View;
 import io.hotpair.transport.sbe.PromiseDecoder;
 
-/** A watchdog that runs with a copy of the register, and hears all that the first one hears. */
+/**
+ * A watchdog that runs with a copy of the register and receives the same frames as the original.
+ */
 final class SecondWatchdog implements ViewSender {
   private final SimRegister register;
   private final WatchdogProtocol protocol;
@@ -44,7 +46,7 @@ final class SecondWatchdog implements ViewSender {
     }
   }
 
-  /** No node receives this watchdog's requests, so it gets no promises. */
+  /** Delivers a frame, except a promise: no node receives this watchdog's requests for promises. */
   void receive(Frame frame) {
     if (!frame.is(PromiseDecoder.TEMPLATE_ID)) {
       wire.receive(frame);

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which build each process has, named by the newest version of the wire that it speaks, and the
- * invariants on the pair's version. The operator here does not look at that version: he also
- * installs builds that are too new or too old. A watchdog and a node whose builds are no neighbours
- * do not hear each other.
+ * Tracks the build of each process and checks the invariants on the cluster's wire version. A build
+ * is identified by the newest wire version that it supports. The simulated operator ignores the
+ * cluster's version, and so also installs builds that are too new or too old. A watchdog and a node
+ * cannot communicate if their builds differ by more than one version.
  */
 final class SimBuilds {
   static final int FIRST = 4;
@@ -37,7 +37,9 @@ final class SimBuilds {
     newestEverRun = installed.clone();
   }
 
-  /** A process starts with what is installed for it. */
+  /**
+   * Starts the installed build of a process, and returns the wire versions that the build supports.
+   */
   WireVersions start(int endpoint) {
     running[endpoint] = installed[endpoint];
     newestEverRun[endpoint] = Math.max(newestEverRun[endpoint], running[endpoint]);
@@ -59,7 +61,10 @@ final class SimBuilds {
     return world.isClient(from.endpoint()) || Math.abs(running[from.endpoint()] - running[to]) <= 1;
   }
 
-  /** One process gets another build, mostly the next; or the operator gives some up. */
+  /**
+   * Installs another build for one process, usually the next build. Sometimes raises the wire
+   * version instead, without waiting for some processes.
+   */
   void change(Chance chance) {
     if (chance.happens(0.2)) {
       if (world.watchdog().isUp()) {
@@ -104,7 +109,10 @@ final class SimBuilds {
     }
   }
 
-  /** All get the build in the middle, which fits every version that the pair can have. */
+  /**
+   * Installs the middle build everywhere. That build is compatible with every possible cluster
+   * version.
+   */
   void heal() {
     if (world.swarm().has(Fault.MIXED_WIRE)) {
       for (int endpoint = 0; endpoint < installed.length; endpoint++) {
@@ -113,7 +121,7 @@ final class SimBuilds {
     }
   }
 
-  /** Whether the pair's version has followed the builds. */
+  /** Returns whether the cluster's wire version was raised, if the run mixes builds. */
   boolean isWell() {
     return !world.swarm().has(Fault.MIXED_WIRE) || version() > FIRST;
   }
@@ -122,7 +130,7 @@ final class SimBuilds {
     return world.watchdog().register().ledger().wireVersion();
   }
 
-  /** A watchdog that decides writes another version into its register. */
+  /** Checks a new wire version that the active watchdog writes to its register. */
   void onWire(Set<Integer> listedIds, int before, int next) {
     if (before == 0) {
       return;
@@ -149,7 +157,10 @@ final class SimBuilds {
     }
   }
 
-  /** What a process has said may be under way for long, so any build that it ever ran counts. */
+  /**
+   * Checks that a process supports the new version. Any build that it ever ran counts, because
+   * messages can be delayed.
+   */
   private void checkWaitedFor(int speaker, int newest, int next) {
     if (newest < next && (givenUp >>> speaker & 1) == 0) {
       throw new Violation(
@@ -158,7 +169,7 @@ final class SimBuilds {
     }
   }
 
-  /** A watchdog goes on with a view: what its members kept when it had them promise counts. */
+  /** Checks that a takeover does not lower the wire version that the view's members have stored. */
   void onTakeover(View view, int version) {
     for (Member member : view.isForced() ? List.<Member>of() : view.members()) {
       SimNode process = world.processOf(member);
@@ -171,7 +182,7 @@ final class SimBuilds {
     }
   }
 
-  /** A watchdog lets a process in. */
+  /** Checks that a newly registered process supports the cluster's wire version. */
   void onLetIn(Claim claim, int version) {
     int build = claim.wire().newest();
     if (version < oldest(build)) {

@@ -21,13 +21,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A client by the rules of the production one: it opens a session, offers within the window, sends
- * again what {@link SendAgainPolicy} says, in pieces of any size, takes the first answer, and says
- * that it has it when {@link AnsweredPolicy} says so.
+ * A simulated client that follows the rules of the production client. It opens a session, offers
+ * operations within its window, and accepts the first answer to each operation. {@link
+ * SendAgainPolicy} decides what to retransmit, and the client sends that in batches of random size.
+ * {@link AnsweredPolicy} decides when to acknowledge answers.
  *
- * <p>A named client also plays its callers, who outlive its crashes: they repeat every request that
- * the reopened session reports as not applied. So request n always has client sequence n, and
- * {@link History} checks all sessions of the name as one.
+ * <p>A named client also simulates its callers, which survive the client's crashes. The callers
+ * repeat every request that the reopened session reports as not applied. Request n therefore always
+ * has client sequence n, and {@link History} checks all sessions of the name as one session.
  */
 final class SimClient {
   private static final long MS = 1_000_000;
@@ -144,7 +145,7 @@ final class SimClient {
 
   private void open(long nowNs) {
     if (nowNs - lastAnswerNs > world.swarm().sessionTimeoutNs()) {
-      lose(); // it may have been opened, and closed again, without a word of it coming through
+      lose(); // The session may have been opened and closed again, with both replies lost.
     }
     if (nowNs >= nextOpenNs) {
       nextOpenNs = nowNs + OPEN_INTERVAL_NS;
@@ -164,7 +165,9 @@ final class SimClient {
     return !isStopped && world.swarm().has(Fault.CLIENT_CRASH) && chance.happens(probability);
   }
 
-  /** These frames reach the nodes late, probably after the next session has opened the name. */
+  /**
+   * Delays the frames that the action sends, probably until the next session has opened the name.
+   */
   private void sendLate(Runnable sending) {
     isDelayingFrames = true;
     sending.run();
@@ -187,7 +190,9 @@ final class SimClient {
     isOpen = true;
   }
 
-  /** Whether a request that an earlier session did not apply has yet to be offered again. */
+  /**
+   * Returns whether a request that an earlier session did not apply has yet to be offered again.
+   */
   private boolean hasRetry() {
     return sessionName != null && next <= number;
   }
@@ -337,7 +342,7 @@ final class SimClient {
       }
       case QUERY_ANSWERED -> questions.onAnswer(answer);
       case QUERY_REFUSED -> {
-        // it asks again: not all nodes can apply what is needed yet
+        // The client retries, because not all nodes support the query yet.
       }
       case SESSION_OPENED -> {
         if (sessionName == null) {
@@ -352,7 +357,7 @@ final class SimClient {
         }
       }
       case TAKES_NOTHING -> {
-        // it waits, and offers again
+        // The client waits and retransmits.
       }
       case NO_ANSWER -> {
         if (isWaitingFor(answer.clientSequence())) {
@@ -398,7 +403,7 @@ final class SimClient {
     }
   }
 
-  /** The session is over; what was offered in it and not answered may or may not have happened. */
+  /** Replaces a lost session. The outcome of its unanswered operations is unknown. */
   private void lose() {
     abandonUnanswered();
     begin();
@@ -418,8 +423,8 @@ final class SimClient {
   }
 
   /**
-   * Ends its session, as a client does that is no longer wanted, and begins another one. How the
-   * old one began may reach a node by a slow way once it is over.
+   * Closes the session and opens a new one. Duplicates of the old session's first frames may reach
+   * a node after the session has closed.
    */
   void close() {
     if (!isUp) {
@@ -458,7 +463,7 @@ final class SimClient {
     nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());
   }
 
-  /** When the latest of the answered operations was first offered. */
+  /** Returns the time at which the latest answered operation was first offered. */
   long lastAnsweredOfferNs() {
     return lastAnsweredOfferNs;
   }
@@ -467,7 +472,7 @@ final class SimClient {
     return name;
   }
 
-  /** Offers nothing new from now on. */
+  /** Stops offering new operations, and restarts the client if it is down. */
   void heal() {
     isStopped = true;
     nextNs = Math.min(nextNs, world.nowNs() + world.swarm().stepNs());

@@ -14,7 +14,10 @@ final class SimClock {
     this.wallOffsetNs = wallOffsetNs;
   }
 
-  /** Draws the monotonic clock and the drift from one source, the wall clock from another. */
+  /**
+   * Creates a clock. One generator chooses the monotonic offset and drift, the other the wall
+   * clock's offset.
+   */
   static SimClock random(Chance ofBoot, Chance ofWallClock) {
     return new SimClock(
         ofBoot.between(-(1L << 40), 1L << 40),
@@ -30,7 +33,7 @@ final class SimClock {
     return EPOCH_NS + wallOffsetNs + (long) (worldNs * rate);
   }
 
-  /** What a clock shows that is right. */
+  /** Returns the true wall-clock time. */
   static long trueNs(long worldNs) {
     return EPOCH_NS + worldNs;
   }

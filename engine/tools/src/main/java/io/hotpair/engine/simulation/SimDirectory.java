@@ -9,7 +9,7 @@ import io.hotpair.engine.internal.protocol.identity.Position;
 import io.hotpair.engine.protocol.Member;
 import io.hotpair.journal.EpochTable;
 
-/** The files MEMBERSHIP and VIEW of a simulated directory, as one process has opened them. */
+/** One process's access to the MEMBERSHIP and VIEW files of a simulated directory. */
 final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
   private final World world;
   private final SimNode node;
@@ -25,7 +25,7 @@ final class SimDirectory implements MembershipKeeper.Store, KeptRegister.Store {
     registerId = disk.registerId();
   }
 
-  /** Counts one more opening of the directory, and returns the identity of its process. */
+  /** Increments the directory's open count, and returns the identity of the process. */
   Claim open(long processId) {
     EpochTable epochs = node.journal().epochs();
     return new Claim(

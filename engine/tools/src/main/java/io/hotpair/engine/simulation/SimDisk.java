@@ -12,13 +12,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One directory of a node on one host, as disk and page cache hold it: it survives the process, and
- * the forced part survives the host.
+ * A node's directory on one host, including the page cache. All data survives a process crash, but
+ * only fsynced data is sure to survive a power failure.
  *
- * <p>What operators do with directories: {@link #copy} clones one, also onto another host; {@link
- * #empty} is a directory that was cleared; {@link #putBack} brings back what an earlier copy holds;
- * a volume that is not mounted is a new, empty object in the place of this one ({@link
- * SimNode#restartOn}). What is kept in a directory is a field here, and {@link #putBack} copies it.
+ * <p>Three methods simulate operator actions: {@link #copy} clones the directory, {@link #empty}
+ * clears it, and {@link #putBack} restores it from a copy. An unmounted volume is simulated by
+ * passing a new, empty instance to {@link SimNode#restartOn}. Every field that represents stored
+ * data must be copied by {@link #putBack}.
  */
 final class SimDisk {
   private final SimHost host;
@@ -46,10 +46,10 @@ final class SimDisk {
   private long registerId;
   private long ownVersion;
 
-  /** A record, with a digest of what it says. */
+  /** A record and the digest of its content. */
   private record Stored(byte[] bytes, long digest) {}
 
-  /** An empty directory. */
+  /** Creates an empty directory. */
   SimDisk(SimHost host, Chance chance) {
     this.host = host;
     this.chance = chance;
@@ -57,7 +57,7 @@ final class SimDisk {
     volumeId = chance.anyLong();
   }
 
-  /** What another directory, there or on another host, holds after everything was copied to it. */
+  /** Returns a copy of this directory on the given host. */
   SimDisk copy(SimHost toHost) {
     SimDisk copy = new SimDisk(toHost, chance.split());
     copy.putBack(this);
@@ -65,8 +65,8 @@ final class SimDisk {
   }
 
   /**
-   * Everything is deleted, the lock file too, whose number the next file may get again. No process
-   * may use the directory.
+   * Deletes everything, including the lock file, whose inode number may be reused. The directory
+   * must not be in use.
    */
   void empty() {
     putBack(new SimDisk(host, chance.split()));
@@ -75,7 +75,7 @@ final class SimDisk {
     }
   }
 
-  /** The journal and its snapshots are set aside; the directory stays the node's. */
+  /** Sets the journal and its snapshots aside. The directory keeps its identity and membership. */
   void giveUp() {
     SimDisk nothing = new SimDisk(host, chance.split());
     nothing.volumeId = volumeId;
@@ -87,7 +87,10 @@ final class SimDisk {
     putBack(nothing);
   }
 
-  /** Holds what the other one holds now; the lock file stays. No process may use the directory. */
+  /**
+   * Replaces everything but the lock file with the other directory's content. The directory must
+   * not be in use.
+   */
   void putBack(SimDisk other) {
     List<Stored> copied = List.copyOf(other.records);
     records.clear();
@@ -111,7 +114,7 @@ final class SimDisk {
     undoCorruption();
   }
 
-  /** The output log beside the journal. */
+  /** Returns the output log that is stored next to the journal. */
   SimDisk outputs() {
     if (outputs == null) {
       outputs = new SimDisk(host, chance.split());
@@ -119,55 +122,56 @@ final class SimDisk {
     return outputs;
   }
 
-  /** The host whose directory it is. */
   SimHost host() {
     return host;
   }
 
-  /** The storage identity of a process that has locked this directory. */
+  /** Returns the storage identity of a process that has locked this directory. */
   Home home(String bootId, String label) {
     int number = host.number();
     return new Home(
         "machine-" + number, bootId, "address-" + number, number, lockFile, volumeId, false, label);
   }
 
-  /** Whether this is the directory that a storage identity names, and was not emptied since. */
+  /**
+   * Returns whether this is the directory that a storage identity names, and was not emptied since.
+   */
   boolean isAt(Home home) {
     return home.fileSystem() == host.number()
         && home.inode() == lockFile
         && home.volumeId() == volumeId;
   }
 
-  /** As in production, a directory without records and views may join any cluster. */
+  /** Clears the cluster id if the directory has no records and no view, as production does. */
   void leaveClusterIfUnused() {
     if (last() == 0 && ownVersion == 0) {
       keep(0, 0, 0);
     }
   }
 
-  /** Identifies the lock file. Each directory has its own. */
+  /** Returns the inode number of the lock file, which is different in each directory. */
   long lockFile() {
     return lockFile;
   }
 
-  /** How often it was opened, this time included. */
+  /** Increments and returns the number of times that the directory was opened. */
   long open() {
     return ++openings;
   }
 
-  /** Made with the directory, and copied with it. */
+  /** Returns the volume id, which is created with the directory and is the same in its copies. */
   long volumeId() {
     return volumeId;
   }
 
-  /** Keeps for good whom the node follows, and the last view that it adopted. */
+  /** Durably stores the cluster id, the register id and the version of the last installed view. */
   void keep(long cluster, long register, long version) {
     clusterId = cluster;
     registerId = register;
     ownVersion = version;
   }
 
-  /** What it keeps of the register. */
+  /** Returns the node's stored copy of the register. */
   SimKept kept() {
     return kept;
   }
@@ -184,7 +188,7 @@ final class SimDisk {
     return ownVersion;
   }
 
-  /** The first record that is there, or the next one if there is none. */
+  /** Returns the sequence of the first record, or of the next record if the journal is empty. */
   long first() {
     return first;
   }
@@ -193,7 +197,7 @@ final class SimDisk {
     return first + records.size() - 1;
   }
 
-  /** Epochs of the records that were before the first; not to be changed. */
+  /** Returns the epochs of the pruned records. The caller must not modify the table. */
   EpochTable epochsBefore() {
     return before;
   }
@@ -210,7 +214,10 @@ final class SimDisk {
     return stored(sequence).bytes();
   }
 
-  /** A digest of what a record says; what an Admit says is left out, it concerns nobody else. */
+  /**
+   * Returns a record's digest. It excludes the payload of admission records, which the service
+   * never sees.
+   */
   long digest(long sequence) {
     return stored(sequence).digest();
   }
@@ -232,7 +239,9 @@ final class SimDisk {
     records.add(new Stored(bytes, digest));
   }
 
-  /** Atomic, but the host may lose it with its power, until something is forced. */
+  /**
+   * Truncates the journal atomically. A power failure may undo the truncation until the next fsync.
+   */
   void cut(long last) {
     if (last == last()) {
       return;
@@ -244,7 +253,7 @@ final class SimDisk {
     drop(last);
   }
 
-  /** The records behind one are gone. */
+  /** Removes the records after the given sequence. */
   void drop(long last) {
     while (last() > last) {
       records.remove(records.size() - 1);
@@ -253,7 +262,7 @@ final class SimDisk {
     corruptAt = corruptAt > last ? 0 : corruptAt;
   }
 
-  /** What a cut removed, and what its loss brings back. */
+  /** The records removed by a truncation that is not fsynced. A power failure may restore them. */
   private final class UnforcedCut {
     private final long forcedBefore;
     private long at;
@@ -264,7 +273,7 @@ final class SimDisk {
       at = end;
     }
 
-    /** The journal is about to be cut to here, maybe once more and further back. */
+    /** Saves the records that a truncation is about to remove. Further truncations may follow. */
     void keep(long last) {
       for (long sequence = at; sequence > last; sequence--) {
         tail.add(0, stored(sequence));
@@ -279,18 +288,20 @@ final class SimDisk {
     }
   }
 
-  /** The records before one are deleted; what is left of them is their epochs. */
+  /** Deletes the records before {@code newFirst}, and keeps only their epochs. */
   void prune(long newFirst, EpochTable epochsBefore) {
     records.subList(0, (int) (newFirst - first)).clear();
     if (cut != null && cut.at < newFirst) {
-      cut = null; // what its loss would bring back has gone with the files
+      cut = null; // The truncated records were in the deleted files, so they cannot reappear.
     }
     first = newFirst;
     forced = Math.max(forced, first - 1);
     before = epochsBefore;
   }
 
-  /** Holds no record, and goes on behind those of a history. Atomic, and forced. */
+  /**
+   * Empties the journal so that it continues after the given history. This is atomic and durable.
+   */
   void resetTo(EpochTable history) {
     records.clear();
     first = history.lastSequence() + 1;
@@ -303,12 +314,12 @@ final class SimDisk {
     cut = null;
   }
 
-  /** Forces records and leaves a cut before them to luck. */
+  /** Fsyncs the records, but not an earlier truncation. */
   void forceRecords() {
     forced = last();
   }
 
-  /** Forces the records up to one, and every cut before it. */
+  /** Fsyncs the records up to the given sequence, and every earlier truncation. */
   void forceUpTo(long sequence) {
     forced = Math.max(forced, Math.min(sequence, last()));
     cut = null;
@@ -318,16 +329,16 @@ final class SimDisk {
     return forced;
   }
 
-  /** The system writes back when it likes. */
+  /** Simulates the operating system writing some of the page cache to disk. */
   void writeBack() {
     forced += chance.below((int) (last() - forced) + 1);
   }
 
   /**
-   * The host is without power: of what was not forced, a part is gone, and what was cut may be
-   * back.
+   * Simulates a power failure. Some of the data that was not fsynced is lost, and truncated records
+   * may reappear.
    *
-   * @return up to where the journal is as it was.
+   * @return the sequence up to which the journal is unchanged.
    */
   long losePower() {
     long same = Long.MAX_VALUE;
@@ -359,7 +370,7 @@ final class SimDisk {
     drop(kept);
   }
 
-  /** Looks at what is there after a start, and drops a torn record. */
+  /** Recovers the journal at startup by dropping a torn record. */
   void recover() {
     if (torn != null) {
       view.wrap(torn);
@@ -370,13 +381,13 @@ final class SimDisk {
     }
   }
 
-  /** Makes a record unreadable. The opening of a journal verifies only some of its records. */
+  /** Makes a record unreadable. Opening a journal verifies only some of its records. */
   void corrupt(long sequence, boolean isVerifiedAtOpening) {
     corruptAt = sequence;
     isFoundAtOpening = isVerifiedAtOpening;
   }
 
-  /** Makes the snapshot unreadable from which the node would start. */
+  /** Corrupts the snapshot from which the node would start. */
   void corruptSnapshot() {
     isSnapshotCorrupt = true;
   }
@@ -412,7 +423,7 @@ final class SimDisk {
     isFull = full;
   }
 
-  /** How long the next call takes. */
+  /** Returns the latency of the next disk operation. */
   long takesNs() {
     return slowNs == 0 || !chance.happens(0.2) ? 0 : chance.about(slowNs);
   }

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Follows what the service says unasked by the rules of the production follower, and holds each
- * output against the one history of the world. It stores its position with the effect, so it goes
- * on where it was when its process dies.
+ * A subscriber that follows the rules of the production subscriber and checks each output against
+ * the {@link History}. It stores its position atomically with each output's effect, so it resumes
+ * at the same position after a crash.
  */
 final class SimFollower implements OutputMerge.Taker {
   private final World world;
@@ -27,14 +27,14 @@ final class SimFollower implements OutputMerge.Taker {
   private long nextNs;
   private int asked;
 
-  /** Follows a public stream if the id is negative, else an owner. */
+  /** Subscribes to a public stream if the id is negative, and otherwise to an owner's stream. */
   SimFollower(World world, String name, long streamId) {
     this.world = world;
     this.name = name;
     this.streamId = streamId;
   }
 
-  /** A process begins to follow. */
+  /** Starts the subscription of a new client session. */
   void start(long id) {
     followerId = id;
     startedNs = world.nowNs();

@@ -1,8 +1,8 @@
 package io.hotpair.engine.simulation;
 
 /**
- * One machine. Its boot id tells whether what a process left in the page cache can still be there;
- * its number stands for machine id and network address together.
+ * A simulated machine. Its boot id shows whether the page cache has survived since a process last
+ * ran. Its number serves as both machine id and network address.
  */
 final class SimHost {
   private final int number;
@@ -14,7 +14,7 @@ final class SimHost {
     this.seed = seed;
   }
 
-  /** The clocks of a new process. All processes of one boot share the monotonic clock. */
+  /** Returns the clocks of a new process. All processes of one boot share the monotonic clock. */
   SimClock newClock(Chance chance) {
     return SimClock.random(new Chance(Mix.of(seed, bootId)), chance);
   }
@@ -23,7 +23,7 @@ final class SimHost {
     return number;
   }
 
-  /** Another one after each loss of power. */
+  /** Returns the boot id, which changes after each power failure. */
   long bootId() {
     return bootId;
   }

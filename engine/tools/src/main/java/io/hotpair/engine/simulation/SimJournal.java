@@ -22,9 +22,9 @@ final class SimJournal implements Journal {
   private boolean isBroken;
 
   /**
-   * Recovers what the disk holds and, as a rule, forces it (P9).
+   * Recovers the journal from the disk and, unless a bug is injected, fsyncs it (P9).
    *
-   * @param forcing what forces the disk later.
+   * @param forcing performs all later fsyncs.
    */
   SimJournal(SimDisk disk, StepPoints points, boolean isForcedAtOpening, Runnable forcing) {
     this.disk = disk;

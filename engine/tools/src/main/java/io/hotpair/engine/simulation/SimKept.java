@@ -3,7 +3,9 @@ package io.hotpair.engine.simulation;
 import io.hotpair.engine.internal.protocol.identity.KeptView;
 import io.hotpair.engine.protocol.Member;
 
-/** What a directory keeps of the register: it survives the process, and the host once forced. */
+/**
+ * A node's stored copy of the register. It survives a crash, and also a power failure once fsynced.
+ */
 final class SimKept {
   private static final Entry NOTHING = new Entry(KeptView.NONE, null);
 
@@ -32,7 +34,7 @@ final class SimKept {
     return entry.newcomer();
   }
 
-  /** Whether a view is on the disk. */
+  /** Returns whether any view has been fsynced. */
   boolean isAnyForced() {
     return forced.view().view().version() > 0;
   }

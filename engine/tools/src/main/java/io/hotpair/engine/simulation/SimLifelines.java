@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the watchdog hears of processes' ends, in half of the worlds: late, not while it is down,
- * and at times of one that lives.
+ * Simulates the liveness connections, which half of the runs use. They report a crash to the
+ * watchdog after a delay, and not while the watchdog is down. Sometimes they report a running
+ * process as dead.
  */
 final class SimLifelines {
   private static final long MEAN_DELAY_NS = 1_000_000;
@@ -38,7 +39,7 @@ final class SimLifelines {
     underWay.add(new Word(world.nowNs() + afterNs, node.id(), node.incarnation(), hasEnded));
   }
 
-  /** The connections of a watchdog that is down are gone. */
+  /** Drops the pending reports, because a crashed watchdog loses its connections. */
   void onWatchdogCrash() {
     underWay.clear();
   }

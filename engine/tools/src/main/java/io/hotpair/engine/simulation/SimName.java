@@ -26,17 +26,20 @@ final class SimName implements NamedSessionListener {
     this.onOpened = onOpened;
   }
 
-  /** The client begins a new session. */
+  /** Resets the claim when the client begins a new session. */
   void onBegin() {
     claim = null;
   }
 
-  /** The next process knows nothing but the name. */
+  /** Forgets the previous session, because the next process knows only the name. */
   void onCrash() {
     previous = null;
   }
 
-  /** The session exists. The caller has all answers up to the given client sequence. */
+  /**
+   * Starts claiming the name for an open session. The caller has all answers up to {@code
+   * answered}.
+   */
   void onSessionOpened(long sessionId, long answered) {
     if (claim == null) {
       SessionName wanted = previous == null ? SessionName.of(name) : previous.resume();
@@ -45,7 +48,7 @@ final class SimName implements NamedSessionListener {
     }
   }
 
-  /** The request to send, or null until the session exists. */
+  /** Returns the request to send, or null until the session exists. */
   NameRequest request() {
     return claim == null ? null : claim.request();
   }

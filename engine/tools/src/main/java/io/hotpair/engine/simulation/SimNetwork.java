@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The network between endpoints. Streams are ordered; across streams messages overtake each other
- * freely. A link may be cut for one direction: then messages are lost, or held until it heals.
+ * The simulated network. Each stream is ordered, but messages of different streams can overtake
+ * each other. Each direction of a link can be partitioned, which either drops messages or delays
+ * them until the link is repaired.
  */
 final class SimNetwork {
   private static final long MOST_LATENCY_NS = 300_000_000;
 
-  /** How many of the latest views to an endpoint may reach its next process. */
+  /** How many of the latest views sent to an endpoint may be redelivered to its next process. */
   private static final int OLD_VIEWS = 48;
 
   private final int endpoints;
@@ -84,7 +85,9 @@ final class SimNetwork {
     }
   }
 
-  /** Messages come once more, in their order, as if they had taken a slower way. */
+  /**
+   * Delivers frames late and in order, outside their stream, as if they had taken a slower route.
+   */
   void stray(int from, StreamType type, int to, List<Frame> frames, long arrivalNs) {
     Channel channel = new Channel(new Station(from, 0));
     channel.from().die(chance, arrivalNs);
@@ -92,7 +95,10 @@ final class SimNetwork {
     inboxes.get(to).get(type.ordinal()).add(channel);
   }
 
-  /** Hands over what has arrived at an endpoint, stream by stream, until it takes no more. */
+  /**
+   * Delivers the frames that have arrived at an endpoint, stream by stream, until the receiver
+   * refuses one.
+   */
   int poll(int endpoint, StreamType type, int limit, long nowNs, Predicate<Frame> taker) {
     List<Channel> channels = inboxes.get(endpoint).get(type.ordinal());
     int size = channels.size();
@@ -119,7 +125,7 @@ final class SimNetwork {
     return limit - left;
   }
 
-  /** A process starts at an endpoint; sometimes a view long past is among what reaches it first. */
+  /** Sometimes delivers an old view to a process that has just started. */
   private void strayViews(int endpoint, long nowNs) {
     List<Frame> views = toldViews.get(endpoint);
     if (isReliable[endpoint][endpoint]
@@ -134,7 +140,8 @@ final class SimNetwork {
   }
 
   /**
-   * A process starts at an endpoint: what arrived before is lost; what is on its way may reach it.
+   * Handles the start of a process. Frames that arrived earlier are lost, but frames in flight may
+   * reach it.
    */
   void restart(int endpoint, long nowNs) {
     strayViews(endpoint, nowNs);
@@ -172,7 +179,7 @@ final class SimNetwork {
     return isLosing[from][to] || isHolding[from][to];
   }
 
-  /** The partitioned links, by endpoint numbers. */
+  /** Returns the partitioned links, by endpoint numbers. */
   List<String> brokenLinks() {
     List<String> broken = new ArrayList<>();
     for (int from = 0; from < endpoints; from++) {
@@ -189,7 +196,7 @@ final class SimNetwork {
     return isLosing[from][to];
   }
 
-  /** From now on every link works. */
+  /** Repairs every link permanently. */
   void heal() {
 
     for (int from = 0; from < endpoints; from++) {

@@ -29,9 +29,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * One process that is started as a node again and again: its disk for good, and the production
- * pipeline as long as it lives. A step is what the duty cycle of a production node does. {@link
- * World#startAnother} makes a second one of the same node id.
+ * A node process that is restarted many times. Its disk persists, and each start creates a new
+ * production pipeline. One step corresponds to one duty cycle of a production node. {@link
+ * World#startAnother} creates a second process with the same node id.
  */
 final class SimNode {
   private static final int CONTROL_LIMIT = 32;
@@ -41,7 +41,10 @@ final class SimNode {
   private static final long REPAIR_SILENCE_NS = 30_000_000;
   private static final long REPAIR_DELAY_NS = 90_000_000;
 
-  /** An observer dies after so many steps, on average: no fault of the world's is spent on it. */
+  /**
+   * The mean number of steps before an observer crashes. {@link FaultPlan} does not target
+   * observers.
+   */
   private static final int OBSERVERS_LIFE = 5_000;
 
   private final World world;
@@ -73,7 +76,7 @@ final class SimNode {
   private boolean isServiceFailing;
   private Hang hang = Hang.NOTHING;
 
-  /** A thread that is blocked for good, also after a restart, while the duty cycle runs. */
+  /** The thread that is blocked permanently, even after a restart, while the duty cycle runs. */
   enum Hang {
     NOTHING,
     BACKGROUND_WRITES,
@@ -92,8 +95,8 @@ final class SimNode {
   }
 
   /**
-   * The process ends, if it is there, and starts again with another directory, maybe on another
-   * host. What was in the one before is written to its disk as it is unmounted.
+   * Restarts the process with another directory, which may be on another host. The previous
+   * directory is fsynced, as it would be on unmounting.
    */
   void restartOn(SimDisk other) {
     if (isUp) {
@@ -106,7 +109,7 @@ final class SimNode {
     }
   }
 
-  /** The directories in which this process has run. */
+  /** Returns the directories in which this process has run. */
   List<SimDisk> usedDisks() {
     return usedDisks;
   }
@@ -198,7 +201,7 @@ final class SimNode {
         world.swarm().has(Fault.SNAPSHOT) ? new SnapshotTask(world, this, chance.split()) : null;
     SimSnapshot found = snapshots == null ? null : snapshots.found(journal);
     if (found != null && found.rules().service() > build) {
-      build = found.rules().service(); // the older build refuses to start here
+      build = found.rules().service(); // The older build would refuse to start from this snapshot.
     }
     clocks = new HostClocks(id, this::wallNs, this::monotonicNs);
     pipeline =
@@ -343,7 +346,7 @@ final class SimNode {
     return streams.poll(type, most);
   }
 
-  /** The process dies; with its host's power, what was not forced may go too. */
+  /** Crashes the process. If the host loses power too, data that was not fsynced may be lost. */
   void crash(boolean isPowerLoss, long downNs) {
     boolean losesPower = isPowerLoss && world.checks().mayLosePower(this);
     die(losesPower, downNs);
@@ -353,7 +356,7 @@ final class SimNode {
     }
   }
 
-  /** The host of this process loses its power, together with that of another one. */
+  /** Handles a power failure that was injected for another process on the same host. */
   void loseHost() {
     if (isUp) {
       die(true, chance.about(world.swarm().meanDownNs()));
@@ -382,14 +385,14 @@ final class SimNode {
     nextNs = world.nowNs() + downNs;
   }
 
-  /** A process that was ended is needed after all. */
+  /** Restarts a process that was stopped with {@link #end}. */
   void revive() {
     if (isEnded()) {
       nextNs = world.nowNs();
     }
   }
 
-  /** The process dies and is not started again. */
+  /** Stops the process without restarting it. */
   void end() {
     if (isUp) {
       crash(false, 0);
@@ -404,21 +407,22 @@ final class SimNode {
     }
   }
 
-  /** Its wall clock goes to another time. */
+  /** Steps the wall clock by the given amount. */
   void jumpClock(long byNs) {
     if (isUp) {
       clock.jump(byNs);
     }
   }
 
-  /** The process dies at one of its next calls. */
+  /** Makes the process crash at the given crash point, counted from now. */
   void armCrash(int atPoint, boolean losesPower) {
     points.arm(atPoint, losesPower);
   }
 
   /**
-   * A node may find that a new pair has begun by newer rules. Later ones wait for it, but not for
-   * an observer, nor for a second process of a node.
+   * Returns whether the exception is a legitimate refusal to run an old build. A new cluster may
+   * start with a newer service version than this node supports. Later upgrades wait for every node,
+   * but not for an observer or for a node's second process.
    */
   private boolean isTooOld(RuntimeException e) {
     boolean isAwaited = !isObserver() && endpoint == id;
@@ -429,7 +433,7 @@ final class SimNode {
         && String.valueOf(e.getMessage()).contains("run the newer build");
   }
 
-  /** The next start is with the newer build, which comes soon. */
+  /** Restarts the process with the newer build, unless it already has that build. */
   void upgrade() {
     if (build == SimService.FIRST_BUILD) {
       build++;
@@ -439,14 +443,14 @@ final class SimNode {
     }
   }
 
-  /** Has it take a snapshot soon. */
+  /** Requests a snapshot. */
   void takeSnapshot() {
     if (isUp) {
       snapshots.begin();
     }
   }
 
-  /** Its service throws at the next operation. */
+  /** Makes the service throw at the next operation. */
   void failService() {
     isServiceFailing = isUp;
   }
@@ -459,7 +463,7 @@ final class SimNode {
     hang = thread;
   }
 
-  /** The process takes no further step, or does not start, until it is repaired. */
+  /** Pauses the process, or keeps it down, until {@link #repair} is called. */
   void suspend() {
     nextNs = Math.max(nextNs, World.FOREVER_NS);
   }
@@ -472,7 +476,7 @@ final class SimNode {
     repair();
   }
 
-  /** Ends what slows the process down, and restarts it soon if it is down. */
+  /** Repairs the faults of this process, and restarts it soon if it is down. */
   void repair() {
     isApplyingLate = false;
     isServiceFailing = false;
@@ -497,7 +501,7 @@ final class SimNode {
     return clock.wallNs(localNs());
   }
 
-  /** What it knows of the hosts' clocks. */
+  /** Returns this node's knowledge of the hosts' clocks. */
   HostClocks clocks() {
     return clocks;
   }
@@ -510,12 +514,13 @@ final class SimNode {
     return id;
   }
 
-  /** Where the network reaches this process; the first one of a node has the node's id. */
+  /**
+   * Returns the network address of this process. For a node's first process, it equals the node id.
+   */
   int endpoint() {
     return endpoint;
   }
 
-  /** Whether it only watches the others. */
   boolean isObserver() {
     return id >= world.swarm().nodes();
   }
@@ -540,7 +545,6 @@ final class SimNode {
     return nextNs;
   }
 
-  /** What it was and held so far. */
   NodePast past() {
     return past;
   }

@@ -56,7 +56,7 @@ final class SimOperator {
     }
   }
 
-  /** The active watchdog, or else the standby with the newest register. */
+  /** Returns the active watchdog, or else the standby with the newest register. */
   private SimWatchdog responsibleWatchdog() {
     return world.watchdogs().stream()
         .filter(SimWatchdog::isUp)

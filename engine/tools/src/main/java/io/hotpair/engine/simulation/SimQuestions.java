@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a client asks beside its operations: one question at a time, for the number of operations
- * that were applied, again and again until it is answered.
+ * Sends a client's queries, one at a time. Each query asks for the number of applied operations,
+ * and is retried until it is answered.
  */
 final class SimQuestions {
   private static final long AGAIN_NS = 25_000_000;
@@ -32,7 +32,7 @@ final class SimQuestions {
     this.chance = chance;
   }
 
-  /** The client has another session. */
+  /** Resets the state for a new session. */
   void begin(long newSessionId) {
     sessionId = newSessionId;
     number = 0;
@@ -59,7 +59,7 @@ final class SimQuestions {
     ingress.query(sessionId, number, atLeast, isAgain, buffer, 0);
   }
 
-  /** An operation was answered, or a question. */
+  /** Records the answer to an operation or a query. */
   void onSeen(long sequence, byte[] answer) {
     buffer.wrap(answer);
     long count = buffer.getLong(0, ByteOrder.LITTLE_ENDIAN);

@@ -22,7 +22,10 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** The register: durable as soon as it is written. The watchdog may die before or after that. */
+/**
+ * A simulated register, in which writes are durable immediately. The watchdog may crash before or
+ * after a write.
+ */
 final class SimRegister implements Register {
   static final long FIRST_ID = 1;
 
@@ -45,12 +48,12 @@ final class SimRegister implements Register {
 
   private boolean isMoved;
 
-  /** Sees each ledger before it is written; with the view where the register takes over. */
+  /** Receives the cluster metadata before each write. The view is null except during a takeover. */
   interface LedgerListener {
     void on(Ledger before, Ledger next, View takenOver);
   }
 
-  /** What a copy of the register's file is when it is opened somewhere else. */
+  /** Returns the register that results from opening a copy of the file in another location. */
   SimRegister copy() {
     SimRegister copy =
         new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
@@ -85,7 +88,7 @@ final class SimRegister implements Register {
     list(id -> true);
   }
 
-  /** Lists other nodes from now on, unless one of those that would go is needed. */
+  /** Changes the node list, unless that would remove a node that is still needed. */
   void list(IntPredicate isListed) {
     Set<Integer> next = IntStream.range(0, nodes).filter(isListed).boxed().collect(toSet());
     boolean isAllowed =
@@ -94,7 +97,7 @@ final class SimRegister implements Register {
     if (!next.equals(nodeIds) && isAllowed) {
       nodeIds.clear();
       nodeIds.addAll(next);
-      // Both slots are written anew.
+      // Both slots are rewritten.
       forgotten = entry;
       lastEntry = entry;
     }
@@ -172,7 +175,7 @@ final class SimRegister implements Register {
     points.pass();
   }
 
-  /** An empty directory in its place. */
+  /** Returns the register of a watchdog that starts in an empty directory. */
   SimRegister lost() {
     SimRegister empty = created();
     empty.id = 0;
@@ -181,7 +184,7 @@ final class SimRegister implements Register {
     return empty;
   }
 
-  /** The register of a new cluster. */
+  /** Returns the register of a new cluster. */
   SimRegister created() {
     return new SimRegister(nodes, chance, wallClockNs, points, sabotage, onWritten, onLedger);
   }
@@ -216,7 +219,10 @@ final class SimRegister implements Register {
         : seen.getOrDefault(nodeId, LastSeen.NOTHING);
   }
 
-  /** What is known of a node also after the watchdog's host has lost its power. */
+  /**
+   * Returns the node's last recorded state that would survive a power failure of the watchdog's
+   * host.
+   */
   LastSeen lastSeenOnDisk(int nodeId) {
     return seenOnDisk.getOrDefault(nodeId, LastSeen.NOTHING);
   }
@@ -227,7 +233,7 @@ final class SimRegister implements Register {
     seen.put(nodeId, noted);
   }
 
-  /** The watchdog dies: what it had forgotten in memory may come back. */
+  /** Handles a watchdog crash, which may undo the changes that were not fsynced. */
   void onCrash(boolean comesBack) {
     if (comesBack && forgotten.view().equals(read())) {
       entry = forgotten;
@@ -238,7 +244,7 @@ final class SimRegister implements Register {
     }
   }
 
-  /** The last write is lost. */
+  /** Undoes the last write. */
   void loseLastWrite() {
     entry = lastEntry;
   }

@@ -49,7 +49,7 @@ final class SimRepair {
     }
   }
 
-  /** The running process has stopped for repair. */
+  /** Records that the running process has stopped for repair. */
   void request(boolean cannotRun) {
     requested = node.disk();
     isFatal = cannotRun;

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Brings the primary back to the node that is preferred, the last one, and away from a host that is
- * drained, by the production rules. It ends with its watchdog's process.
+ * Runs the production {@link PrimaryScheduler}, which moves the primary back to the preferred node
+ * and away from drained hosts. The node with the highest id is preferred. The scheduler's state is
+ * lost when its watchdog crashes.
  */
 final class SimScheduler {
   private static final String COMPONENT = "the service";
@@ -44,7 +45,7 @@ final class SimScheduler {
     return scheduler.successors(COMPONENT);
   }
 
-  /** Has the primary moved, if it is time. */
+  /** Starts a switchover if one is due. */
   void onTime(View view, long nowNs) {
     scheduler.onView(COMPONENT, view, nowNs);
     PrimaryScheduler.Move move = scheduler.next(nowNs);

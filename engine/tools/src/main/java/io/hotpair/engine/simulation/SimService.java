@@ -12,33 +12,36 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A small deterministic service: registers, timers, and a digest over everything that ever happened
- * to it, so that any two histories that differ show at once.
+ * A small deterministic service with key-value registers and timers. Its digest covers every event,
+ * so any divergence between two histories shows immediately.
  */
 final class SimService implements ReplicatedService {
   /** Length of an operation in bytes: client, number, key, value. */
   static final int OPERATION_LENGTH = 4 * Long.BYTES;
 
-  /** Registers that there are; and timers that may be moved and used again. */
+  /** The number of registers. Each register also has a timer that can be rescheduled and reused. */
   static final int KEYS = 8;
 
   /**
-   * Kinds of requests for a timer: the key of an operation is that of a register, plus so many
+   * The number of kinds of timer request. An operation's key is the register index plus the kind
    * times {@link #KEYS}.
    */
   static final int TIMER_REQUESTS = 4;
 
-  /** Such a key asks for an answer that is longer than any client can be given. */
+  /** The key that requests an answer longer than the maximum length. */
   static final int LONG_ANSWER = KEYS * (1 + TIMER_REQUESTS);
 
   /**
-   * The first build that any node runs. From its rules on timers must keep their time; and each
-   * version of the rules has its own digests, so that a record that is applied by another one than
-   * at first shows.
+   * The oldest build that any node runs. From this service version on, timers must not fire early.
+   * Each service version produces different digests, so replaying a record under the wrong version
+   * is detected.
    */
   static final int FIRST_BUILD = 2;
 
-  /** On which it says the state after each operation; to the client that offered it, too. */
+  /**
+   * The stream to which the state hash is published after each operation. The client's own stream
+   * gets the hash too.
+   */
   static final String STREAM = "states";
 
   private static final int HASH_AT = 2 * KEYS * Long.BYTES;
@@ -56,13 +59,16 @@ final class SimService implements ReplicatedService {
   private long timestampNs;
   private int rulesInForce = 1;
 
-  /** Sees every operation that is applied. */
+  /** Is notified of every applied operation. */
   @FunctionalInterface
   interface Observer {
     void onApplied(Operation operation, long stateHash);
   }
 
-  /** Its rules have the build's number; with so many bytes more in its snapshots than it needs. */
+  /**
+   * Creates a service whose version is {@code build}, with {@code padding} extra bytes in its
+   * snapshots.
+   */
   SimService(int build, Observer observer, int padding) {
     this.build = build;
     this.observer = observer;
@@ -119,19 +125,19 @@ final class SimService implements ReplicatedService {
     return 3 * Long.BYTES;
   }
 
-  /** How many operations it has applied. */
+  /** Answers with the number of applied operations. */
   @Override
   public int onQuery(DirectBuffer query, int offset, int length, MutableDirectBuffer answer) {
     answer.putLong(0, count, ByteOrder.LITTLE_ENDIAN);
     return Long.BYTES;
   }
 
-  /** Whether an operation asks for more than any client can be given. */
+  /** Returns whether an operation requests an answer longer than the maximum length. */
   static boolean isLongAnswer(DirectBuffer operation, int offset) {
     return operation.getLong(offset + 16, ByteOrder.LITTLE_ENDIAN) >= LONG_ANSWER;
   }
 
-  /** A timer of its own for each register, which is moved if it is pending, or cancelled. */
+  /** Schedules, reschedules or cancels the timer of a register. */
   private void onTimerRequest(int index, long request, long value, long nowNs) {
     if (request == 1) {
       if (context.cancelTimer(-index) != (deadlines[index] != 0)) {

@@ -21,8 +21,8 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A whole snapshot: the bytes of its file, and what a node wants to know of it. Equal states give
- * equal bytes. Immutable.
+ * A complete snapshot: the bytes of its file and the decoded metadata. Equal states produce equal
+ * bytes. Immutable.
  */
 final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
   private static final String NAME = "simulated";
@@ -59,7 +59,9 @@ final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
     framesAt = in.position();
   }
 
-  /** Writes a state; the epochs are those of its records. */
+  /**
+   * Takes a snapshot of a state. {@code epochs} describes the records that the state has applied.
+   */
   static SimSnapshot of(ReplicatedState state, long timestampNs, EpochTable epochs) {
     Writer writer = new Writer();
     writer.add(epochs.lastSequence());
@@ -91,7 +93,7 @@ final class SimSnapshot implements StateSnapshot, SnapshotDepot.Served {
     return read(writer.end());
   }
 
-  /** Null if the file is damaged. */
+  /** Parses a snapshot file, or returns null if the file is corrupt. */
   static SimSnapshot read(byte[] file) {
     UnsafeBuffer buffer = new UnsafeBuffer(file);
     int end = file.length - Long.BYTES;

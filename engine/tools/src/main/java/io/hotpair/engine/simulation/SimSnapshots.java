@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The snapshots in a directory. One gets its name once it is whole and forced; a part of one that
- * is coming from the primary is neither.
+ * The snapshots in a directory. A snapshot is listed only once it is complete and fsynced. A
+ * snapshot that is still being received from the primary is kept separately and is not fsynced.
  */
 final class SimSnapshots {
   private final List<SimSnapshot> whole = new ArrayList<>();
   private Partial partial;
 
-  /** What has come of a snapshot: the first bytes of its file. */
+  /** The part of a snapshot file that has been received so far. */
   record Partial(long sequence, long epoch, byte[] bytes, int length) {
     Partial with(byte[] piece) {
       byte[] longer = bytes.clone();
@@ -29,7 +29,6 @@ final class SimSnapshots {
     }
   }
 
-  /** The newest first. */
   List<SimSnapshot> newestFirst() {
     return whole;
   }
@@ -44,9 +43,11 @@ final class SimSnapshots {
   }
 
   /**
-   * Lets go all but the newest of those that a journal has reached.
+   * Deletes old snapshots. Keeps the given number of snapshots at or before {@code lastSequence},
+   * and all later ones.
    *
-   * @return the oldest that stays; null if there are not so many.
+   * @return the oldest remaining snapshot, or null if there are fewer snapshots than the given
+   *     number.
    */
   SimSnapshot keep(int newest, long lastSequence) {
     int ahead = 0;
@@ -76,7 +77,7 @@ final class SimSnapshots {
     partial = other.partial;
   }
 
-  /** Of what is not forced a part is gone, and some of that was never written. */
+  /** Simulates a power failure, which may truncate the partial snapshot or zero its tail. */
   void losePower(Chance chance) {
     if (partial != null && chance.happens(0.5)) {
       byte[] left = partial.bytes().clone();

@@ -12,11 +12,12 @@ import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Another component, which feeds the world's with what it says on a stream. How its outputs travel
- * is the business of {@link SimFollower}; here they come late, and each node hears another part.
+ * An upstream component whose output stream feeds the simulated cluster. Its outputs arrive late,
+ * and at a different pace on each node. The transport of outputs is not simulated here, because
+ * {@link SimFollower} covers it.
  */
 final class SimSource {
-  /** As the service knows it. */
+  /** The name of the link, as the service sees it. */
   static final String NAME = "other.stream";
 
   private static final int OUTPUTS = 150;
@@ -33,7 +34,7 @@ final class SimSource {
     random = new SplittableRandom(seed);
   }
 
-  /** How many outputs there are in the end. */
+  /** Returns the total number of outputs that this component publishes in the run. */
   long last() {
     return world.isOfferingMore() ? OUTPUTS : said;
   }
@@ -50,7 +51,7 @@ final class SimSource {
     return number == 0 ? 0 : 1 + number / OUTPUTS_OF_AN_EPOCH;
   }
 
-  /** The stream as one node follows it. */
+  /** Creates one node's subscription to the stream. */
   LinkStream newStream() {
     return new Stream();
   }

@@ -11,7 +11,10 @@ import io.hotpair.transport.sbe.AdmitRequestDecoder;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** The watchdog: its register for good, and the production protocol as long as it lives. */
+/**
+ * A simulated watchdog. Its register persists, and each start creates a new production protocol
+ * instance.
+ */
 final class SimWatchdog {
   private static final int LIMIT = 64;
 
@@ -67,7 +70,8 @@ final class SimWatchdog {
   private void onLedger(Ledger before, Ledger next, View takenOver) {
     if (takenOver != null) {
       if (takenOver.version() == 0) {
-        // A force that has to let its node in first leaves no view; who served is still so.
+        // A forced promotion that must first register its node writes no view. Keep the previous
+        // view for the checks.
         newest = register().copy();
       }
       world.builds().onTakeover(takenOver, next.wireVersion());
@@ -103,7 +107,10 @@ final class SimWatchdog {
     nextNs = world.nowNs() + chance.about(world.swarm().stepNs());
   }
 
-  /** No wait is silent (L2). A tick may be one poll interval late in acting on a deadline. */
+  /**
+   * Checks that no wait outlasts its deadline unreported (L2). A tick may be one poll interval
+   * late.
+   */
   private void checkDeadline() {
     if (protocol.state().hasDeadline()
         && monotonicNs() - protocol.deadlineNs() > Swarm.TAKEOVER_TIMEOUT_NS) {
@@ -150,7 +157,7 @@ final class SimWatchdog {
     }
   }
 
-  /** The host of a node is to be free for a reboot. */
+  /** Drains a node's host, as before a reboot. */
   void drain(int nodeId) {
     if (isUp) {
       world.event(name, "drains the host of node #", nodeId);
@@ -174,8 +181,9 @@ final class SimWatchdog {
   }
 
   /**
-   * Another watchdog starts with a copy of the register, or, if one runs, an operator decides: this
-   * one ends, and the copy is the register from now on; unless it is out of date.
+   * Starts a second watchdog with a copy of the register. If a second watchdog is already running,
+   * the operator stops it instead. The operator may then replace this watchdog's register with the
+   * copy, provided that the copy is current.
    */
   void copyRegister() {
     if (!isUp) {
@@ -205,15 +213,18 @@ final class SimWatchdog {
   }
 
   /**
-   * A copy of the register is out of date: it lacks what was noted since of a directory, and that
-   * is all by which one is told that was put back from a copy, too.
+   * Discards all copies of the register. They lack the latest recorded positions, without which a
+   * directory that was restored from an old copy cannot be detected.
    */
   void dropCopy() {
     second = null;
     earlier = null;
   }
 
-  /** The register is lost with its disk, or an earlier copy replaces it. */
+  /**
+   * Replaces the register with an empty directory or an old copy. The first call only makes the
+   * copy.
+   */
   void loseRegister() {
     if (!isViewStoredByMembers()) {
       return;
@@ -225,20 +236,23 @@ final class SimWatchdog {
     }
   }
 
-  /** Whether the cluster could be rebuilt without this register. */
+  /** Returns whether the cluster could be rebuilt without this register. */
   boolean isViewStoredByMembers() {
     return view().version() > 0
         && view().members().stream()
             .allMatch(member -> world.processOf(member).disk().kept().isAnyForced());
   }
 
-  /** Restarts with an empty directory, in which it may create a register. */
+  /**
+   * Restarts the watchdog in an empty directory. It creates a new register if {@code creates} is
+   * true.
+   */
   void restartForNewCluster(boolean creates) {
     restartWith(creates ? register.created() : register.lost());
     newest = register;
   }
 
-  /** The ballot of the register that this watchdog has now. */
+  /** Returns the ballot of the register that this watchdog has now. */
   long registerId() {
     return register.id();
   }
@@ -257,18 +271,21 @@ final class SimWatchdog {
     }
   }
 
-  /** Whether the register has noted more on a node's disk than a copy of its directory has. */
+  /**
+   * Returns whether the register has recorded a later fsynced position for a node than the copy
+   * has.
+   */
   boolean hasNotedMore(SimNode node, SimDisk copy) {
     return register.lastSeenOnDisk(node.id()).forced().sequence() > copy.last();
   }
 
-  /** Whether the register is, or was, to be accepted in another place. */
+  /** Returns whether the register was ever moved, replaced or taken over. */
   boolean hasMoved() {
     return register.isMoved() || register != newest || register.id() != SimRegister.FIRST_ID;
   }
 
   /**
-   * A watchdog of another pair, which has a node of the same id and incarnation, names it primary.
+   * Sends a view from another cluster's watchdog, whose primary has this node's id and incarnation.
    */
   void speakAsOther(SimNode node) {
     Frame lastView = wire == null ? null : wire.lastViewTo(node.id());
@@ -285,7 +302,7 @@ final class SimWatchdog {
     }
   }
 
-  /** The operator's word, which the move of the register takes. */
+  /** Accepts a moved register, as the operator must. */
   private void accept() {
     if (!isAccepted && register.isMoved()) {
       isAccepted = true;
@@ -300,11 +317,11 @@ final class SimWatchdog {
     try {
       protocol.carryOut(decision, monotonicNs());
     } catch (SpentDecisionException e) {
-      // another one was needed, or none
+      // The decision does not apply to the register's current state.
     }
   }
 
-  /** Somebody wants a node to be primary; sometimes it is not possible. */
+  /** Requests a switchover to the given node. The watchdog may reject the request. */
   void move(int nodeId) {
     if (!isUp) {
       return;
@@ -319,7 +336,10 @@ final class SimWatchdog {
     }
   }
 
-  /** An operator gives processes up, for the next version of the wire; often it is not possible. */
+  /**
+   * Requests the next wire version without waiting for the given processes. The watchdog often
+   * rejects the request.
+   */
   void raiseWire(long without) {
     try {
       protocol.raiseWire(protocol.wireVersion() + 1, without, monotonicNs());
@@ -330,7 +350,7 @@ final class SimWatchdog {
     }
   }
 
-  /** Somebody starts it with other nodes in its settings. */
+  /** Restarts the watchdog with a different node list. */
   void startAnew(IntPredicate listed) {
     isListed = listed;
     if (isUp) {
@@ -339,7 +359,7 @@ final class SimWatchdog {
     }
   }
 
-  /** Its wall clock goes to another time. */
+  /** Steps the wall clock by the given amount. */
   void jumpClock(long byNs) {
     if (isUp) {
       clock.jump(byNs);
@@ -357,12 +377,15 @@ final class SimWatchdog {
     }
   }
 
-  /** The process takes no further step, or does not start, until it is healed. */
+  /** Pauses the process, or keeps it down, until {@link #heal} is called. */
   void suspend() {
     nextNs = World.FOREVER_NS;
   }
 
-  /** Whether its settings list every node, and its build supports the cluster's wire version. */
+  /**
+   * Returns whether its settings list every node, and its build supports the cluster's wire
+   * version.
+   */
   boolean isFullyConfigured() {
     return register.nodeIds().size() == world.swarm().nodes() && !hasWrongBuild();
   }
@@ -411,13 +434,13 @@ final class SimWatchdog {
     return true;
   }
 
-  /** Whether it does not speak the pair's version of the wire. */
+  /** Returns whether this build does not support the cluster's wire version. */
   boolean hasWrongBuild() {
     return roster.objection(register.ledger().wireVersion()) != null
         || roster.objection(protocol.wireVersion()) != null;
   }
 
-  /** The last view that it granted, also if its register is lost. */
+  /** Returns the last view that this watchdog granted, even if its register was lost since. */
   View view() {
     return register().read();
   }
@@ -426,7 +449,10 @@ final class SimWatchdog {
     return world;
   }
 
-  /** What it held, if that is lost, until it decides again. */
+  /**
+   * Returns the current register. After a loss, returns the lost register until the new one has
+   * caught up.
+   */
   SimRegister register() {
     newest = register.read().version() >= newest.read().version() ? register : newest;
     return newest;
@@ -440,7 +466,7 @@ final class SimWatchdog {
     return protocol;
   }
 
-  /** Whether nothing may go wrong any more. */
+  /** Returns whether all faults have been repaired. */
   boolean isHealed() {
     return world.faults().isHealed();
   }

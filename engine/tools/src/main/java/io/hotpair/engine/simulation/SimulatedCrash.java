@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-/** Thrown through the production code at the point where its process dies. */
+/** Thrown through the production code at the point where a simulated process crashes. */
 final class SimulatedCrash extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

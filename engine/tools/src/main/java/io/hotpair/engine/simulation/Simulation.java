@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Has a service go through thousands of hostile worlds in a unit test: crashes, losses of power,
- * lost and late messages, snapshots, upgrades. Each seed makes one, always the same.
+ * Tests a service under simulated faults: crashes, power failures, lost and delayed messages,
+ * snapshots and upgrades. Use it in a unit test. Each seed produces one reproducible simulation
+ * run.
  *
  * <pre>{@code
  * Simulation.of(MyService::new).operations(operations).seeds(1, 10_000).run();
@@ -28,20 +29,18 @@ public final class Simulation {
   }
 
   /**
-   * A simulation of a service.
+   * Creates a simulation of a service, with 1,000 seeds and two nodes by default.
    *
-   * @param services gives a new, empty instance at each call.
-   * @return with a thousand seeds and two nodes.
+   * @param services must return a new, empty instance on each call.
    */
   public static Simulation of(Supplier<ReplicatedService> services) {
     return new Simulation(services);
   }
 
   /**
-   * Sets what clients offer, again and again.
+   * Sets the operations that the service receives. They are repeated as often as needed.
    *
-   * @param value one operation or more.
-   * @return this.
+   * @param value at least one operation.
    */
   public Simulation operations(List<byte[]> value) {
     operations = List.copyOf(value);
@@ -49,11 +48,10 @@ public final class Simulation {
   }
 
   /**
-   * Sets which worlds are run.
+   * Sets the range of seeds to run.
    *
-   * @param first seed.
-   * @param count how many seeds.
-   * @return this.
+   * @param first the first seed. The default is 1.
+   * @param count the number of seeds. The default is 1,000.
    */
   public Simulation seeds(long first, long count) {
     from = first;
@@ -62,10 +60,9 @@ public final class Simulation {
   }
 
   /**
-   * Sets how many nodes each world has.
+   * Sets the number of nodes in the cluster.
    *
-   * @param value 2 or 3.
-   * @return this.
+   * @param value 2 (the default) or 3.
    */
   public Simulation nodes(int value) {
     nodes = value;
@@ -73,15 +70,15 @@ public final class Simulation {
   }
 
   /**
-   * Runs the worlds, until a promise is broken in one of them.
+   * Runs the seeds in order, and stops at the first run that violates an invariant.
    *
-   * @throws AssertionError that names the seed, the promise, the fewest faults and operations that
-   *     it takes, and what happened then.
+   * @throws AssertionError if an invariant is violated. The message contains the seed, the
+   *     invariant, the minimized faults and operations, and the last events.
    * @throws IllegalStateException if the supplier returns the same instance twice.
    */
   public void run() {
     CheckedServiceFactory factory = new CheckedServiceFactory(services);
-    factory.launch(null); // else a singleton would be reported as a failed simulation run
+    factory.launch(null); // Otherwise a singleton would be reported as a failed simulation run.
     Guest guest = new Guest(factory, operations);
     SimulationOptions options =
         new SimulationOptions(from, seeds, nodes, Fault.all(), 1, false, guest);

@@ -3,17 +3,17 @@ package io.hotpair.engine.simulation;
 import java.util.Set;
 
 /**
- * Which worlds are run, and how.
+ * The options for a range of simulation runs.
  *
  * @param from the first seed.
- * @param seeds how many seeds, one after another.
- * @param nodes how many nodes each world has, 2 or 3.
- * @param faults what may go wrong; each world has its own mix of them.
- * @param threads how many worlds run at the same time.
- * @param isTwice whether each world runs twice, and must have the same trace digest.
- * @param guest the user's service in it.
- * @param watchdogs how many each world has, 1 to 3.
- * @param kind of the runs.
+ * @param seeds the number of consecutive seeds.
+ * @param nodes the number of nodes, 2 or 3.
+ * @param faults the allowed kinds of fault. Each run uses a random subset.
+ * @param threads the number of runs that execute in parallel.
+ * @param isTwice whether each seed runs twice, to check that both trace digests are equal.
+ * @param guest the user's service, or {@link Guest#NONE}.
+ * @param watchdogs the number of watchdogs, 1 to 3.
+ * @param kind the kind of run.
  */
 public record SimulationOptions(
     long from,
@@ -25,7 +25,7 @@ public record SimulationOptions(
     Guest guest,
     int watchdogs,
     RunKind kind) {
-  /** With transient faults. */
+  /** Creates options for runs with transient faults. */
   public SimulationOptions(
       long from,
       long seeds,
@@ -38,7 +38,7 @@ public record SimulationOptions(
     this(from, seeds, nodes, faults, threads, isTwice, guest, watchdogs, RunKind.TRANSIENT);
   }
 
-  /** With one watchdog. */
+  /** Creates options for runs with transient faults and one watchdog. */
   public SimulationOptions(
       long from,
       long seeds,
@@ -50,7 +50,7 @@ public record SimulationOptions(
     this(from, seeds, nodes, faults, threads, isTwice, guest, 1);
   }
 
-  /** Checks them. */
+  /** Validates the options. */
   public SimulationOptions {
     if (nodes < 2 || nodes > 3) {
       throw new IllegalArgumentException("nodes " + nodes + ": 2 or 3");
@@ -65,16 +65,14 @@ public record SimulationOptions(
     faults = Set.copyOf(faults);
   }
 
-  /** The same with other faults. */
+  /** Returns a copy with different faults. */
   SimulationOptions with(Set<Fault> otherFaults) {
     return new SimulationOptions(
         from, seeds, nodes, otherFaults, threads, isTwice, guest, watchdogs, kind);
   }
 
   /**
-   * The kind of run and the size of the cluster, for people.
-   *
-   * @return for example "transient, 2 nodes, 1 watchdog".
+   * Describes the kind of run and the cluster size, for example "transient, 2 nodes, 1 watchdog".
    */
   public String label() {
     return kind

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What became of a range of seeds. Thread-safe. */
+/** The results of a range of seeds. Thread-safe. */
 public final class SimulationReport {
   private final List<WorldResult> failures = new ArrayList<>();
   private final Map<String, Long> counts = new TreeMap<>();
@@ -35,41 +35,28 @@ public final class SimulationReport {
     tookNs = ns;
   }
 
-  /**
-   * Worlds in which a promise was broken.
-   *
-   * @return them, in ascending order of seeds.
-   */
+  /** Returns the runs that violated an invariant, in ascending order of seeds. */
   public synchronized List<WorldResult> failures() {
     List<WorldResult> sorted = new ArrayList<>(failures);
     sorted.sort(Comparator.comparingLong(WorldResult::seed));
     return sorted;
   }
 
-  /**
-   * A digest over all worlds' traces, in whatever order they ran.
-   *
-   * @return digest.
-   */
+  /** Returns a digest of the traces of all runs. It does not depend on the order of the runs. */
   public synchronized long digest() {
     return digest;
   }
 
   /**
-   * How often an event occurred in all runs together.
+   * Returns how often an event occurred in all runs together, or 0 if it never occurred.
    *
-   * @param what its name in the summary, such as "takeovers".
-   * @return 0 if it never did.
+   * @param what the event's name in the summary, such as "takeovers".
    */
   public synchronized long count(String what) {
     return counts.getOrDefault(what, 0L);
   }
 
-  /**
-   * The results in one line.
-   *
-   * @return text.
-   */
+  /** Returns a one-line summary of the results. */
   public synchronized String summary() {
     StringBuilder events = new StringBuilder();
     counts.forEach((what, count) -> events.append(", ").append(count).append(' ').append(what));

@@ -7,18 +7,17 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Runs worlds. */
+/** Executes simulation runs. */
 public final class Simulator {
   private static final String SAME_TRACE = "same-seed-same-trace";
 
   private Simulator() {}
 
   /**
-   * Runs a range of seeds.
+   * Runs a range of seeds and returns the results.
    *
-   * @param options which, and how.
-   * @param onResult told of every world when it is over; from several threads if there are several.
-   * @return what became of them.
+   * @param onResult called after each run. It must be thread-safe if the options specify several
+   *     threads.
    */
   public static SimulationReport run(SimulationOptions options, Consumer<WorldResult> onResult) {
     SimulationReport report = new SimulationReport();
@@ -84,12 +83,9 @@ public final class Simulator {
   }
 
   /**
-   * Runs one world of a range and keeps its trace.
+   * Runs one seed and returns its result with the trace.
    *
-   * @param seed that makes it.
-   * @param options of the range.
-   * @param events how many of the last events are kept.
-   * @return what became of it.
+   * @param events how many of the last events to keep in the trace.
    */
   public static WorldResult trace(long seed, SimulationOptions options, int events) {
     return trace(seed, options, Extent.ALL, events);
@@ -99,7 +95,7 @@ public final class Simulator {
     return run(seed, options, extent, null, Sabotage.NONE, events);
   }
 
-  /** Runs one world with one watchdog in which a rule may be broken on purpose. */
+  /** Runs one seed with one watchdog and an optional injected bug. */
   static WorldResult run(long seed, int nodes, Set<Fault> faults, Sabotage sabotage, int events) {
     return run(seed, nodes, 1, faults, sabotage, events);
   }

@@ -1,9 +1,9 @@
 package io.hotpair.engine.simulation;
 
 /**
- * One time that something went wrong in a world.
+ * One occurrence of a fault in a simulation run.
  *
- * @param kind of fault.
- * @param number within its kind, from 0, with those that were left out.
+ * @param kind the kind of fault.
+ * @param number the zero-based index among the faults of this kind, including omitted faults.
  */
 public record SingleFault(Fault kind, int number) {}

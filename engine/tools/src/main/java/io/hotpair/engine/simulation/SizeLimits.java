@@ -137,7 +137,7 @@ final class SizeLimits {
     }
   }
 
-  /** The reference fields that Hotpair's production classes declare. */
+  /** Returns the reference fields that Hotpair's production classes declare. */
   private static List<Field> productionFields(Class<?> type) {
     List<Field> found = new ArrayList<>();
     for (Class<?> at = type; isProduction(at); at = at.getSuperclass()) {

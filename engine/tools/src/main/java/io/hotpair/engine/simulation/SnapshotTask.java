@@ -16,9 +16,9 @@ import io.hotpair.journal.RecordFlyweight;
 import java.util.List;
 
 /**
- * The slow thread of one process: takes snapshots by a second instance of the state, lets the
- * journal before them go, and is the depot of its pipeline. What takes long in production is done
- * some steps after it was asked for.
+ * Simulates the snapshot thread of one process. It takes snapshots by replaying the journal into a
+ * second instance of the state, prunes the journal, and acts as the pipeline's {@link
+ * SnapshotDepot}. Work that is slow in production completes a few steps after it is requested.
  */
 final class SnapshotTask implements SnapshotDepot {
   private static final long NO_GOAL = 0;
@@ -40,7 +40,10 @@ final class SnapshotTask implements SnapshotDepot {
     snapshots = node.disk().snapshots();
   }
 
-  /** The newest snapshot that the journal continues; null if there is none, and none is needed. */
+  /**
+   * Returns the newest snapshot that the journal continues, or null if there is none and the
+   * journal is complete.
+   */
   SimSnapshot found(Journal journal) {
     for (SimSnapshot snapshot : snapshots.newestFirst()) {
       long sequence = snapshot.sequence();
@@ -60,13 +63,13 @@ final class SnapshotTask implements SnapshotDepot {
     return null;
   }
 
-  /** A snapshot of what is applied now is to be taken. */
+  /** Requests a snapshot of the currently applied state. */
   void begin() {
     long interval = world.swarm().pipelineSettings().terms().digestInterval();
     goal = node.pipeline().applied() / interval * interval;
   }
 
-  /** A snapshot from the primary is in place. */
+  /** Cancels the requested snapshot, because a snapshot from the primary was installed. */
   void onInstalled() {
     goal = NO_GOAL;
   }
@@ -109,7 +112,8 @@ final class SnapshotTask implements SnapshotDepot {
     Journal journal = node.journal();
     long from = base == null ? 0 : base.sequence();
     if (from == sequence || from + 1 < journal.firstSequence()) {
-      return; // it is there, or a snapshot from the primary has just taken the journal's place
+      // The snapshot exists already, or a snapshot from the primary has just replaced the journal.
+      return;
     }
     SimSnapshot taken = replay(journal, base, sequence);
     long live = node.pipeline().digests().digest(sequence);
@@ -152,7 +156,10 @@ final class SnapshotTask implements SnapshotDepot {
     return SimSnapshot.of(state, timestampNs, epochs);
   }
 
-  /** Keeps what a follower is being sent, as production does, up to a bound. */
+  /**
+   * Prunes the journal. As in production, a bounded number of records is retained for a joining
+   * replica.
+   */
   private void prune() {
     Node pipeline = node.pipeline();
     Journal journal = node.journal();
@@ -229,7 +236,7 @@ final class SnapshotTask implements SnapshotDepot {
     received = null;
   }
 
-  /** The one that a follower prefers, or else the newest. */
+  /** Selects the snapshot that a joining replica prefers, or else the newest snapshot. */
   private void serve(long preferred) {
     List<SimSnapshot> all = snapshots.newestFirst();
     for (int i = 0; i < all.size(); i++) {

@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-/** One process's way into the network: each incarnation of a process has its own streams. */
+/** The network interface of one process. Each incarnation of a process has its own streams. */
 final class Station {
   private final int endpoint;
   private final Channel[][] channels;
@@ -27,7 +27,7 @@ final class Station {
     channels[type.ordinal()][to] = channel;
   }
 
-  /** The process is gone. Of what is on its way, the newest part may be lost with it. */
+  /** Handles a crash of the process. The most recent frames in flight may be lost. */
   void die(Chance chance, long nowNs) {
     isAlive = false;
     boolean isCut = chance.happens(0.5);

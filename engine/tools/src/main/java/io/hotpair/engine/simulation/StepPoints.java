@@ -1,15 +1,14 @@
 package io.hotpair.engine.simulation;
 
 /**
- * The points inside a step of a process at which it may die, and the time that the step has taken
- * so far.
+ * Counts the points within a step at which a process can crash, and tracks the step's elapsed time.
  */
 final class StepPoints {
   private int countdown;
   private boolean isPowerLoss;
   private long spentNs;
 
-  /** The process is to die at the given point from now on. */
+  /** Makes the process crash at the given point, counted from now. */
   void arm(int atPoint, boolean losesPower) {
     countdown = atPoint;
     isPowerLoss = losesPower;
@@ -19,7 +18,7 @@ final class StepPoints {
     countdown = 0;
   }
 
-  /** A point is reached. */
+  /** Passes a crash point, and throws {@link SimulatedCrash} if a crash is due. */
   void pass() {
     if (countdown > 0 && --countdown == 0) {
       throw new SimulatedCrash(isPowerLoss);

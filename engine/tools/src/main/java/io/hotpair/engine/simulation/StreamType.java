@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-/** What a stream carries; each is ordered in itself and in no order with the others. */
+/** The kinds of stream. Each stream is ordered, but there is no order between streams. */
 enum StreamType {
   CONTROL,
   ACKS,

@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The mix of one world: which faults it has and how often, its network, its load. */
+/**
+ * The randomly chosen parameters of one run: its faults and their rates, its network and its load.
+ */
 final class Swarm {
   static final int SESSION_WINDOW = 16;
   static final long TAKEOVER_TIMEOUT_NS = 60_000_000;
@@ -49,7 +51,10 @@ final class Swarm {
   private final long secondAnswerNs;
   private final Snapshots snapshots;
 
-  /** How long a message takes, and how often one is lost, comes again, or waits for a repair. */
+  /**
+   * The latency of messages, and how often a message is lost, duplicated or delayed by
+   * retransmission.
+   */
   record Links(
       long leastLatencyNs,
       long moreLatencyNs,
@@ -59,12 +64,12 @@ final class Swarm {
       long repairNs) {}
 
   /**
-   * What nodes do with snapshots.
+   * The snapshot settings of the nodes.
    *
-   * @param kept how many stay; the journal is pruned behind the oldest of them.
-   * @param heldRecords that are not pruned as long as a follower is being sent them; one that
-   *     misses as many gets a snapshot in their place.
-   * @param padding bytes that make a service's snapshot longer than one piece.
+   * @param kept the number of snapshots to keep. The journal is pruned up to the oldest of them.
+   * @param heldRecords the maximum number of records to retain for a joining replica. A replica
+   *     that lags by this many records receives a snapshot instead.
+   * @param padding extra bytes that make a snapshot span several pieces.
    */
   record Snapshots(int kept, int heldRecords, int padding) {}
 
@@ -162,7 +167,7 @@ final class Swarm {
         new PipelineSettings.Waits(20 * MS, ackHoldNs, secondAnswerNs, 1));
   }
 
-  /** What the nodes agree on. */
+  /** Returns the cluster configuration, which must be the same on all nodes. */
   Terms terms() {
     return new Terms(512, SESSION_WINDOW, 8);
   }
@@ -209,7 +214,7 @@ final class Swarm {
     return durability;
   }
 
-  /** After which a node gives answers that another one gives at once. */
+  /** Returns how long a node delays the answers that another node sends immediately. */
   long secondAnswerNs() {
     return secondAnswerNs;
   }

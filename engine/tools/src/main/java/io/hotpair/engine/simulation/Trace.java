@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What happened in a world: always as a digest, so that two runs of a seed can be compared, and on
- * request as the last lines for people.
+ * The events of a simulation run. A digest is always computed, so that two runs of a seed can be
+ * compared. The last events can also be kept as text.
  */
 final class Trace {
   private final int kept;
@@ -20,7 +20,7 @@ final class Trace {
     this.kept = kept;
   }
 
-  /** Something happens; each # in the text stands for the next number. */
+  /** Records an event. Each # in the text stands for the next number. */
   void event(long atNs, String who, String what, long... numbers) {
     long hash = Mix.of(digest, atNs);
     hash = Mix.of(hash, (((long) who.hashCode()) << 32) ^ what.hashCode());
@@ -38,7 +38,7 @@ final class Trace {
     }
   }
 
-  /** A line for people only. */
+  /** Records a line of text that does not affect the digest. */
   void line(long atNs, String who, String text) {
     if (kept > 0) {
       if (lines.size() == kept) {

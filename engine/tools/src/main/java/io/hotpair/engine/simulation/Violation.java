@@ -1,6 +1,6 @@
 package io.hotpair.engine.simulation;
 
-/** A promise was broken: the world stops here. */
+/** Thrown when an invariant is violated. It ends the simulation run. */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -16,11 +16,7 @@ public final class Violation extends RuntimeException {
     this.invariant = invariant;
   }
 
-  /**
-   * Short name of the promise.
-   *
-   * @return name.
-   */
+  /** Returns the short name of the invariant. */
   public String invariant() {
     return invariant;
   }

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Breaks of what the watchdog hears and decides; {@link Break} names the rule of each. */
+/**
+ * Injected bugs that alter what a watchdog receives and decides. {@link Break} names their rules.
+ */
 final class WatchdogBreaks {
   private WatchdogBreaks() {}
 
-  /** An Admit that was sequenced in an earlier view is taken as binding in this one. */
+  /** An admission request from an earlier view appears to belong to the current view. */
   static Frame ofThisView(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.peer(
         frame,
@@ -36,7 +38,7 @@ final class WatchdogBreaks {
     return FrameEdits.join(frame, join -> join.oldestWire(SimBuilds.FIRST));
   }
 
-  /** All nodes seem to keep the first version of the wire. */
+  /** Every node appears to have stored the first wire version. */
   static Frame keepingFirstWire(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.promise(
         frame,
@@ -52,7 +54,9 @@ final class WatchdogBreaks {
         });
   }
 
-  /** A member that promises seems to be the only one, so that no other is asked. */
+  /**
+   * A member that sends a promise appears to be the only member, so no other promise is awaited.
+   */
   static Frame asIfAlone(SimWatchdog watchdog, Frame frame) {
     return FrameEdits.promise(
         frame,
@@ -84,7 +88,7 @@ final class WatchdogBreaks {
     return protocol.report(nodeId).incarnation() > 0 && !protocol.isSuspected(nodeId);
   }
 
-  /** When the primary is silent, any node that is heard will do. */
+  /** When the primary is suspected, the watchdog promotes a reachable node that is not a member. */
   static final class PromoteOutsider implements Sabotage {
     @Override
     public boolean afterStep(SimWatchdog watchdog) {
@@ -102,7 +106,7 @@ final class WatchdogBreaks {
     }
   }
 
-  /** When all members are gone, the first that is back will do. */
+  /** When all members have failed, the watchdog promotes the first member that returns. */
   static final class ColdStartWithoutAll implements Sabotage {
     @Override
     public boolean afterStep(SimWatchdog watchdog) {

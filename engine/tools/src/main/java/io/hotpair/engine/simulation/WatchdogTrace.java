@@ -23,7 +23,7 @@ final class WatchdogTrace implements WatchdogEvents {
     name = watchdog.name();
   }
 
-  /** When the watchdog last suspected a node, or -1. */
+  /** Returns when the watchdog last suspected a node, or -1. */
   long suspectedAtNs(int nodeId) {
     return suspectedAtNs.getOrDefault(nodeId, -1L);
   }

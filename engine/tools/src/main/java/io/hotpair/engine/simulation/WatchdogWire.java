@@ -33,7 +33,7 @@ final class WatchdogWire implements ViewSender {
   private final ViewWriter writer;
   private Frame lastSent;
 
-  /** Creates both. The frames that the watchdog sends go to {@code network}. */
+  /** Creates the encoder and decoder. The frames that the watchdog sends go to {@code network}. */
   WatchdogWire(
       World world, Register register, Roster roster, SimClock clock, Consumer<Frame> network) {
     this.world = world;
@@ -90,7 +90,7 @@ final class WatchdogWire implements ViewSender {
     writer.answer(claim, answer);
   }
 
-  /** The last view that this process sent to a node, or null. */
+  /** Returns the last view that this process sent to a node, or null. */
   Frame lastViewTo(int nodeId) {
     return lastViews.get(nodeId);
   }

@@ -10,24 +10,24 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Everything that one seed makes, and the time in it. */
+/** One simulation run: the cluster, clients, network and simulated time that a seed produces. */
 final class World {
-  /** The id of no node. */
+  /** A node id that matches no node. */
   static final int NOBODY = -1;
 
   /** Longer than any run. */
   static final long FOREVER_NS = 3_600_000_000_000L;
 
-  /** One world of so many has a component that feeds the nodes, too. */
+  /** In one of this many runs, an upstream component also feeds the nodes. */
   private static final int ONE_WITH_A_SOURCE = 4;
 
-  /** In one of so many clients ask questions, too. */
+  /** In one of this many runs, the clients also send queries. */
   private static final int ONE_WITH_QUESTIONS = 4;
 
-  /** And one of so many, though not the same, has a process that only watches. */
+  /** In one of this many runs, the cluster has an observer. */
   private static final int ONE_WITH_AN_OBSERVER = 4;
 
-  /** In one of so many the builds of processes speak different versions of the wire. */
+  /** In one of this many runs, the processes run builds with different wire versions. */
   private static final int ONE_WITH_MIXED_WIRE = 9;
 
   /** In one of this many runs, the first client has a named session. */
@@ -38,7 +38,7 @@ final class World {
   private static final long POLL_NS = 2_000_000;
   private static final long LIVENESS_NS = 5_000_000_000L;
 
-  /** How many processes there may be beside the first one of each node. */
+  /** The maximum number of processes in addition to the first process of each node. */
   private static final int MOST_OTHERS = 6;
 
   private final long seed;
@@ -70,7 +70,7 @@ final class World {
   private long lastHeardAnswer;
   private long lastHeardCount;
 
-  /** The focus is null except in the search for an injected bug. */
+  /** Creates a run. The focus is null except in the search for an injected bug. */
   World(
       long seed,
       SimulationOptions options,
@@ -123,22 +123,21 @@ final class World {
     }
   }
 
-  /** Another machine. */
   SimHost newHost() {
     return new SimHost(++hosts, Mix.of(seed, -hosts));
   }
 
-  /** A new, empty directory; for a process of its own, or for one whose volume is not there. */
+  /** Creates an empty directory for a new process, or for a process whose volume is not mounted. */
   SimDisk newDisk(SimHost host) {
     return new SimDisk(host, others.split());
   }
 
   /**
-   * Starts one more process with a node id that another one has already, now and after each of its
-   * deaths, until {@link SimNode#end}. What is sent to the node reaches all its processes.
+   * Starts an additional process, which restarts after every crash until {@link SimNode#end} is
+   * called. Frames sent to a node id reach all processes with that id.
    *
-   * @param nodeId typed a second time.
-   * @param disk of this process: {@link #newDisk}, or a {@link SimDisk#copy} of another one's.
+   * @param nodeId the id of an existing node, or of the observer.
+   * @param disk a directory from {@link #newDisk} or {@link SimDisk#copy}.
    */
   SimNode startAnother(int nodeId, SimDisk disk) {
     int endpoint = endpoints() + processes.size() - swarm.nodes();
@@ -154,7 +153,7 @@ final class World {
     return endpoints() + processes.size() - swarm.nodes() < mostEndpoints();
   }
 
-  /** A process has died with its host: so does every other one there. */
+  /** Applies a power failure to all other processes on the same host. */
   void onPowerLoss(SimNode first) {
     for (SimNode process : processes) {
       if (process != first && process.disk().host() == first.disk().host()) {
@@ -187,7 +186,7 @@ final class World {
     }
   }
 
-  /** Counts the frames that any receiver has rejected. */
+  /** Returns the counters of the frames that any receiver has rejected. */
   FrameRejections rejections() {
     return rejections;
   }
@@ -267,7 +266,10 @@ final class World {
     return Map.copyOf(counts);
   }
 
-  /** Once all hear each other, the one clock that may be wrong is outvoted on every node. */
+  /**
+   * Checks that every node has the true time once the network is repaired and a wrong clock is
+   * outvoted.
+   */
   private void checkTime() {
     for (SimNode node : processes) {
       if (node.isUp()) {
@@ -301,7 +303,7 @@ final class World {
     return offered < extent.operations();
   }
 
-  /** Whether one more operation may be offered, which then happens. */
+  /** Counts one more offered operation. Returns false if the run's limit has been reached. */
   boolean offerOne() {
     boolean isOffered = isOfferingMore();
     offered += isOffered ? 1 : 0;
@@ -312,7 +314,7 @@ final class World {
     return extent;
   }
 
-  /** What has taken place. */
+  /** Returns the time and the number of operations that the run has actually used. */
   Extent took() {
     return new Extent(Math.min(nowNs, faultPhaseNs), offered, extent.leftOut());
   }
@@ -321,7 +323,7 @@ final class World {
     lastHeardAnswer = Math.max(lastHeardAnswer, sequence);
   }
 
-  /** The highest sequence that any client has heard answered. */
+  /** Returns the highest sequence for which any client has received an answer. */
   long lastHeardAnswer() {
     return lastHeardAnswer;
   }
@@ -330,12 +332,12 @@ final class World {
     lastHeardCount = Math.max(lastHeardCount, count);
   }
 
-  /** The most operations that any client has heard to be applied. */
+  /** Returns the highest count of applied operations that any client has received. */
   long lastHeardCount() {
     return lastHeardCount;
   }
 
-  /** The client behind a response channel. */
+  /** Returns the client that owns a response channel. */
   SimClient client(String channel) {
     return clients[Integer.parseInt(channel.substring(0, channel.indexOf(':'))) - 1];
   }
@@ -348,12 +350,12 @@ final class World {
     return swarm;
   }
 
-  /** Something happens to somebody now; each # in the text stands for the next number. */
+  /** Traces an event at the current time. Each # in the text stands for the next number. */
   void event(String who, String what, long... numbers) {
     trace.event(nowNs, who, what, numbers);
   }
 
-  /** A line for people only, about what happens now. */
+  /** Traces a line of text that does not affect the digest. */
   void line(String who, String text) {
     trace.line(nowNs, who, text);
   }
@@ -382,27 +384,30 @@ final class World {
     return checks;
   }
 
-  /** The first process of a node. */
+  /** Returns the first process of a node. */
   SimNode node(int id) {
     return processes.get(id);
   }
 
-  /** Ids of all that hear the primary: the nodes, then the observer, if there is one. */
+  /** Returns the number of replica ids: the nodes, plus the observer if there is one. */
   int followers() {
     return swarm.nodes() + (hasObserver ? 1 : 0);
   }
 
-  /** All that were ever started, the first ones of the nodes by their ids before the others. */
+  /**
+   * Returns every process that was ever started. Each node's first process is at the index of its
+   * id.
+   */
   List<SimNode> processes() {
     return processes;
   }
 
-  /** Every directory in which a process has run. */
+  /** Returns every directory in which a process has run. */
   List<SimDisk> disks() {
     return processes.stream().flatMap(process -> process.usedDisks().stream()).toList();
   }
 
-  /** The process that is, or was, a member; null if none ever was. */
+  /** Returns the process that is or was the given member, or null if there is none. */
   SimNode processOf(Member member) {
     for (SimNode process : processes) {
       if (process.id() == member.nodeId() && process.past().hasBeen(member.incarnation())) {
@@ -416,7 +421,7 @@ final class World {
     return lifelines;
   }
 
-  /** The watchdog that decides, or did last. */
+  /** Returns the active watchdog, or the watchdog that was active last. */
   SimWatchdog watchdog() {
     SimWatchdog deciding = watchdogs.get(0);
     for (SimWatchdog watchdog : watchdogs) {
@@ -429,12 +434,12 @@ final class World {
     return watchdogs;
   }
 
-  /** Any of them; where there is one only, nothing is drawn for it. */
+  /** Returns a random watchdog. Draws no random number if there is only one watchdog. */
   SimWatchdog someWatchdog(Chance chance) {
     return watchdogs.get(watchdogs.size() == 1 ? 0 : chance.below(watchdogs.size()));
   }
 
-  /** Another component that feeds this one; null in most worlds. */
+  /** Returns the upstream component, or null if this run has none. */
   SimSource source() {
     return source;
   }
@@ -455,7 +460,7 @@ final class World {
     return swarm.nodes() + 1 + swarm.clients();
   }
 
-  /** With those of processes that may come to share a node's id. */
+  /** Returns the number of endpoints, including those reserved for additional processes. */
   int mostEndpoints() {
     return endpoints() + MOST_OTHERS;
   }

@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What became of one world.
+ * The result of one simulation run.
  *
- * @param seed that made it.
- * @param nodes how many nodes it has.
- * @param violation the broken promise, null if there is none.
- * @param counts how often the events occurred that this kind of run is about, by name.
- * @param traceDigest digest of everything that happened.
- * @param simulatedNs simulated time in nanoseconds.
- * @param answered operations that were answered.
- * @param views how many were decided on since a watchdog last took over.
- * @param mix the swarm's options, for people.
- * @param extent how much of it took place.
- * @param happened what went wrong, apart from faults that last all the time.
- * @param trace the last events, for people; empty unless it was asked for.
+ * @param seed the seed of the run.
+ * @param nodes the number of nodes.
+ * @param violation the violated invariant, or null if the run passed.
+ * @param traceDigest a digest of all events.
+ * @param simulatedNs the simulated time in nanoseconds.
+ * @param answered the number of answered operations.
+ * @param views the number of views granted since the last watchdog takeover.
+ * @param mix a description of the run's randomly chosen parameters.
+ * @param extent the time and the number of operations that the run used.
+ * @param happened the injected faults.
+ * @param counts how often notable events, such as takeovers, occurred, by name.
+ * @param trace the last events as text, or an empty list if no trace was requested.
  */
 public record WorldResult(
     long seed,
@@ -32,11 +32,7 @@ public record WorldResult(
     List<SingleFault> happened,
     Map<String, Long> counts,
     List<String> trace) {
-  /**
-   * Whether a promise was broken.
-   *
-   * @return true if so.
-   */
+  /** Returns whether an invariant was violated. */
   public boolean isFailed() {
     return violation != null;
   }

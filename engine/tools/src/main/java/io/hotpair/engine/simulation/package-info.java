@@ -1,10 +1,10 @@
 /**
- * The simulator: thousands of small hostile worlds, each made by one seed, in which the production
- * protocol and pipeline run over simulated time, network, disks and clocks, and every promise is
- * checked after every step. {@link io.hotpair.engine.simulation.Simulator} is the way in; {@link
- * io.hotpair.engine.simulation.Break} is the proof that the checks can fail.
+ * A deterministic simulator. It runs the production protocol and pipeline on a simulated network,
+ * disks and clocks, injects faults, and checks the invariants after every step. Each seed produces
+ * one run. {@link io.hotpair.engine.simulation.Simulator} is the entry point. {@link
+ * io.hotpair.engine.simulation.Break} lists the injected bugs that show that the checks can fail.
  *
- * <p>Production code must never depend on this package, and nothing in a world may use threads,
- * real clocks, files or any source of chance but the world's seed.
+ * <p>Production code must never depend on this package. Code within a run must not use threads,
+ * real clocks, files, or any source of randomness other than the run's seed.
  */
 package io.hotpair.engine.simulation;

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The proof that the simulator's checks can fail: each rule that is broken on purpose is missed.
- */
+/** Shows that the simulator's checks can fail: every injected bug must be detected. */
 @Tag("slow")
 class BreaksTest {
   private static final long MOST_SEEDS = 100;

@@ -18,14 +18,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A user's service in the simulator's worlds. */
+/** Tests a user's service in the simulator. */
 @Tag("slow")
 class GuestTest {
   private static final int SEEDS = 40;
   private static final List<byte[]> OPERATIONS =
       List.of(new byte[] {1}, new byte[] {2}, new byte[] {4});
 
-  /** Adds up what it gets, and answers with the sum; a timer doubles it now and then. */
+  /** Adds up its operations and answers with the sum. Now and then a timer adds to the sum. */
   private static final class Adder implements ReplicatedService {
     private final boolean isForgetful;
     private ServiceContext context;
@@ -101,7 +101,7 @@ class GuestTest {
         lines[1].matches("minimized to:  .*SNAPSHOT x \\d.*; \\d+ operations; .+"), lines[1]);
   }
 
-  /** What is left out in vain is not needed: only worlds with snapshots can show it. */
+  /** Minimization must keep the snapshot fault, because the bug shows only with snapshots. */
   @Test
   void shouldLeaveOutWhatAFailureDoesNotNeed() {
     Guest guest = new Guest(() -> new Adder(true), OPERATIONS);
