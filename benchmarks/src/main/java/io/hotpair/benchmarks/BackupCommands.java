@@ -17,8 +17,9 @@ final class BackupCommands {
   @Command(
       name = "backup",
       description =
-          "Measures the latency with 'hotpair backup --follow' beside the primary, in turn with the"
-              + " latency without it.")
+          "Measures how a running backup affects latency. It alternates between two setups:"
+              + " in one, 'hotpair backup --follow' runs on the primary's host, and in the other "
+              + "no backup runs.")
   static final class Latency extends RigCommand {
     @Option(
         names = "--rate",

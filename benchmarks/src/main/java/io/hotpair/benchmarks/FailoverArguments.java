@@ -13,7 +13,9 @@ final class FailoverArguments {
 
   @Option(
       names = "--repeat",
-      description = "Faults per run. Default: 20, or with --quick 4 over all systems.")
+      description =
+          "Faults per run. Default: 20. With --quick, the default is a total of 4 faults, "
+              + "divided among the compared systems.")
   private Integer repeat;
 
   @Option(

@@ -100,8 +100,9 @@ abstract class RateCommand extends RigCommand {
   @Command(
       name = "outputs",
       description =
-          "Measures the cost of outputs. Compares a service that publishes each operation to its"
-              + " owner and on a stream with one that only answers.")
+          "Measures the cost of outputs. It compares two services. The first only answers. "
+              + "The second also publishes two outputs for each operation: one to the owner, and "
+              + "one on a stream.")
   static final class Outputs extends RateCommand {
     @Override
     public void run() {

@@ -75,8 +75,8 @@ abstract class RigCommand implements Runnable {
   @Command(
       name = "failover",
       description =
-          "Injects faults at random times, and measures the gap between answers and each failover"
-              + " step.")
+          "Injects faults at random times, and measures how long clients get no answer. It "
+              + "also times each step of the failover.")
   static final class Failover extends RigCommand {
     @Mixin private FailoverArguments failover;
 

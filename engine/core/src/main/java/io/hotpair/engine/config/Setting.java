@@ -153,8 +153,8 @@ public enum Setting {
       "hotpair.client.keys",
       PATH,
       "",
-      "File on the nodes that lists the clients with their own keys, and the owners that each"
-          + " client may claim.",
+      "File on the nodes with one line for each client. The line gives the client's "
+          + "key, and the owners whose private outputs the client may receive.",
       "a client must not be able to impersonate a node or another client"),
   OPERATION_MAX_LENGTH(
       Task.CLIENTS,
@@ -193,8 +193,8 @@ public enum Setting {
       "10000",
       "Delay after which the primary also sends an answer that the client has not confirmed. With"
           + " 0, both nodes answer at once.",
-      "the network to the clients loses datagrams: set 0, on the nodes or in a client's own"
-          + " settings"),
+      "the network to the clients loses datagrams. In that case, set it to 0. You can "
+          + "do so on the nodes, or only in an affected client's settings"),
   PATIENCE_FLOOR_US(
       Task.FAILOVER,
       "hotpair.patience.floor.us",
@@ -213,15 +213,17 @@ public enum Setting {
           + " watchdog. The interval must not exceed a quarter of"
           + " `hotpair.patience.floor.us`. If you do not set the interval, Hotpair lowers"
           + " the default to meet this limit.",
-      "you set `hotpair.patience.floor.us` only on the watchdog, and to less than 800"
-          + " (four default intervals)"),
+      "the watchdog has a `hotpair.patience.floor.us` below 800, but the nodes do not. "
+          + "The nodes cannot know that limit, so set their interval to at most a quarter of "
+          + "the watchdog's value"),
   DURABILITY(
       Task.DURABILITY,
       "hotpair.durability",
       choice(DurabilityMode.class),
       "mapped",
-      "When a record is fsynced before its operation is acknowledged: never (`mapped`), while no"
-          + " other node has the record (`forced-when-alone`), or always (`forced`).",
+      "Whether a record is fsynced before its operation is acknowledged. With `mapped`,"
+          + " it is not. With `forced-when-alone`, it is fsynced only if no other node has "
+          + "the record. With `forced`, it is always fsynced.",
       "both hosts can lose power at the same time"),
   FORCE_INTERVAL_US(
       Task.DURABILITY,
@@ -265,8 +267,8 @@ public enum Setting {
       "hotpair.output.log.bytes",
       whole(1 << 20, UNLIMITED),
       "4294967296",
-      "Maximum size of the output log in bytes. Only outputs that a link has not consumed can"
-          + " exceed it.",
+      "Maximum size of the output log in bytes. The log grows beyond this size only to "
+          + "keep outputs that a link has not consumed yet.",
       "subscribers can be disconnected for longer, or the disk is small"),
   RETENTION(
       Task.DISK,
@@ -319,8 +321,9 @@ public enum Setting {
       "hotpair.ring.size",
       whole(64, 1 << 20).only(POWER_OF_TWO),
       "8192",
-      "Number of slots in the ring. If it is not set, it is reduced until the ring fits in half of"
-          + " the off-heap memory."),
+      "Number of slots in the ring buffer through which records pass inside a node. If "
+          + "you do not set it, Hotpair lowers the default until the ring fits in half of the"
+          + " off-heap memory."),
   DIGEST_INTERVAL(
       Task.EXPERT,
       "hotpair.digest.interval",
@@ -359,8 +362,9 @@ public enum Setting {
       "hotpair.progress.timeout.ms",
       time(MILLISECONDS, 0, 3_600_000),
       "1000",
-      "How long a node may send heartbeats without making progress, while another node does"
-          + " progress, before it is suspected. 0 disables this check."),
+      "Timeout for a node that still sends heartbeats but is stuck. The watchdog "
+          + "suspects a node that is behind another node and has made no progress for this "
+          + "long. 0 disables this check."),
   ACK_HOLD_US(
       Task.EXPERT,
       "hotpair.ack.hold.us",
@@ -381,8 +385,9 @@ public enum Setting {
       "hotpair.journal.write.behind.kib",
       whole(0, 1 << 20),
       "128",
-      "Size in KiB of the chunks in which the journal is written back in the background, if nothing"
-          + " fsyncs it. With 0, Linux writes half a minute of data at once."),
+      "A background thread writes new journal data to disk in chunks of this many KiB. "
+          + "The setting matters only for data that is not fsynced anyway. With 0, Linux "
+          + "writes half a minute of data at once."),
   OUTPUT_LOG_HOURS(
       Task.EXPERT,
       "hotpair.output.log.hours",
@@ -433,10 +438,11 @@ public enum Setting {
       "hotpair.snapshot.replay.records",
       whole(0, UNLIMITED),
       "200000",
-      "Target for the number of records that a node replays at startup. If the state"
-          + " is small (at most 64 bytes per record to replay), each member takes a snapshot"
-          + " at this interval, and at a clean shutdown. This trigger is off if the value is"
-          + " 0, or if the other three snapshot triggers are all 0."),
+      "Target for the number of records that a node replays at startup. Once this many "
+          + "records have followed the last snapshot, a member takes a new snapshot, either "
+          + "while it runs or at a clean shutdown. A large state waits longer, until there is"
+          + " one new record for every 64 bytes of snapshot. This trigger is off if the value"
+          + " is 0, or if the other three snapshot triggers are all 0."),
   SNAPSHOT_PRIMARY_FACTOR(
       Task.EXPERT,
       "hotpair.snapshot.primary.factor",

@@ -112,8 +112,8 @@ public enum NoticeCode {
           + "`hotpair promote` on the watchdog's host: committed operations that the promoted "
           + "node lacks are LOST."),
   DIRECTORY_ROLLED_BACK(
-      "At a cold start, the directory of the most advanced node has an older view than it "
-          + "once had, so it is an old copy.",
+      "A cold start found that the most advanced node is running on an old copy of its "
+          + "directory. That node has installed a newer view than the one in the directory.",
       "Committed operations may be lost. The watchdog chooses no primary, so clients wait.",
       "Restore the newest copy of the node's directory, and restart the node. As a last "
           + "resort, run `hotpair promote` on the watchdog's host: committed operations that the "
@@ -126,8 +126,8 @@ public enum NoticeCode {
           + "node. As a last resort, run `hotpair promote` on the watchdog's host: committed "
           + "operations that the promoted node lacks are LOST."),
   REGISTER_MISSING(
-      "The watchdog has no register, and no node has answered it. A watchdog that is the "
-          + "only one configured exits with this error.",
+      "The watchdog has no register, and no node has answered it. If the cluster has no"
+          + " other watchdog, the process exits with this error.",
       "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
           + " keep serving.",
       "Check `hotpair.dir`. If the cluster has run before, start the nodes and then the "
@@ -150,8 +150,9 @@ public enum NoticeCode {
           + "make sure that the register's previous watchdog is stopped, and run `hotpair accept`"
           + " on this host."),
   REGISTER_SUPERSEDED(
-      "A node accepts views only from another watchdog, but that watchdog is not"
-          + " active. This watchdog cannot take over, because no node has reported a view.",
+      "One of the nodes has promised to follow another watchdog, which is not active "
+          + "now. This watchdog cannot take over, because a takeover needs a stored view and "
+          + "none of the nodes has reported one.",
       "This watchdog provides no failover, and restarted nodes cannot rejoin. Running nodes"
           + " keep serving.",
       "Start the nodes and the other watchdog. As a last resort, run `hotpair promote` on "
@@ -211,7 +212,8 @@ public enum NoticeCode {
       "Fix the cause that the notice names, then restart this component's nodes one at a time."),
   CALLBACK_FAILED(
       "A callback of the application threw an exception.",
-      "The process keeps running. The notice describes what the callback missed.",
+      "The process keeps running. The notice names the callback, and describes the "
+          + "effect of its failure.",
       "Fix the callback. The event `callbackFailed` has the stack trace."),
   TASK_FAILED(
       "One of Hotpair's background tasks threw an exception.",
@@ -299,8 +301,9 @@ public enum NoticeCode {
       "The primary receives nothing from a client. A hot standby relays that client's messages.",
       "The client is served, with one more network hop. If that standby fails, the client"
           + " gets no service.",
-      "Check the network, the firewalls and `hotpair.nodes` between the client's host and the"
-          + " primary. Do not restart the standby until the notice has cleared."),
+      "Check the network and the firewalls between the client's host and the primary. "
+          + "Also check the primary's address in the client's `hotpair.nodes`. Do not restart"
+          + " the standby until the notice has cleared."),
   CLIENTS_REFUSED(
       "This node lacks a resource for further clients, such as shared memory or file"
           + " descriptors.",

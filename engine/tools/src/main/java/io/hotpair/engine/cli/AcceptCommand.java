@@ -10,10 +10,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "accept",
     description = {
-      "Confirms that node directories or the register have moved to another host or path. If they"
-          + " are backups, all operations committed after the backup are LOST.",
-      "Start the nodes first. Run it on the host of the blocked watchdog, with that watchdog's"
-          + " settings. It shows what has moved, and asks for confirmation."
+      "Confirms that node directories or the register have moved to another host or "
+          + "path. If a directory is an old copy, all operations committed after the copy was"
+          + " made are LOST.",
+      "Start the nodes first. Then run this command on the host of the blocked "
+          + "watchdog, with that watchdog's settings. The command shows what has moved, and "
+          + "asks for confirmation."
     })
 final class AcceptCommand extends DecisionCommand {
   @Option(

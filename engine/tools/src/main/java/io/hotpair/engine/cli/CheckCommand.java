@@ -39,9 +39,9 @@ final class CheckCommand extends Subcommand {
       fallbackValue = "true",
       defaultValue = "true",
       description =
-          "Also compare the service's snapshots. Their bytes may be in another order, but must be"
-              + " the same. Use --no-snapshots if a snapshot has bytes that are not state, such as"
-              + " padding.")
+          "Also compare the service's snapshots. The comparison ignores the order of the "
+              + "bytes, so a map's entries may be written in any order. Use --no-snapshots if a "
+              + "snapshot has bytes that are not state, such as padding.")
   private boolean hasSnapshots;
 
   @Option(names = "--seed", description = "Seed for generated operations.", defaultValue = "1")

@@ -85,8 +85,8 @@ final class DrillCommand extends Subcommand {
   @Option(
       names = "--count",
       description =
-          "Number of operations. A shorter file is repeated. Default: enough for a drill of about"
-              + " 30 s.")
+          "Number of operations. If the input file has fewer operations, the drill repeats "
+              + "the file. Default: enough for a drill of about 30 s.")
   private Long count;
 
   @Option(
@@ -106,22 +106,24 @@ final class DrillCommand extends Subcommand {
   @Option(
       names = "--kill",
       description =
-          "What to kill: ${COMPLETION-CANDIDATES}. 'succession' kills each new primary until no"
-              + " node is left, then restarts all nodes. 'watchdog,primary' kills the active"
-              + " watchdog and deletes its register, then kills the primary once the standby"
-              + " watchdog is active. 'observer' adds an observer to the cluster and kills it."
-              + " 'host' kills all processes of one host of a system. Default: primary, or host"
-              + " with --system.")
+          "What to kill: 'primary', 'hot', 'succession', 'host', 'observer', 'watchdog', "
+              + "'watchdog,primary' or 'none'. 'succession' kills each new primary until no node "
+              + "is left, then restarts all nodes. 'watchdog,primary' kills the active watchdog "
+              + "and deletes its register, then kills the primary once the standby watchdog is "
+              + "active. 'observer' adds an observer to the cluster and kills it. 'host' kills "
+              + "all processes of one host of a system. Default: primary, or host with --system.")
   private KillTarget target;
 
   @Option(
       names = "--fault",
       paramLabel = "ACTION:TARGET",
       description =
-          "A fault to inject instead of --kill, as KIND:TARGET. The kinds kill, stop and storm"
-              + " (repeated kills) take processes: kill:primary+watchdog, kill:client. The kinds"
-              + " cut, loss, delay, duplicate and reorder take a link (cut:primary-hot, or one way"
-              + " cut:primary>hot), a host (cut:hot) or all. Network faults need root.")
+          "A fault to inject instead of --kill, as KIND:TARGET. The process faults are "
+              + "'kill', 'stop' and 'storm' (repeated kills). Their target is one or more "
+              + "processes, as in kill:client or kill:primary+watchdog. The network faults are "
+              + "'cut', 'loss', 'delay', 'duplicate' and 'reorder'. Their target is a link "
+              + "(cut:primary-hot), one direction of a link (cut:primary>hot), a host (cut:hot) "
+              + "or the whole network (cut:all). Network faults need root.")
   private String fault;
 
   @Option(

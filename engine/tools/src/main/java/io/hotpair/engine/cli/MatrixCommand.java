@@ -37,7 +37,9 @@ final class MatrixCommand extends Subcommand {
       names = "--cells",
       paramLabel = "LIST",
       description =
-          "Run only the cells whose names contain one of these, such as kill:,cut:primary-hot/kv.",
+          "Run only some cells of the matrix. A cell combines one fault with one service, "
+              + "and has a name such as 'cut:primary-hot/kv'. Give parts of names, separated by "
+              + "commas. For example, 'kill:' selects all cells that kill a process.",
       defaultValue = "")
   private String cells;
 

@@ -13,8 +13,9 @@ class OperationsOption {
       names = "--operations",
       paramLabel = "FILE",
       description =
-          "File of operations for your own service, as written by 'hotpair journal export --format"
-              + " operations'. A shorter file is repeated.")
+          "File of operations for your own service, as written by 'hotpair journal export "
+              + "--format operations'. If the command needs more operations than the file has, it"
+              + " repeats the file.")
   private Path operations;
 
   /**

@@ -28,10 +28,11 @@ final class OperatorDecisions {
       paramLabel = "NODE[@VERSION]",
       converter = NodeAtVersion.class,
       description =
-          "Force this node to become primary once it is running. Committed operations that only"
-              + " other nodes have are LOST. Counts once: for the given view version, or without one "
-              + "only while the watchdog is blocked. 'hotpair promote' does the same without a "
-              + "restart.")
+          "Force this node to become primary once it is running. Committed operations that "
+              + "only other nodes have are LOST. The option takes effect only once. With "
+              + "@VERSION, it applies only to the view with that version. Without @VERSION, it "
+              + "applies only while the watchdog is blocked. 'hotpair promote' does the same "
+              + "without a restart.")
   private NodeAtVersion forced;
 
   @Option(
@@ -39,8 +40,10 @@ final class OperatorDecisions {
       paramLabel = "NODE[@VERSION]",
       converter = NodeAtVersion.class,
       description =
-          "Confirm that this node's directory has moved. Counts once, like --force, and may be "
-              + "repeated for several nodes. 'hotpair accept' does the same without a restart.")
+          "Confirm that this node's directory has moved. Give the option once for each node"
+              + " that has moved. Each confirmation takes effect only once, and @VERSION limits "
+              + "it to the view with that version. 'hotpair accept' does the same without a "
+              + "restart.")
   private List<NodeAtVersion> accepted = List.of();
 
   @Option(

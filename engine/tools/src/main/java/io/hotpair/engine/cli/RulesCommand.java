@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rules",
     description = {
-      "Finishes a service upgrade without permanently lost nodes. Run it on the primary's host,"
-          + " with the primary's settings. The notice SERVICE_UPGRADE_PENDING has the exact"
-          + " command.",
+      "Excludes permanently lost nodes from a service upgrade, so that the upgrade can "
+          + "finish. Run it on the primary's host, with the primary's settings. The notice "
+          + "SERVICE_UPGRADE_PENDING has the exact command.",
       "After that, the older build can no longer join. The command does nothing if the version is"
           + " already in effect."
     })

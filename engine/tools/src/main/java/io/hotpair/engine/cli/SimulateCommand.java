@@ -53,9 +53,11 @@ final class SimulateCommand extends Subcommand {
   @Option(
       names = "--seeds",
       description =
-          "Number of seeds for each kind of run and cluster size. Alongside other kinds, long-life gets one in "
+          "Number of seeds for each kind of run and cluster size (default: "
+              + "${DEFAULT-VALUE}). If other kinds run too, the slow long-life kind uses only one"
+              + " seed in "
               + SEEDS_PER_LONG_LIFE
-              + " of them (default: ${DEFAULT-VALUE}).",
+              + ".",
       defaultValue = "1000")
   private long seeds;
 
@@ -70,7 +72,10 @@ final class SimulateCommand extends Subcommand {
       split = ",",
       paramLabel = "KIND",
       description =
-          "Kinds of run (default: all). transient: faults come and go. permanent: only one node, one watchdog and one client are repaired, and must keep committing. long-life: hundreds of restarts, takeovers and sessions, with size limits checked.")
+          "Kinds of run (default: all). transient: faults come and go. permanent: most "
+              + "faults are never repaired. One node, one watchdog and one client still work, and"
+              + " must keep committing. long-life: hundreds of restarts, takeovers and sessions, "
+              + "with size limits checked.")
   private List<RunKind> kinds = List.of(RunKind.values());
 
   @Option(
@@ -125,7 +130,9 @@ final class SimulateCommand extends Subcommand {
   @Option(
       names = "--breaks",
       description =
-          "Inject one bug after another, and show which invariant detects each and after how many seeds. --seeds is the most that are tried for each bug, which has its own faults and cluster size.")
+          "Inject one bug after another, and show which invariant detects each and after "
+              + "how many seeds. --seeds limits the number of seeds tried for each bug. The "
+              + "simulator chooses the faults and the cluster size that provoke each bug.")
   private boolean isBreaks;
 
   @Override

@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "wire",
     description = {
-      "Finishes a wire protocol upgrade without permanently lost processes. Run it on the active"
-          + " watchdog's host, with the watchdog's settings. The notice WIRE_UPGRADE_PENDING has"
-          + " the exact command.",
+      "Excludes permanently lost processes from a wire protocol upgrade, so that the "
+          + "upgrade can finish. Run it on the active watchdog's host, with the watchdog's "
+          + "settings. The notice WIRE_UPGRADE_PENDING has the exact command.",
       "The command does nothing if the cluster already uses that version."
     })
 final class WireCommand extends WatchdogRequestCommand {
